@@ -47,7 +47,15 @@ public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode
    * @param version the version that a get reads by default
    * @param lastUpdated when that version or the metadata last changed
    * @param expiryTime the earlier of the expiration date and the expiry of that version; null if there is neither
+   * @param managed whether a rotation rule writes some of its keys
    */
   @Json
-  public record Summary(long version, Instant lastUpdated, @OmitEmpty @Nullable Instant expiryTime) {}
+  public record Summary(long version, Instant lastUpdated, @OmitEmpty @Nullable Instant expiryTime,
+      @OmitEmpty boolean managed) {
+
+    /** Of a secret without managed keys. */
+    public Summary(long version, Instant lastUpdated, @Nullable Instant expiryTime) {
+      this(version, lastUpdated, expiryTime, false);
+    }
+  }
 }

@@ -24,12 +24,12 @@ public record LoginResult(@JsonField(absent = "NOT_TESTED") Outcome outcome, lon
 
     /** The string used in requests and responses. */
     public String wire() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
     public static Outcome fromWire(String word) {
-      return valueOf(word.toUpperCase(Locale.ROOT));
+      return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
   }
 }

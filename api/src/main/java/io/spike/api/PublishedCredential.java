@@ -55,12 +55,12 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
 
     /** The string used in requests and responses. */
     public String wire() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
     public static State fromWire(String word) {
-      return valueOf(word.toUpperCase(Locale.ROOT));
+      return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
   }
 }

@@ -26,18 +26,31 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param nonSecretKeys the keys whose values exposure reports ignore, sorted
  * @param rotation its rotation rule and status; null if it has none
+ * @param managedKeys the keys that its own or another secret's rotation rule writes, sorted
  */
 @Json
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
     Instant updatedTime, @OmitEmpty @Nullable Instant readTime, @OmitEmpty boolean casRequired,
     @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata,
     @OmitEmpty @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
-    @OmitEmpty List<String> nonSecretKeys, @OmitEmpty @Nullable Rotation rotation) {
+    @OmitEmpty List<String> nonSecretKeys, @OmitEmpty @Nullable Rotation rotation,
+    @OmitEmpty List<String> managedKeys) {
 
   public SecretDetails {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     versions = List.copyOf(versions);
     nonSecretKeys = List.copyOf(nonSecretKeys);
+    managedKeys = List.copyOf(managedKeys);
+  }
+
+  /** A secret without managed keys. */
+  public SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime, Instant updatedTime,
+      @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter, Map<String, String> customMetadata,
+      @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
+      List<String> nonSecretKeys,
+      @Nullable Rotation rotation) {
+    this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, casRequired, deleteVersionAfter,
+        customMetadata, attributes, versions, err, nonSecretKeys, rotation, List.of());
   }
 
   /** A secret without non-secret keys or a rotation rule. */

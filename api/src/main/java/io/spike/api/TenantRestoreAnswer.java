@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param seen the position that it is compared with
  * @param next the cursor for the next page; empty for the last
  * @param err null on success
+ * @param warnings about changes to keys that a rotation rule manages, and about pending values that are left out
  */
 @Json
 public record TenantRestoreAnswer(Position to, Position seen, List<Change> changes, @OmitEmpty String next,
-    @Nullable ErrorCode err) {
+    @Nullable ErrorCode err, @OmitEmpty List<String> warnings) {
+
+  /** A page without warnings. */
+  public TenantRestoreAnswer(Position to, Position seen, List<Change> changes, String next, @Nullable ErrorCode err) {
+    this(to, seen, changes, next, err, List.of());
+  }
 
   /**
    * One secret.
@@ -36,7 +42,7 @@ public record TenantRestoreAnswer(Position to, Position seen, List<Change> chang
     DELETE("delete"),
     /** Left unchanged: the earlier values are gone. */
     LOST("lost"),
-    /** Left unchanged: it was modified concurrently, or is no longer bound to the same workload. */
+    /** Left unchanged: it was modified concurrently, is no longer bound to the same workload, or a rotation needs it. */
     CONFLICT("conflict");
 
     private final String wire;

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secret the secret just after the write
  * @param err null on success
- * @param warning why the current version would not work as a Kubernetes Secret; empty if there is nothing to report
+ * @param warning why the current version would not work as a Kubernetes Secret, or that a rotation rule manages
+ *     keys that changed; empty if there is nothing to report
  */
 @Json
 public record WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String warning) {

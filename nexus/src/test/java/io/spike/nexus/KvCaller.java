@@ -15,9 +15,9 @@ import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.ValuesPatch;
 import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.ValuesPatch;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
@@ -51,7 +51,7 @@ final class KvCaller {
         new MetadataReader(node.store(), () -> {
           afterLookup.run();
           return Instant.now();
-        }), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
+        }), Instant::now, ValuesJson::differingNames, 10, _ -> Optional.empty());
     authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);
   }

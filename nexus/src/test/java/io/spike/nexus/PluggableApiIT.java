@@ -77,7 +77,8 @@ class PluggableApiIT {
     LogWriter writer = new LogWriter(node.store(), node.raft()::submit, Instant::now);
     SecretService secrets = new SecretService(node.store(), new Tenants(node.store(), reader, writer, true), reader,
         writer,
-        new MetadataReader(node.store(), Instant::now), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
+        new MetadataReader(node.store(), Instant::now), Instant::now, ValuesJson::differingNames, 10,
+        _ -> Optional.empty());
     KvApi kv = new KvApi(secrets, Map.of("s.1", SpiffeId.parse(TestCluster.SUPERUSER)));
     Router router = new Router(List.of(kv, node.spikeApi()), kv::authenticate,
         new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy, node.store().tenants()::number),

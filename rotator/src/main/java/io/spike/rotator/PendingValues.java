@@ -1,5 +1,6 @@
 package io.spike.rotator;
 
+import io.spike.api.PendingPaths;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
@@ -16,16 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Stores a rotation's new values before any target sees them: in a secret of the same tenant that is bound to the
  * controller's identity, so that backups, tenant moves and erasure include it.
  */
 final class PendingValues {
-
-  private static final String FOLDER = "spike-rotator/";
-  private static final Pattern TENANT_ROOT = Pattern.compile("^(tenants/[^/]+/)?");
 
   private final SpikeClient spike;
   private final String ownId;
@@ -43,7 +40,7 @@ final class PendingValues {
   }
 
   static String pathOf(String secret) {
-    return TENANT_ROOT.matcher(secret).replaceFirst("$0" + FOLDER);
+    return PendingPaths.of(secret);
   }
 
   /** Ignores a version from anyone else, who could otherwise choose the next password. */

@@ -15,6 +15,7 @@ import io.spike.store.projection.MetadataUsage;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.RotationStep;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -89,14 +90,15 @@ public final class MetadataLimits {
     }
     UnsealedState unsealedState = unsealed.get();
     Map<String, Usage> changes = usageChangesByPath(unsealedState, tenant, mutations, changesByCommand.get());
+    boolean forRotation = mutations.getFirst().rotationStep() != RotationStep.NONE;
     Refusal refusal = findExceededLimit(unsealedState, tenant, 0, "",
-        Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes);
+        Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes, forRotation);
     for (String path : changes.keySet()) {
       for (int slash = path.indexOf('/'); slash >= 0 && refusal == null; slash = path.indexOf('/', slash + 1)) {
         Integer scope = unsealedState.scopes().of(tenant).get(path.substring(0, slash));
         if (scope != null) {
           refusal = findExceededLimit(unsealedState, tenant, scope, path.substring(0, slash + 1),
-              log.scope(tenant, scope).orElseThrow().limits(), changes);
+              log.scope(tenant, scope).orElseThrow().limits(), changes, forRotation);
         }
       }
     }
@@ -105,13 +107,12 @@ public final class MetadataLimits {
 
   private @Nullable Refusal findExceededLimit(UnsealedState unsealedState, int tenant, int scope, String prefix,
       TenantSettings limits,
-      Map<String, Usage> changes) {
+      Map<String, Usage> changes, boolean forRotation) {
     Usage change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
         .reduce(Usage.NONE, Usage::plus);
     return UsageLimits.findExceededLimit(scope, limits,
         log.usage(tenant, scope).plus(unsealedState.metadata().usageUnder(tenant, prefix)),
-        change,
-        0);
+        change, 0, forRotation);
   }
 
   /** By path: the change in values plus the change in what its metadata adds. */
@@ -125,7 +126,7 @@ public final class MetadataLimits {
       if (path.isPresent()) {
         changes.merge(path.get(), changesByCommand.get(i), Usage::plus);
         if (isMetadata(mutation)) {
-          written.put(path.get(), metadataBytes(mutation));
+          written.put(path.get(), metadataBytes(path.get(), mutation));
         }
       }
     }
@@ -139,9 +140,9 @@ public final class MetadataLimits {
     return changes;
   }
 
-  private static long metadataBytes(Mutation metadata) {
+  private static long metadataBytes(String path, Mutation metadata) {
     try {
-      return MetadataUsage.bytes(MetadataFields.decode(metadata.content()));
+      return MetadataUsage.bytes(path, MetadataFields.decode(metadata.content()));
     } catch (DecryptionException e) {
       throw new IllegalArgumentException("the metadata to be written is malformed", e);
     }

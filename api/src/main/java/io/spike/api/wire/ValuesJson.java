@@ -3,6 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.SecretValues;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -85,8 +86,27 @@ public final class ValuesJson {
 
   /** The top-level keys of a stored form. */
   public static Set<String> names(byte[] json) {
+    return members(json).keySet();
+  }
+
+  /** The top-level keys that only one of two stored forms has, or whose values differ. */
+  public static Set<String> differingNames(byte[] first, byte[] second) {
+    Map<String, RawJson> old = members(first);
+    Set<String> names = new LinkedHashSet<>(old.keySet());
+    members(second).forEach((name, value) -> {
+      RawJson other = old.get(name);
+      if (other != null && other.isEquivalent(value)) {
+        names.remove(name);
+      } else {
+        names.add(name);
+      }
+    });
+    return names;
+  }
+
+  private static Map<String, RawJson> members(byte[] json) {
     RawJson values = RawJson.of(json);
-    return values.isObject() ? values.members().keySet() : Set.of();
+    return values.isObject() ? values.members() : Map.of();
   }
 
   /** Whether a stored form is an object of strings, or null. */

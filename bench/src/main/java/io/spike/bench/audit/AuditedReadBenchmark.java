@@ -135,7 +135,7 @@ final class AuditedReadBenchmark implements AutoCloseable {
     MetadataReader metadata = new MetadataReader(inProcess.store(), InstantSource.system());
     SpikeApi api = new SpikeApi(SecretRoutes.of(
         new SecretService(inProcess.store(), tenants, reader, writer, metadata, InstantSource.system(),
-            ValuesJson::names,
+            ValuesJson::differingNames,
             10,
             _ -> Optional.empty()),
         new SecretImport(inProcess.store(), tenants, reader, writer, metadata, 10)));

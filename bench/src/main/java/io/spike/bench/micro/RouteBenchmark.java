@@ -97,7 +97,8 @@ public class RouteBenchmark {
     api = new InProcessApi(
         new SpikeApi(
             SecretRoutes.of(
-                new SecretService(store, tenants, reader, writer, metadata, time, ValuesJson::names, VERSIONS_KEPT,
+                new SecretService(store, tenants, reader, writer, metadata, time, ValuesJson::differingNames,
+                    VERSIONS_KEPT,
                     _ -> Optional.empty()),
                 new SecretImport(store, tenants, reader, writer, metadata, VERSIONS_KEPT))),
         new Authorizer(Roles.from(Map.of()), store.policies()::findAllowingPolicy, store.tenants()::number),

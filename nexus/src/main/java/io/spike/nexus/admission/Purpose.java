@@ -3,7 +3,9 @@ package io.spike.nexus.admission;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.log.WriteGate;
 import io.spike.store.EventStore;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
@@ -17,6 +19,12 @@ enum Purpose {
   CONFIGURATION("configuration changes and new secret IDs"),
   /** Keeps readers working, or changes nothing. */
   SESSION("logins, token renewals and repeated deletions"),
+  /** Any writer of a secret can repeat these, so they must not use up the controller's allowance. */
+  ROTATION_REQUEST("rotation requests"),
+  /** The writes of a rotation controller. */
+  ROTATION("rotations"),
+  /** The same after a leak, when a frequent schedule may have used up the previous allowance. */
+  REVOKING_ROTATION("rotations that revoke"),
   /** Takes access away from tokens. Workloads do that routinely, so it must not use up the next allowance. */
   SESSION_END("revocations of tokens and groups"),
   /** Takes access away, but can be repeated without end. */
@@ -33,6 +41,26 @@ enum Purpose {
 
   /** @param store must have caught up, or a removal may seem to remove nothing */
   static Purpose of(WriteGate.Write write, EventStore store) {
+    return switch (write.mutations().getFirst().rotationStep()) {
+      case NONE -> RecordKind.ROTATION_TEST.keyOf(write.mutations().getFirst().path())
+          .map(path -> ofLoginTest(write, store, path)).orElseGet(() -> ofOperation(write, store));
+      case REQUEST -> ROTATION_REQUEST;
+      case ROUTINE -> ROTATION;
+      case REVOCATION -> REVOKING_ROTATION;
+    };
+  }
+
+  private static Purpose ofLoginTest(WriteGate.Write write, EventStore store, String path) {
+    if (write.access().operation() != Operation.ROTATION_REPORT) {
+      return ROTATION_REQUEST;
+    }
+    return store.metadata().read(write.authorized().tenant(), RecordKind.SECRET_METADATA, path).value()
+        .flatMap(MetadataFields::rotation).filter(StoredRotation::isRevocationRequested).isPresent()
+            ? REVOKING_ROTATION
+            : ROTATION;
+  }
+
+  private static Purpose ofOperation(WriteGate.Write write, EventStore store) {
     Operation operation = write.access().operation();
     return switch (operation) {
       case POLICY_DELETE, ISSUER_DELETE, SECRET_ID_REVOKE, TENANT_CLOSE -> REMOVAL;
@@ -44,7 +72,8 @@ enum Purpose {
       case LOGIN -> write.mutations().stream().anyMatch(each -> dropsGroup(store, write.authorized().tenant(), each))
           ? SESSION_END
           : SESSION;
-      case ROTATION_REPORT, TENANT_SHARD -> SESSION;
+      case ROTATION_REPORT -> ROTATION;
+      case TENANT_SHARD -> SESSION;
       case TOKEN_CHANGE ->
         write.authorized().onlyRevokes() ? SESSION_END : SESSION;
       case SECRET_ID_CREATE -> CONFIGURATION;
@@ -59,7 +88,7 @@ enum Purpose {
   }
 
   boolean revokes() {
-    return this == SESSION_END || this == REVOCATION;
+    return this == SESSION_END || this == REVOCATION || this == REVOKING_ROTATION;
   }
 
   private static boolean dropsGroup(EventStore store, int tenant, Mutation mutation) {

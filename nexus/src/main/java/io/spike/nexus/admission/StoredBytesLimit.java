@@ -3,13 +3,14 @@ package io.spike.nexus.admission;
 import io.spike.api.ErrorCode;
 import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.UsageLimits;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Enforces tenants' limits on stored bytes, with a bounded margin for logins and revocations. Thread-safe. */
+/** Enforces tenants' limits on stored bytes, with a bounded margin for logins, rotations and revocations. Thread-safe. */
 final class StoredBytesLimit {
 
   private static final long MIN_MARGIN_BYTES = 1 << 20;
@@ -48,10 +49,16 @@ final class StoredBytesLimit {
     // Not a fixed ceiling: an operator may set a limit far below the usage, and revocations must still work.
     Excess excess = excessByTenant.compute(target,
         (_, old) -> old != null && old.limit == limit ? old : new Excess(limit, new ConcurrentHashMap<>()));
-    if (Math.min(stored - limit, excess.bytes.getOrDefault(account, 0L)) >= Math.max(MIN_MARGIN_BYTES, limit / 10)) {
+    if (Math.min(stored - limit, excess.bytes.getOrDefault(account, 0L)) >= margin(account.purpose(), limit)) {
       throw refusal(limit, stored, "the margin for " + account.purpose().plural + " is used up");
     }
     return () -> excess.bytes.merge(account, bytes, Long::sum);
+  }
+
+  private static long margin(Purpose purpose, long limit) {
+    return purpose == Purpose.ROTATION || purpose == Purpose.REVOKING_ROTATION
+        ? UsageLimits.rotationHeadroom(TenantSetting.MAX_STORED_BYTES, limit)
+        : Math.max(MIN_MARGIN_BYTES, limit / 10);
   }
 
   /** No count can attribute these entries, such as token records, so their rate is limited instead. */

@@ -42,7 +42,7 @@ public final class SecretFeature {
     metadata = node.newMetadataReader();
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
-        ValuesJson::names, maxVersions, audit.trail::lastReadTime);
+        ValuesJson::differingNames, maxVersions, audit.trail::lastReadTime);
     rotations = new RotationRecords(node.store(), secrets, node.writer());
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);

@@ -16,6 +16,7 @@ import io.spike.nexus.move.ManualItems;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
+import io.spike.nexus.secret.ManagedKeyWarnings;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.ScopeUsageTask;
@@ -49,7 +50,8 @@ public final class TenantFeature {
     routes.addAll(TenantGrantRoutes.of(grants));
     routes.addAll(ScopeLimitRoutes.of(new ScopeLimits(store, node.tenants(), reader, writer, scopeUsage)));
     ManualItems manualItems = new ManualItems(store, auth.issuers(), auth.secretIds(), Codecs.of(Issuer.class)::encode);
-    routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata, node.clock()),
+    routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata,
+        new ManagedKeyWarnings(store, secrets.metadata, ValuesJson::differingNames), node.clock()),
         new TenantExport(store, reader, manualItems, AuditCodecs.HISTORY::encode),
         new TenantImport(store, reader, writer, lifecycle, manualItems, ValuesJson::areValues,
             trustDomain -> identity.current().bundles().containsKey(trustDomain))));

@@ -1,6 +1,7 @@
 package io.spike.nexus.move;
 
 import io.spike.api.AsOf;
+import io.spike.api.PendingPaths;
 import io.spike.api.Position;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
@@ -12,9 +13,11 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.secret.ManagedKeyWarnings;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.RotationGuard;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -57,9 +60,11 @@ public final class TenantRestore {
   private final LogWriter writer;
   private final InstantSource clock;
   private final MetadataReader metadata;
+  private final ManagedKeyWarnings managedKeyWarnings;
 
   public TenantRestore(EventStore store, LogReader reader, LogWriter writer, MetadataReader metadata,
-      InstantSource clock) {
+      ManagedKeyWarnings managedKeyWarnings, InstantSource clock) {
+    this.managedKeyWarnings = managedKeyWarnings;
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -83,7 +88,8 @@ public final class TenantRestore {
   }
 
   /** A page of the secrets that differ, in order. {@code nextPath} is the cursor for the next page; empty for the last. */
-  public record Page(LogPosition to, LogPosition concurrencyBaseline, List<Change> changes, String nextPath) {}
+  public record Page(LogPosition to, LogPosition concurrencyBaseline, List<Change> changes, String nextPath,
+      List<String> warnings) {}
 
   /** Restores a page of secrets, or previews the changes. */
   public Result<Page> restore(Call call, Request request) throws Exception {
@@ -105,7 +111,7 @@ public final class TenantRestore {
     String last = request.after;
     int scanned = 0;
     // Process at least one, so that the cursor always advances.
-    while (scanned == 0 || changes.size() < MAX_CHANGES && scanned < MAX_SCANNED
+    while (scanned == 0 || changes.size() + run.warnings.size() < MAX_CHANGES && scanned < MAX_SCANNED
         && clock.instant().isBefore(call.deadline().minus(DEADLINE_MARGIN))) {
       Optional<String> next = nextPath(view, request, last);
       if (next.isEmpty()) {
@@ -114,13 +120,13 @@ public final class TenantRestore {
       }
       last = next.get();
       scanned++;
-      run.restoreSecret(last).ifPresent(changes::add);
+      run.restoreSecret(request.path, last).ifPresent(changes::add);
     }
     Await.on(store.log().await(run.lastSequence), call.deadline());
     long epoch = view.position().clusterEpoch();
     return new Result<>(
         new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, concurrencyBaseline.sequence()),
-            changes, last),
+            changes, last, run.warnings),
         store.state().position());
   }
 
@@ -148,6 +154,7 @@ public final class TenantRestore {
     private final boolean dryRun;
     private final String reason;
     private final MetadataReader.Snapshot targetMetadata;
+    private final List<String> warnings = new ArrayList<>();
     private long lastSequence;
 
     RestoreRun(Call call, int tenant, PointInTimeView target, AsOf to, PointInTimeView concurrencyBaseline,
@@ -162,7 +169,7 @@ public final class TenantRestore {
     }
 
     /** The change to the secret at a full path; empty if readers already see the earlier state. */
-    Optional<Change> restoreSecret(String fullPath) throws Exception {
+    Optional<Change> restoreSecret(String requestedPath, String fullPath) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
       Secret stored = Objects.requireNonNull(state.stored());
@@ -172,6 +179,25 @@ public final class TenantRestore {
       if (currentVersion.map(Secret.Version::number).equals(targetVersion.map(Secret.Version::number))) {
         return Optional.empty();
       }
+      if (PendingPaths.isEnclosedBy(requestedPath, fullPath)) {
+        warnings.add(fullPath + ": left out, because the rotation controller keeps pending values in that folder");
+        return Optional.empty();
+      }
+      if (new RotationGuard(metadata).isPendingInUse(tenant, path, state)) {
+        return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
+            "it is the pending value of a rotation in progress"));
+      }
+      Optional<Change> change = replace(fullPath, state, currentVersion, targetVersion);
+      change.filter(each -> each.becomes() == Becomes.WRITE || each.becomes() == Becomes.DELETE)
+          .map(_ -> managedKeyWarnings.ofReplacement(call, fullPath, state, currentVersion, targetVersion))
+          .filter(warning -> !warning.isEmpty()).ifPresent(warning -> warnings.add(fullPath + ": " + warning));
+      return change;
+    }
+
+    private Optional<Change> replace(String fullPath, SecretState state, Optional<Secret.Version> currentVersion,
+        Optional<Secret.Version> targetVersion) throws Exception {
+      String path = TenantPath.parse(fullPath).path();
+      Secret stored = Objects.requireNonNull(state.stored());
       if (targetVersion.isEmpty()) {
         return Optional.of(apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored)));
       }

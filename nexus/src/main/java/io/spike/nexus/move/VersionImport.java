@@ -18,6 +18,7 @@ import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Revision;
+import io.spike.store.proposal.RotationStep;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
@@ -360,7 +361,7 @@ final class VersionImport {
               seen.getValue()))
           .toList();
       marked.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), run.chunk.source().fileId(),
-          precondition, first.reason()));
+          precondition, first.reason(), RotationStep.NONE));
     }
     revisions.put(first.command().kind().subject(), run.submit(marked));
   }

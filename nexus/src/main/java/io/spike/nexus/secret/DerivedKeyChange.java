@@ -1,6 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.DerivedKey;
+import io.spike.api.PendingPaths;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretType;
 import io.spike.api.SetRotationRequest;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  * @param rule as requested
  * @param secret the rule's own
  */
-record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest request, RotationRule rule, SecretState secret) {
+record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest request, RotationRule rule,
+    SecretState secret) {
   /** For a rule's keys, removed ones included, and for the rules that have written to one secret. */
   private static final int MAX_STORED = 64;
 
@@ -31,11 +33,14 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
     for (DerivedKey key : keys) {
       String path = key.fullPath(request.path());
       if (!key.path().isEmpty() && (SecretPaths.validationError(path) != null || path.equals(request.path())
-          || !TenantPath.parse(path).path().equals(key.path()) || key.path().startsWith("spike-rotator/"))) {
-        throw Failure.badRequest("the path of a derived key must be empty, or that of another secret of the same tenant");
+          || !TenantPath.parse(path).path().equals(key.path()) || key.path().startsWith(PendingPaths.FOLDER))) {
+        throw Failure
+            .badRequest("the path of a derived key must be empty, or that of another secret of the same tenant");
       }
-      if (!records.allows(call, Operation.SECRET_GET, request.path()) || !records.allows(call, Operation.SECRET_METADATA_UPDATE, path)) {
-        throw call.permissions().explainedDenial("a derived key needs the permissions to read " + request.path() + " and to write " + path);
+      if (!records.allows(call, Operation.SECRET_GET, request.path())
+          || !records.allows(call, Operation.SECRET_METADATA_UPDATE, path)) {
+        throw call.permissions()
+            .explainedDenial("a derived key needs the permissions to read " + request.path() + " and to write " + path);
       }
     }
   }
@@ -52,7 +57,8 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
         throw Failure.badRequest(path + " has no current version; write it before you derive a key in it");
       }
       if (destination.attributes().type() == SecretType.WORKLOAD) {
-        throw Failure.badRequest("the rotation controller cannot read " + path + ", which is bound to one workload; restrict it with a policy instead");
+        throw Failure.badRequest("the rotation controller cannot read " + path
+            + ", which is bound to one workload; restrict it with a policy instead");
       }
       requireFree(destination, path, key.key());
     }
@@ -60,7 +66,8 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
 
   private void requireFree(SecretState destination, String path, String key) throws Failure {
     if (!destination.managedKeys(path).getOrDefault(key, request.path()).equals(request.path())) {
-      throw Failure.badRequest("another rotation rule manages the key " + key + " of " + path + "; remove it from that rule first");
+      throw Failure.badRequest(
+          "another rotation rule manages the key " + key + " of " + path + "; remove it from that rule first");
     }
   }
 
@@ -69,7 +76,8 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
     TenantPath source = TenantPath.parse(request.path());
     for (String path : rule.derivedPaths()) {
       records.updateOther(call, new TenantPath(source.tenant(), path), old -> {
-        MetadataFields next = old.withDerivedFrom(Stream.concat(old.derivedFrom().stream(), Stream.of(source.path())).toList());
+        MetadataFields next = old
+            .withDerivedFrom(Stream.concat(old.derivedFrom().stream(), Stream.of(source.path())).toList());
         if (next.derivedFrom().size() > MAX_STORED) {
           throw Failure.badRequest(MAX_STORED + " rules have already derived keys in " + path + "; use another secret");
         }
@@ -82,7 +90,8 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
     for (DerivedKey key : request.removedDerivedKeys()) {
       if (old.derivedKeys().stream().map(StoredDerivedKey::key).noneMatch(key::hasDestinationOf)
           || rule.derivedKeys().stream().anyMatch(key::hasDestinationOf)) {
-        throw Failure.badRequest("a derived key to remove must be in the stored rule, and not in the request's; see 'spike secret rotation get'");
+        throw Failure.badRequest(
+            "a derived key to remove must be in the stored rule, and not in the request's; see 'spike secret rotation get'");
       }
     }
     List<StoredDerivedKey> next = new ArrayList<>();
@@ -91,14 +100,18 @@ record DerivedKeyChange(RotationRecords records, Call call, SetRotationRequest r
         continue;
       }
       if (stored.isActive()) {
-        next.add(request.removedDerivedKeys().stream().anyMatch(stored.key()::hasDestinationOf) ? stored.removed(secret.time()) : stored);
+        next.add(request.removedDerivedKeys().stream().anyMatch(stored.key()::hasDestinationOf)
+            ? stored.removed(secret.time())
+            : stored);
       } else if (new LiveCredentials(old, secret).mayBeKnownAt(stored.removedAt())) {
         next.add(stored);
       }
     }
-    rule.derivedKeys().forEach(key -> next.add(new StoredDerivedKey(key, call.principal().toString(), call.principal().login(), secret.currentVersionNumber(), 0)));
+    rule.derivedKeys().forEach(key -> next.add(new StoredDerivedKey(key, call.principal().toString(),
+        call.principal().login(), secret.currentVersionNumber(), 0)));
     if (next.size() > MAX_STORED) {
-      throw Failure.badRequest("too many removed derived keys still have a working credential; run 'spike secret rotate --revoke' first");
+      throw Failure.badRequest(
+          "too many removed derived keys still have a working credential; run 'spike secret rotate --revoke' first");
     }
     return next;
   }

@@ -9,7 +9,12 @@ import java.util.Set;
 @FunctionalInterface
 public interface KeyNames {
 
-  Set<String> extract(byte[] json);
+  /** The keys that only one has, or whose values differ. */
+  Set<String> findDifferences(byte[] first, byte[] second);
+
+  default Set<String> extract(byte[] json) {
+    return findDifferences(new byte[]{'{', '}'}, json);
+  }
 
   /** Throws if a secret of this type cannot have these keys. */
   default void requireValid(SecretType type, byte[] json) throws Failure {

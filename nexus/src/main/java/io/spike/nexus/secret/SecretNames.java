@@ -296,7 +296,7 @@ public final class SecretNames {
         return null;
       }
       SecretInfo info = secret.info(path);
-      return new Summary(info.version(), info.lastUpdated(), info.expiryTime());
+      return new Summary(info.version(), info.lastUpdated(), info.expiryTime(), !secret.managedKeys(path).isEmpty());
     }
   }
 

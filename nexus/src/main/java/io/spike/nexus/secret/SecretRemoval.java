@@ -36,7 +36,8 @@ record SecretRemoval() implements SecretWrite {
           .add(context.command(new SecretCommand.DestroyVersions(context.versionsAbove(secret.metadata().removed()))));
     }
     if (secret.exists(NEWEST)) {
-      mutations.add(context.newMetadata(MetadataFields.removed(stored == null ? 0 : stored.highest())));
+      mutations.add(context.newMetadata(MetadataFields.removed(stored == null ? 0 : stored.highest())
+          .withDerivedFrom(secret.metadata().derivedFrom())));
     }
     return new WritePlan(mutations, false);
   }

@@ -59,6 +59,7 @@ public final class SecretService {
   private final SecretNames names;
   private final IdempotencyCache idempotencyCache;
   private final KeyNames keys;
+  private final ManagedKeyWarnings managedKeyWarnings;
   private final int maxVersions;
   private final Function<String, Optional<Instant>> lastRead;
 
@@ -78,6 +79,7 @@ public final class SecretService {
     this.names = new SecretNames(store, reader, metadata);
     this.idempotencyCache = new IdempotencyCache(clock);
     this.keys = keys;
+    this.managedKeyWarnings = new ManagedKeyWarnings(store, metadata, keys);
     this.maxVersions = maxVersions;
     this.lastRead = lastRead;
   }
@@ -111,6 +113,13 @@ public final class SecretService {
       value.close();
     }
   }
+
+  /**
+   * A secret after a change.
+   *
+   * @param warning empty unless the change affects keys that a rotation rule manages
+   */
+  public record Changed<T>(T state, String warning) {}
 
   public SecretNames names() {
     return names;
@@ -293,13 +302,14 @@ public final class SecretService {
   }
 
   /** Replaces the attributes, and writes a version if the request has one. Returns the secret as the request left it. */
-  public Result<SecretState> writeTyped(Call call, TenantPath path, TypedWrite write) throws Exception {
+  public Result<Changed<SecretState>> writeTyped(Call call, TenantPath path, TypedWrite write) throws Exception {
     Request request = creatingRequest(call, path, CURRENT, write);
     CommittedWrite committed = execute(request);
     LogPosition position = awaitApplied(request, committed);
-    return new Result<>(committed.accepted() == null
+    return new Result<>(new Changed<>(committed.accepted() == null
         ? committed.stateBefore()
         : metadata.asOf(store.history().asOf(position.sequence()), null).secret(request.tenant(), path.path()),
+        managedKeyWarnings.ofWrite(request, committed)),
         position);
   }
 
@@ -338,7 +348,8 @@ public final class SecretService {
     Secret.Version version = writtenVersion(committed);
     SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
     String warning = Stream.of(AttributeRules.validityWarning(secret.attributes(), Instant.now()),
-        kubernetesWarning(request.call(), secret, version, sentJson)).filter(text -> !text.isEmpty())
+        kubernetesWarning(request.call(), secret, version, sentJson), managedKeyWarnings.ofWrite(request, committed))
+        .filter(text -> !text.isEmpty())
         .collect(Collectors.joining("; "));
     return new Result<>(
         new VersionWithMetadata(secret.metadata(),
@@ -386,23 +397,31 @@ public final class SecretService {
   }
 
   /** Deletes, undeletes or destroys versions, and returns the version that is current afterwards, 0 for none. */
-  public Result<Long> changeVersions(Call call, TenantPath path, VersionSelection selection, VersionChange change)
+  public Result<Changed<Long>> changeVersions(Call call, TenantPath path, VersionSelection selection,
+      VersionChange change)
       throws Exception {
     Optional<Integer> tenant = existingTenant(call, path);
     if (tenant.isEmpty() && !selection.requiresSecretToChange()) {
-      return new Result<>(0L, store.state().position());
+      return new Result<>(new Changed<>(0L, ""), store.state().position());
     }
     Request request = request(call, tenant.orElseThrow(Tenants::notFound), path, selection, change);
-    LogPosition position = commit(request);
-    return new Result<>(metadata.latest().secret(request.tenant(), path.path()).currentVersionNumber(), position);
+    return commitAndWarn(request).map(
+        warning -> new Changed<>(metadata.latest().secret(request.tenant(), path.path()).currentVersionNumber(),
+            warning));
   }
 
-  /** Destroys all versions and deletes the metadata. Version numbers are not reused. */
-  public LogPosition remove(Call call, TenantPath path) throws Exception {
+  /** Destroys all versions and deletes the metadata. Version numbers are not reused. Returns a warning, or "". */
+  public Result<String> remove(Call call, TenantPath path) throws Exception {
     Optional<Integer> tenant = existingTenant(call, path);
     return tenant.isEmpty()
-        ? store.state().position()
-        : commit(request(call, tenant.get(), path, NEWEST, new SecretRemoval()));
+        ? new Result<>("", store.state().position())
+        : commitAndWarn(request(call, tenant.get(), path, NEWEST, new SecretRemoval()));
+  }
+
+  private Result<String> commitAndWarn(Request request) throws Exception {
+    CommittedWrite committed = execute(request);
+    LogPosition position = awaitApplied(request, committed);
+    return new Result<>(managedKeyWarnings.ofWrite(request, committed), position);
   }
 
   /**
@@ -450,7 +469,7 @@ public final class SecretService {
   private Request request(Call call, int tenant, TenantPath path, VersionSelection selection, SecretWrite write) {
     RequestDigest digest = new RequestDigest().addText(path.path());
     write.addToDigest(digest);
-    return new Request(call, tenant, path.path(), write, digest.finish(),
+    return new Request(call, tenant, path, write, digest.finish(),
         secret -> new WriteContext(path.path(), selection, secret, maxVersions, keys,
             version -> SecretValue.read(store, version), () -> names.secretNotFound(call, path)));
   }

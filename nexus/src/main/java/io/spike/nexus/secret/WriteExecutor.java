@@ -15,6 +15,7 @@ import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.RecordedRequest;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Revision;
+import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,17 +34,25 @@ final class WriteExecutor {
   private final LogWriter writer;
   private final MetadataReader metadata;
   private final MixedVersionWrites mixedVersions;
+  private final RotationGuard guard;
+  private final RotationSteps rotationSteps;
 
   /**
    * One request.
    *
-   * @param path the secret's path inside the tenant; empty for the tenant's defaults
+   * @param location its path is empty for the tenant's defaults
    * @param digest identifies the request, apart from its caller and ID
    * @param context builds the input for planning
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Request(Call call, int tenant, String path, SecretWrite write, byte[] digest,
-      Function<SecretState, WriteContext> context) {}
+  record Request(Call call, int tenant, TenantPath location, SecretWrite write, byte[] digest,
+      Function<SecretState, WriteContext> context) {
+
+    /** Inside the tenant. */
+    String path() {
+      return location.path();
+    }
+  }
 
   /**
    * The result of a request, which this node may not have applied yet.
@@ -65,6 +74,8 @@ final class WriteExecutor {
     this.writer = writer;
     this.metadata = metadata;
     this.mixedVersions = new MixedVersionWrites(store, writer, metadata);
+    this.guard = new RotationGuard(metadata);
+    this.rotationSteps = new RotationSteps(store, metadata, guard);
   }
 
   CommittedWrite execute(Request request, String requestId) throws Exception {
@@ -100,6 +111,7 @@ final class WriteExecutor {
         if (plan.mutations().isEmpty()) {
           return new CommittedWrite(secret, null, store.state().position());
         }
+        guard.check(request, secret, plan);
         Outcome.Accepted accepted = submit(request, requestId, secret, plan);
         if (accepted.duplicate() && !caughtUp) {
           // The log recognizes a retry before it checks the precondition, so the caller's access may have ended.
@@ -175,7 +187,9 @@ final class WriteExecutor {
     request.call().principal().credential().validity().revision().ifPresent(revisions::add);
     List<Mutation> mutations = new ArrayList<>(plan.mutations());
     Mutation first = mutations.getFirst();
-    mutations.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), request.digest(), revisions));
+    mutations.set(0,
+        new Mutation.Planned(first.path(), first.command(), first.content(), request.digest(), revisions, "",
+            rotationSteps.classify(request, request.context().apply(secret), plan)));
     return mutations;
   }
 }

@@ -1,8 +1,12 @@
 package io.spike.nexus.secret;
 
+import io.spike.store.MetadataLimits;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The mutations of one request, which commit together and only if the metadata is unchanged.
@@ -18,6 +22,14 @@ record WritePlan(List<Mutation> mutations, boolean dependsOnVersions, byte[] der
 
   WritePlan(List<Mutation> mutations, boolean dependsOnVersions) {
     this(mutations, dependsOnVersions, new byte[0]);
+  }
+
+  /** The secret's metadata, if the plan writes it. */
+  Optional<MetadataFields> nextMetadata() {
+    Mutation last = mutations.getLast();
+    return MetadataLimits.isMetadata(last)
+        ? Optional.of(RecordKind.SECRET_METADATA.decode(last.content()))
+        : Optional.empty();
   }
 
   @Override

@@ -114,7 +114,7 @@ class WriteExecutorTest {
     Roles roles = Roles.from(Map.of());
     authorizer = new Authorizer(roles, store.policies()::findAllowingPolicy, store.tenants()::number);
     secrets = new SecretService(store, new Tenants(store, reader, writer, true), reader, writer,
-        new MetadataReader(store, Instant::now), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
+        new MetadataReader(store, Instant::now), Instant::now, ValuesJson::differingNames, 10, _ -> Optional.empty());
     tokens = new Tokens(store, reader, writer, new IssuerRegistry(store, roles, Instant::now), Instant::now,
         Duration.ofHours(1));
   }

@@ -60,6 +60,9 @@ public final class FeatureLevel {
   public static final int RECORD_REMOVAL = 6;
   /** From this level on, a tenant can have a limit on its stored bytes, which all nodes enforce. */
   public static final int STORED_BYTES_LIMIT = 6;
+  /** From this level on, the writes of a rotation can exceed quotas. */
+  public static final int ROTATION_HEADROOM = 6;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -1,14 +1,14 @@
 package io.spike.store.codec;
 
-import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.entry.BlindedName;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal;
@@ -40,7 +40,8 @@ public final class ProposalReader {
       }
       return Optional.of(new Proposal(in.getTenant(), blinded(in.getActor()), blinded(in.getRequest()),
           in.getValidUntil(), in.getTenantAuthorization(), in.getSystemAuthorization(), in.getRootEpoch(),
-          List.copyOf(commands), in.getPreconditionList().stream().map(ProposalReader::decode).toList()));
+          List.copyOf(commands), in.getPreconditionList().stream().map(ProposalReader::decode).toList(),
+          in.getForRotation()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
       return Optional.empty();
     }

@@ -165,15 +165,16 @@ final class Applier {
     Usage change = accepted.event().usageChange(addedBytes, head,
         sequence -> entry(transaction, sequence).payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0));
     int value = subject == Subject.SECRET ? addedBytes : 0;
+    boolean forRotation = proposal.forRotation() && featureLevel() >= FeatureLevel.ROTATION_HEADROOM;
     Refusal refusal = UsageLimits.findExceededLimit(0, tenant.settings(), usage(transaction, proposal.tenant(), 0),
-        change, value);
+        change, value, forRotation);
     for (int scope : command.scopes()) {
       byte[] scopeHead = transaction.get(Family.HEADS,
           RowKeys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
       if (refusal == null && scopeHead != null) {
         refusal = UsageLimits.findExceededLimit(scope, ScopeHead.decode(scopeHead).limits(),
             usage(transaction, proposal.tenant(), scope),
-            change, value);
+            change, value, forRotation);
       }
     }
     return refusal == null ? decision : Decision.refuse(refusal);

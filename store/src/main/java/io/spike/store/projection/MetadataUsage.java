@@ -1,5 +1,8 @@
 package io.spike.store.projection;
 
+import io.spike.api.PendingPaths;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretType;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.TenantKeys;
@@ -62,11 +65,21 @@ public final class MetadataUsage extends SynchronousProjection {
    * The padded size that metadata counts with; 0 for the marker that deleted metadata leaves. What an undelete adds is not counted, so
    * that a full tenant can still recover a version.
    */
-  public static long bytes(MetadataFields metadata) {
+  public static long bytes(String path, MetadataFields metadata) {
     MetadataFields counted = metadata.withExpiries(Map.of());
-    return counted.equals(MetadataFields.removed(metadata.removed()))
-        ? 0
-        : Payload.sizeOf(counted.encode().length + FRAMING_BYTES);
+    MetadataFields marker = MetadataFields.removed(metadata.removed());
+    return counted.equals(metadata.removed() == 0 ? marker : marker.withDerivedFrom(metadata.derivedFrom()))
+        || isPendingBinding(path, counted)
+            ? 0
+            : Payload.sizeOf(counted.encode().length + FRAMING_BYTES);
+  }
+
+  /** The rotation controller's binding outlasts its pending values. */
+  private static boolean isPendingBinding(String path, MetadataFields metadata) {
+    return path.startsWith(PendingPaths.FOLDER) && metadata.equals(MetadataFields.removed(metadata.removed())
+        .withAttributes(
+            new SecretAttributes(SecretType.WORKLOAD, metadata.attributes().spiffeId(), Map.of(), Map.of(), null, null))
+        .withUpdateTime(metadata.created()).withUpdateTime(metadata.updated()));
   }
 
   /** What metadata of this size adds for a path. */
@@ -218,7 +231,9 @@ public final class MetadataUsage extends SynchronousProjection {
           BlindedName secret = tenantKeys.get().blindPath(Subject.SECRET, path.get());
           metadataStreams.put(secret, stream);
           set(path.get(),
-              usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
+              usage(
+                  bytes(path.get(),
+                      MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
                   log.hasValue(tenant, secret)));
         }
       } catch (DecryptionException e) {

@@ -40,6 +40,11 @@ public interface Mutation {
     return "";
   }
 
+  /** That of the first mutation applies to the whole proposal. */
+  default RotationStep rotationStep() {
+    return RotationStep.NONE;
+  }
+
   /** The wrapped keys, for kinds that have some; {@code command} is this mutation's resolved command. */
   default List<WrappedKey> keys(KeyWrapping wrapping, Command command) {
     return List.of();
@@ -87,10 +92,10 @@ public interface Mutation {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition,
-      String reason) implements Mutation {
+      String reason, RotationStep rotationStep) implements Mutation {
 
     public Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition) {
-      this(path, command, content, requestHash, precondition, "");
+      this(path, command, content, requestHash, precondition, "", RotationStep.NONE);
     }
   }
 

@@ -4,8 +4,8 @@ import static io.spike.store.proposal.ProtoFields.wrap;
 
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,9 +21,11 @@ import java.util.Optional;
  * @param rootEpoch root epoch known to the proposer
  * @param commands at least one
  * @param precondition the revisions that must be current
+ * @param forRotation whether it may exceed quotas by the headroom for rotations
  */
 public record Proposal(int tenant, BlindedName actor, BlindedName request, long validUntil, long tenantAuthorization,
-    long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands, List<Revision> precondition) {
+    long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands, List<Revision> precondition,
+    boolean forRotation) {
 
   /** The only form so far. */
   public static final int FORMAT = 1;
@@ -31,7 +33,8 @@ public record Proposal(int tenant, BlindedName actor, BlindedName request, long 
   /** A proposal without a precondition. */
   public Proposal(int tenant, BlindedName actor, BlindedName request, long validUntil, long tenantAuthorization,
       long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands) {
-    this(tenant, actor, request, validUntil, tenantAuthorization, systemAuthorization, rootEpoch, commands, List.of());
+    this(tenant, actor, request, validUntil, tenantAuthorization, systemAuthorization, rootEpoch, commands, List.of(),
+        false);
   }
 
   /**
@@ -67,7 +70,7 @@ public record Proposal(int tenant, BlindedName actor, BlindedName request, long 
     var out = io.spike.store.proto.Proposal.newBuilder().setFormat(FORMAT).setTenant(tenant)
         .setActor(wrap(actor.bytes())).setRequest(wrap(request.bytes())).setValidUntil(validUntil)
         .setTenantAuthorization(tenantAuthorization).setSystemAuthorization(systemAuthorization)
-        .setRootEpoch(rootEpoch);
+        .setRootEpoch(rootEpoch).setForRotation(forRotation);
     commands.forEach(command -> out.addCommands(encode(command)));
     for (Revision revision : precondition) {
       out.addPreconditionBuilder().setTenant(revision.tenant()).setSubject(revision.subject().code())

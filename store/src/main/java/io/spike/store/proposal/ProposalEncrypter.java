@@ -5,8 +5,8 @@ import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.entry.BlindedName;
-import io.spike.store.entry.PayloadLayout;
 import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.PayloadLayout;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
@@ -51,7 +51,8 @@ public final class ProposalEncrypter {
     }
     return new Proposal(keys.tenant(), keys.blindActor(caller.spiffeId()), request, bounds.validUntil(),
         bounds.tenantAuthorization(), bounds.systemAuthorization(), root.epoch(), commands,
-        mutations.getFirst() instanceof Mutation.Planned planned ? planned.precondition() : List.of()).encode();
+        mutations.getFirst() instanceof Mutation.Planned planned ? planned.precondition() : List.of(),
+        mutations.getFirst().rotationStep() != RotationStep.NONE).encode();
   }
 
   private static EncryptedCommand encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, Caller caller,

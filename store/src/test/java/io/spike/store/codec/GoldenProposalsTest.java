@@ -123,6 +123,15 @@ class GoldenProposalsTest {
   }
 
   @Test
+  void proposalForRotationMatchesGoldenFile() throws IOException {
+    byte[] golden = golden("proposal-for-rotation");
+    Proposal proposal = ProposalReader.decode(ByteString.copyFrom(golden)).orElseThrow();
+
+    assertThat(proposal.forRotation()).isTrue();
+    assertThat(hex(proposal.encode())).isEqualTo(hex(golden));
+  }
+
+  @Test
   void backupChunksMatchGoldenFiles() throws IOException {
     for (LogChunk part : List.of(
         new LogChunk(filled(32, 1), 2, List.of(Change.put(Family.HEADS, filled(3, 4), filled(2, 5))), new byte[0]),

@@ -25,6 +25,7 @@ import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.SecretValue;
+import io.spike.nexus.secret.ValuesPatch;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
@@ -32,6 +33,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,9 +69,10 @@ public final class SecretEditRoutes {
       Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
       Action action) {
     return route(endpoint, (call, request) -> {
-      Result<Long> current = secrets.changeVersions(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+      Result<SecretService.Changed<Long>> current = secrets.changeVersions(call, TenantPath.parse(request.path()),
+          VersionSelection.CURRENT,
           new VersionChange(action, request.versions(), request.all(), request.cas()));
-      return current.map(version -> new RemoveVersionsAnswer(version, null));
+      return current.map(changed -> new RemoveVersionsAnswer(changed.state(), null, changed.warning()));
     }).authorizedOn(RemoveVersionsRequest::path)
         .validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
   }
@@ -88,12 +91,21 @@ public final class SecretEditRoutes {
   private Result<WriteSecretAnswer> write(Call call, WriteSecretRequest request) throws Exception {
     TenantPath path = TenantPath.parse(request.path());
     Result<SecretService.VersionWithMetadata> written = request.patch()
-        ? secrets.patch(call, path, VersionSelection.CURRENT, json -> applyPatch(json, request), requestDigest(request),
+        ? secrets.patch(call, path, VersionSelection.CURRENT, patchOf(request), requestDigest(request),
             request.cas())
         : replaceAllValues(call, path, ValuesJson.encode(request.values()), request.cas());
     SecretValues values = request.values();
     return response(call, path, written, request.patch() ? null : values == null ? Set.of() : values.names(),
         request.removedKeys());
+  }
+
+  private static ValuesPatch patchOf(WriteSecretRequest request) {
+    Set<String> keys = new HashSet<>(request.removedKeys());
+    SecretValues values = request.values();
+    if (values != null) {
+      keys.addAll(values.names());
+    }
+    return ValuesPatch.of(keys, json -> applyPatch(json, request));
   }
 
   private static RequestDigest requestDigest(WriteSecretRequest patch) {
@@ -111,7 +123,7 @@ public final class SecretEditRoutes {
           List.of());
     }
     Result<SecretService.VersionWithMetadata> written = secrets.patch(call, path, VersionSelection.CURRENT,
-        json -> requireSizeLimit(RawJson.of(json).patched(data)),
+        ValuesPatch.of(members.keySet(), json -> requireSizeLimit(RawJson.of(json).patched(data))),
         new RequestDigest().addText("merge").addAndWipe(data.bytes()),
         request.cas());
     return response(call, path, written, null,

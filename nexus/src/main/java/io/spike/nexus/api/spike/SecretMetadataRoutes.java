@@ -76,7 +76,8 @@ public final class SecretMetadataRoutes {
               secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata(),
               secretMetadata.nonSecretKeys()),
           described.secret().info(request.path()), null, secrets.clusterId(),
-          described.secret().rotation(request.path()), origin.isRehearsal());
+          described.secret().rotation(request.path()), origin.isRehearsal(),
+          List.copyOf(described.secret().managedKeys(request.path()).keySet()));
     });
   }
 

@@ -83,7 +83,8 @@ public final class SecretNameRoutes {
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
           secret.metadata().customMetadata(),
           secret.attributes().equals(SecretAttributes.NONE) ? null : secret.attributes(), versions, null,
-          secret.metadata().nonSecretKeys(), secret.rotation(path.fullPath())),
+          secret.metadata().nonSecretKeys(), secret.rotation(path.fullPath()),
+          List.copyOf(secret.managedKeys(path.fullPath()).keySet())),
           found.position());
     }
   }

@@ -116,7 +116,8 @@ public final class TenantMoveRoutes {
     Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Request(request.path(),
         AsOf.parse(request.to()), position(request.seen()), request.after(), request.dryRun()));
     return new Result<>(new TenantRestoreAnswer(position(page.value().to()),
-        position(page.value().concurrencyBaseline()), page.value().changes(), page.value().nextPath(), null),
+        position(page.value().concurrencyBaseline()), page.value().changes(), page.value().nextPath(), null,
+        page.value().warnings()),
         page.position());
   }
 

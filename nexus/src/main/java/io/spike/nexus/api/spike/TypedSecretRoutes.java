@@ -27,6 +27,7 @@ import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,8 +83,9 @@ public final class TypedSecretRoutes {
       return secrets.writeTyped(call, TenantPath.parse(request.path()),
           new TypedWrite(Objects.requireNonNull(request.attributes()), json, request.revision(),
               request.creationTimestamp(), request.lastUpdated()))
-          .map(secret -> new WriteTypedResponse(secret.info(request.path()), null,
-              warning(call, request.path(), secret, json)));
+          .map(changed -> new WriteTypedResponse(changed.state().info(request.path()), null,
+              Stream.of(warning(call, request.path(), changed.state(), json), changed.warning())
+                  .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "))));
     } finally {
       if (json != null) {
         Crypto.wipe(json);

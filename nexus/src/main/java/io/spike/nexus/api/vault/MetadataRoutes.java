@@ -51,7 +51,7 @@ final class MetadataRoutes {
             "POST", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::write),
             "PATCH", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::patch),
             "DELETE", VaultRequest.secretRoute(Operation.SECRET_DESTROY,
-                (call, request) -> VaultEnvelope.emptySuccess(call, request,
+                (call, request) -> SecretRoutes.emptySuccess(call, request,
                     secrets.remove(call, request.secretPath()))),
             "LIST", list,
             "SCAN", scan),

@@ -15,6 +15,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.ValuesPatch;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
@@ -60,9 +61,16 @@ final class SecretRoutes {
 
   private HttpResponse changeVersions(Call call, VaultRequest request, Action action, List<Long> versions)
       throws Exception {
-    return VaultEnvelope.emptySuccess(call, request,
+    return emptySuccess(call, request,
         secrets.changeVersions(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions))
-            .position());
+            .map(SecretService.Changed::warning));
+  }
+
+  static HttpResponse emptySuccess(Call call, VaultRequest request, Result<String> warning) {
+    if (!warning.value().isEmpty()) {
+      request.warn(warning.value());
+    }
+    return VaultEnvelope.emptySuccess(call, request, warning.position());
   }
 
   private Route<VaultRequest> versionsRoute(Operation operation, Action action) {
@@ -211,14 +219,14 @@ final class SecretRoutes {
     }
     RawJson patch = data(request);
     Result<SecretService.VersionWithMetadata> result = secrets.patch(call, request.secretPath(),
-        VersionSelection.NEWEST, old -> {
+        VersionSelection.NEWEST, ValuesPatch.of(patch.members().keySet(), old -> {
           byte[] json = RawJson.of(old).patched(patch);
           if (json.length > Limits.MAX_VALUE_BYTES) {
             Crypto.wipe(json);
             throw VaultFailures.TOO_LARGE;
           }
           return json;
-        }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), parseCas(request));
+        }), new RequestDigest().addText("merge").addAndWipe(patch.bytes()), parseCas(request));
     SecretService.VersionWithMetadata written = result.value();
     return !written.version().isReadable()
         ? VaultEnvelope.data(404, call, request, result.position(),

@@ -3,6 +3,7 @@ package io.spike.nexus.inspect.exposure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.DerivedKey;
+import io.spike.api.PendingPaths;
 import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationCopiesResponse.UnmanagedCopy;
 import io.spike.api.SecretType;
@@ -46,8 +47,10 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
         throw Failure.badRequest("copies can be listed only for the present");
       }
       TenantPath at = TenantPath.parse(path);
-      SecretState secret = metadata.latest().secret(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound), at.path());
-      LiveCredentials credentials = secret.credentials().orElseThrow(() -> Failure.notFound("the secret has no rotation rule"));
+      SecretState secret = metadata.latest().secret(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound),
+          at.path());
+      LiveCredentials credentials = secret.credentials()
+          .orElseThrow(() -> Failure.notFound("the secret has no rotation rule"));
       List<String> synced = Stream.concat(Stream.of(at.path()), credentials.stored().rule().derivedPaths().stream())
           .filter(each -> secret.related().secret(each).attributes().type() == SecretType.KUBERNETES)
           .map(each -> new TenantPath(at.tenant(), each).fullPath()).toList();
@@ -66,7 +69,8 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
   }
 
   private boolean mayRead(Call call, String path, SecretState secret) {
-    return secret.isReadableBy(call.principal()) && call.permissions().allows(Operation.SECRET_GET, path, store.state());
+    return secret.isReadableBy(call.principal())
+        && call.permissions().allows(Operation.SECRET_GET, path, store.state());
   }
 
   /** Includes revoked ones, whose copies are already broken. */
@@ -84,7 +88,8 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
   }
 
   /** Returns why the search is incomplete; empty if it is not. */
-  private String search(Call call, ReadView view, TenantPath source, RelatedRecords tenant, List<byte[]> sought, Set<UnmanagedCopy> copies) {
+  private String search(Call call, ReadView view, TenantPath source, RelatedRecords tenant, List<byte[]> sought,
+      Set<UnmanagedCopy> copies) {
     String root = DerivedKey.tenantRoot(source.fullPath());
     long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
     Optional<String> next = view.firstPath(root, root);
@@ -100,18 +105,20 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
         continue;
       }
       SecretState other = tenant.secret(at.path());
-      if (mayRead(call, path, other) && !at.path().startsWith("spike-rotator/")) {
+      if (mayRead(call, path, other) && !at.path().startsWith(PendingPaths.FOLDER)) {
         forEachValue(other.version(VersionSelection.CURRENT, 0).orElseThrow(), (key, text) -> {
-          if (sought.stream().anyMatch(value -> containsWord(text, value)) && !source.fullPath().equals(other.managedKeys(path).get(key))) {
+          if (sought.stream().anyMatch(value -> containsWord(text, value))
+              && !source.fullPath().equals(other.managedKeys(path).get(key))) {
             copies.add(new UnmanagedCopy(path, key));
           }
         });
       }
       next = view.firstPath(root, path + "\0");
     }
-    return call.principal().isAdministrator() && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
-        ? ""
-        : "only the secrets that you may read were searched";
+    return call.principal().isAdministrator()
+        && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
+            ? ""
+            : "only the secrets that you may read were searched";
   }
 
   private void forEachValue(SecretState.Version version, BiConsumer<String, byte[]> action) {
@@ -130,7 +137,8 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
       return Arrays.equals(text, word);
     }
     for (int start = 0, end = word.length; end <= text.length; start++, end++) {
-      if (isSeparator(text, start - 1) && isSeparator(text, end) && Arrays.equals(text, start, end, word, 0, word.length)) {
+      if (isSeparator(text, start - 1) && isSeparator(text, end)
+          && Arrays.equals(text, start, end, word, 0, word.length)) {
         return true;
       }
     }
