@@ -71,8 +71,8 @@ class TerminalTest {
           "k=-");
       assertThat(shown).contains("OK").doesNotContain("w\u00f6rt", "lines");
     }
-    assertThat(nexus.requests).hasSize(2);
-    assertThat(nexus.requests.getFirst()).contains("'k':'p\u00e4ss w\u00f6rt'");
+    assertThat(nexus.requests).as("each write follows a check for managed keys").hasSize(4);
+    assertThat(nexus.requests.get(1)).contains("'k':'p\u00e4ss w\u00f6rt'");
     assertThat(nexus.requests.getLast()).contains("'k':'two\\nlines\\n'");
   }
 

@@ -27,10 +27,15 @@ public final class Confirmation {
     return parsed.has(YES) || prompt(console, prompt);
   }
 
+  /** Whether a person can reply, and has not passed {@code --yes}. */
+  public static boolean canPrompt(ParsedArguments parsed, Console console) {
+    return !parsed.has(YES) && console.isInteractive();
+  }
+
   /** Whether a person types {@code expected}. Always false with {@code --yes} or without a terminal, so scripts never block. */
   public static boolean confirmByTyping(ParsedArguments parsed, Console console, String prompt, String expected)
       throws CommandException {
-    if (parsed.has(YES) || !console.isInteractive())
+    if (!canPrompt(parsed, console))
       return false;
     console.out().print(prompt + ": ");
     console.out().flush();

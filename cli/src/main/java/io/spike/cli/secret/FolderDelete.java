@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ListNamesAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretDetails;
 import io.spike.cli.command.ClusterVerb;
@@ -10,6 +11,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,7 +21,18 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
 
   @Override
   public int run(SpikeClient client) throws CommandException {
-    List<String> paths = FolderOperations.listSecrets(client, prefix, path -> hasReadableVersion(client, path));
+    List<ListNamesAnswer.Name> names = FolderOperations.listSecrets(client, prefix,
+        path -> hasReadableVersion(client, path));
+    List<String> paths = FolderOperations.withoutRotatorSecrets(prefix,
+        names.stream().map(ListNamesAnswer.Name::path).toList(), "deleting", console);
+    Set<String> warned = new HashSet<>();
+    for (ListNamesAnswer.Name name : names) {
+      if (name.summary() != null && name.summary().managed()) {
+        ManagedKeys.warning(name.path(), ManagedKeys.of(CurrentSecret.metadata(client, name.path())))
+            .ifPresent(console::notice);
+        warned.add(name.path());
+      }
+    }
     if (ExposureWarnings.mayCheck(client))
       ExposureWarnings.ofDeletedSecrets(client, Set.copyOf(paths)).forEach(console::notice);
     if (parsed.has(FolderOperations.DRY_RUN)) {
@@ -32,7 +45,10 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     for (int done = 0; done < paths.size(); done++) {
       String path = paths.get(done);
       try {
-        client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()));
+        String warning = client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
+            .warning();
+        if (!warning.isEmpty() && !warned.contains(path))
+          console.notice(path + ": " + warning);
       } catch (SpikeException e) {
         throw FolderOperations.stoppedAtError(
             FolderOperations.writeError(e, path,

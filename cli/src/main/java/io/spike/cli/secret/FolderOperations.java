@@ -2,6 +2,8 @@ package io.spike.cli.secret;
 
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
+import io.spike.api.PendingPaths;
+import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -26,23 +28,23 @@ public final class FolderOperations {
   }
 
   /**
-   * The paths under {@code prefix} that the caller may see; at least one.
+   * The secrets under {@code prefix} that the caller may see; at least one.
    *
    * @param includeDeleted selects among the secrets that have no current version
    */
-  static List<String> listSecrets(SpikeClient client, String prefix, Predicate<String> includeDeleted)
+  static List<ListNamesAnswer.Name> listSecrets(SpikeClient client, String prefix, Predicate<String> includeDeleted)
       throws CommandException {
-    List<String> paths = listNames(client, prefix, true).stream()
-        .filter(name -> !name.deleted() || includeDeleted.test(name.path()))
-        .map(ListNamesAnswer.Name::path).toList();
-    if (paths.isEmpty())
+    List<ListNamesAnswer.Name> names = listNames(client, prefix, true).stream()
+        .filter(name -> !name.deleted() || includeDeleted.test(name.path())).toList();
+    if (names.isEmpty())
       throw new CommandException(ExitCode.NOT_FOUND, "No secrets that you may list were found under " + prefix + ".");
-    return paths;
+    return names;
   }
 
-  private static List<ListNamesAnswer.Name> listNames(SpikeClient client, String prefix, boolean withDeleted) {
+  /** @param withDetails whether to include deleted secrets and summaries */
+  private static List<ListNamesAnswer.Name> listNames(SpikeClient client, String prefix, boolean withDetails) {
     List<ListNamesAnswer.Name> names = new ArrayList<>();
-    for (ListNamesRequest request = new ListNamesRequest(prefix, true, "", withDeleted, "", 0);;) {
+    for (ListNamesRequest request = new ListNamesRequest(prefix, true, "", withDetails, "", 0, withDetails);;) {
       ListNamesAnswer page = client.names(request);
       names.addAll(page.names());
       if (page.next().isEmpty())
@@ -58,6 +60,16 @@ public final class FolderOperations {
     } catch (SpikeException e) {
       throw SecretsByPath.errorForPath(e, prefix);
     }
+  }
+
+  /** Removes what the rotation controller is working on; {@code action} is for the notice, such as "exporting". */
+  public static List<String> withoutRotatorSecrets(String folder, List<String> paths, String action, Console console) {
+    List<String> kept = paths.stream().filter(path -> !PendingPaths.isEnclosedBy(folder, path)).toList();
+    if (kept.size() < paths.size())
+      console
+          .notice("not " + action + " " + formatSecretCount(paths.size() - kept.size()) + " in " + PendingPaths.FOLDER
+              + ", where the rotation controller keeps pending values");
+    return kept;
   }
 
   /** A request ID identifies one write, and these commands make several. */

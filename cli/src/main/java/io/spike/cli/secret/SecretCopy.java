@@ -1,7 +1,9 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ListNamesAnswer;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -50,7 +52,7 @@ public final class SecretCopy extends ClusterVerb {
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
             "interrupted command can be run again.",
             "\nExamples:\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run");
-    return command
+    return Confirmation.addTo(command)
         .with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
         .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
         .with(Flag.toggle("leave the destination's metadata as it is", NO_METADATA))
@@ -83,8 +85,12 @@ public final class SecretCopy extends ClusterVerb {
     String to = FolderOperations.prefix(target);
     if (to.startsWith(from))
       throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself.");
-    return client -> run(client, destinations(FolderOperations.listSecrets(client, from, _ -> false), from, to), parsed,
-        console);
+    return client -> {
+      List<String> sources = FolderOperations.withoutRotatorSecrets(from,
+          FolderOperations.listSecrets(client, from, _ -> false).stream().map(ListNamesAnswer.Name::path).toList(),
+          isMove ? "moving" : "copying", console);
+      return run(client, destinations(sources, from, to), parsed, console);
+    };
   }
 
   private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
@@ -114,6 +120,9 @@ public final class SecretCopy extends ClusterVerb {
         throw CommandException
             .usage("nothing was moved: " + plan.source() + " has a rotation rule, which applies to its "
                 + "path. Remove it with 'spike secret rotation delete', and set it again at the destination.");
+      if (isMove && !plan.sourceMetadata().managedKeys().isEmpty())
+        throw CommandException.usage("nothing was moved: the rotation rule of another secret writes derived keys to "
+            + plan.source() + ". Change that rule first with 'spike secret rotation set'.");
     }
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
         .map(plan -> plan.destination()
@@ -131,6 +140,10 @@ public final class SecretCopy extends ClusterVerb {
     if (plans.stream().anyMatch(SecretCopyPlan::omitsNonSecretKeys))
       console.notice(
           "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");
+    if (!ManagedKeys.confirm(parsed, console, plans.stream().filter(plan -> !plan.identical())
+        .flatMap(plan -> ManagedKeys.warning(plan.destination(), ManagedKeys.of(plan.destinationMetadata())).stream())
+        .toList()))
+      return ExitCode.OK;
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     for (int done = 0; done < plans.size(); done++) {
       SecretCopyPlan plan = plans.get(done);

@@ -2,6 +2,7 @@ package io.spike.cli.secret;
 
 import io.spike.api.WriteSecretAnswer;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -21,12 +22,12 @@ public final class SecretRollback extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return SecretArguments.addCas(Command
+    return SecretArguments.addCas(Confirmation.addTo(Command
         .named("rollback", "<path>", "Write the values of an earlier version as a new version.",
             "Keeps JSON types and deletes no version. Exits with 5 if the secret changes in the meantime.",
             "Undelete a deleted version before you roll back to it.",
             "Warns a superuser or the tenant's pilot if an identity without access knows the values.",
-            "\nExample:\n  spike secret rollback app/db -v 2")
+            "\nExample:\n  spike secret rollback app/db -v 2"))
         .with(Flag.value("N", "version to restore; required", "-v", VERSION)));
   }
 
@@ -39,6 +40,8 @@ public final class SecretRollback extends ClusterVerb {
           + "; 'spike secret metadata get' lists the versions.");
     OptionalLong cas = SecretArguments.cas(parsed);
     return client -> {
+      if (!ManagedKeys.confirm(parsed, console, client, path, (_, _) -> true))
+        return ExitCode.OK;
       long current = cas.isPresent() ? cas.getAsLong() : client.readMetadata(path).currentVersion();
       try (TypedSecret earlier = TypedSecret.read(client, path, version)) {
         WriteSecretAnswer written = earlier.writeTo(client, path, current);

@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.ReadMetadataResponse;
+import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
@@ -68,13 +69,13 @@ public final class SecretVersions extends ClusterVerb {
           "Requires -v or --all. The values are removed from every node; the log still shows that they existed."
               + "\n\nExample:" + "\n  spike secret destroy app/db -v 1");
     };
-    if (change == Change.DELETE)
-      command = Confirmation.addTo(command);
-    return SecretArguments.addCas(SecretArguments.addVersions(command).with(Flag.toggle(switch (change) {
-      case DELETE -> "delete all versions, so that reads no longer find the secret";
-      case UNDELETE -> "undelete all restorable versions";
-      case DESTROY -> "destroy all versions and remove the secret from listings";
-    }, ALL)));
+
+    return SecretArguments
+        .addCas(SecretArguments.addVersions(Confirmation.addTo(command)).with(Flag.toggle(switch (change) {
+          case DELETE -> "delete all versions, so that reads no longer find the secret";
+          case UNDELETE -> "undelete all restorable versions";
+          case DESTROY -> "destroy all versions and remove the secret from listings";
+        }, ALL)));
   }
 
   @Override
@@ -85,7 +86,7 @@ public final class SecretVersions extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN, "--yes");
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN);
     if (parsed.has(FolderOperations.RECURSIVE)) {
       parsed.rejectTogether(FolderOperations.RECURSIVE, "--versions", "--cas");
       FolderOperations.rejectRequestId(parsed);
@@ -100,13 +101,18 @@ public final class SecretVersions extends ClusterVerb {
     RemoveVersionsRequest request = new RemoveVersionsRequest(path, SecretArguments.versions(parsed), all,
         SecretArguments.cas(parsed));
     return client -> {
+      if (!ManagedKeys.confirm(parsed, console, client, path, (metadata, _) -> changesCurrent(request, metadata)))
+        return ExitCode.OK;
       boolean checksExposure = ExposureWarnings.mayCheck(client);
       long previous = checksExposure ? currentVersion(client, path) : 0;
       Optional<String> deletedValues = previous != 0 && removes(request, previous)
           ? ExposureWarnings.ofDeletedValues(client, path)
           : Optional.empty();
-      long current = send(client, request);
+      RemoveVersionsAnswer response = send(client, request);
+      long current = response.currentVersion();
       console.out().println("OK");
+      if (!response.warning().isEmpty())
+        console.notice(response.warning());
       deletedValues.ifPresent(console::notice);
       if (checksExposure && current != 0 && current != previous)
         ExposureWarnings.ofRestoredValues(client, path).ifPresent(console::notice);
@@ -144,14 +150,22 @@ public final class SecretVersions extends ClusterVerb {
     }
   }
 
+  private boolean changesCurrent(RemoveVersionsRequest request, ReadMetadataResponse metadata) {
+    long current = metadata.currentVersion();
+    if (change != Change.UNDELETE)
+      return current != 0 && removes(request, current);
+    return current == 0 || (request.all() && metadata.newestVersion() > current)
+        || request.versions().stream().anyMatch(version -> version > current);
+  }
+
   private boolean removes(RemoveVersionsRequest request, long current) {
     return change != Change.UNDELETE
         && (request.versions().isEmpty() || request.versions().contains(0L) || request.versions().contains(current));
   }
 
-  private long undelete(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
+  private RemoveVersionsAnswer undelete(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
     try {
-      return client.undelete(request).currentVersion();
+      return client.undelete(request);
     } catch (SpikeException e) {
       if (e.kind() != SpikeException.Kind.NOT_FOUND || request.all()
           || request.versions().stream().anyMatch(v -> v != 0))
@@ -161,11 +175,11 @@ public final class SecretVersions extends ClusterVerb {
     }
   }
 
-  private long send(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
+  private RemoveVersionsAnswer send(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
     return switch (change) {
-      case DELETE -> client.delete(request).currentVersion();
+      case DELETE -> client.delete(request);
       case UNDELETE -> undelete(client, request);
-      case DESTROY -> client.destroy(request).currentVersion();
+      case DESTROY -> client.destroy(request);
     };
   }
 }

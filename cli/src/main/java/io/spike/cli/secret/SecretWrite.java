@@ -7,6 +7,7 @@ import io.spike.api.WriteSecretRequest;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.Command;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The commands {@code spike secret put} and {@code patch}: write a new version of a secret, replacing all of its keys
@@ -63,7 +65,7 @@ public final class SecretWrite extends ClusterVerb {
                 + "\n  spike secret put app/db user=app --generate password=40"
                 + "\n  spike secret put app/config --json config.json"
                 + "\n  spike secret put app/key key=- --type workload --spiffe-id spiffe://example.org/shop"));
-    return SecretArguments.addCas(GeneratedValues.addTo(command)
+    return SecretArguments.addCas(GeneratedValues.addTo(Confirmation.addTo(command))
         .with(Flag.value("FILE", isPatch
             ? "apply a JSON merge patch (RFC 7386), keeping its types; - is standard input"
             : "write a JSON object, keeping its nesting and types; - is standard input", JSON))
@@ -87,9 +89,9 @@ public final class SecretWrite extends ClusterVerb {
       if (arguments.size() > 1)
         throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
       byte[] json = JsonFile.readObject(parsed.value(JSON, ""), console);
-      return flags.isPresent()
+      return confirmFirst(parsed, console, path, ValuesJson.names(json)::contains, flags.isPresent()
           ? writeWithAttributes(path, json, flags.get(), cas, console)
-          : writeJson(new WriteJsonRequest(path, json, isPatch, cas), console);
+          : writeJson(new WriteJsonRequest(path, json, isPatch, cas), console));
     }
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
         .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()), generated);
@@ -101,17 +103,26 @@ public final class SecretWrite extends ClusterVerb {
     }
     if (flags.isPresent()) {
       try (values) {
-        return writeWithAttributes(path, ValuesJson.encode(values), flags.get(), cas, console);
+        return confirmFirst(parsed, console, path, _ -> true,
+            writeWithAttributes(path, ValuesJson.encode(values), flags.get(), cas, console));
       }
     }
-    return client -> {
+    return confirmFirst(parsed, console, path, key -> values.names().contains(key) || removed.contains(key), client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, isPatch, removed, cas)) {
         WriteSecretAnswer response = client.write(request);
         console.out().println("OK");
         printWarnings(response, console);
       }
       return ExitCode.OK;
-    };
+    });
+  }
+
+  /** A put also changes the keys that it omits. */
+  private Call confirmFirst(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed,
+      Call write) {
+    return client -> ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key))
+        ? write.run(client)
+        : ExitCode.OK;
   }
 
   private static Call writeJson(WriteJsonRequest request, Console console) {

@@ -59,8 +59,10 @@ public final class TenantRestore extends ClusterVerb {
     AsOf asOf = ReadArguments.parseAsOf(parsed, AS_OF);
     return client -> {
       Plan plan = differences(client, path, asOf.toString());
+      plan.warnings.forEach(console::notice);
       if (plan.changes.isEmpty()) {
-        console.out().println("Nothing to roll back: all secrets match their state at " + plan.targetPosition + ".");
+        console.out().println("Nothing to roll back: all " + (plan.warnings.isEmpty() ? "" : "other ")
+            + "secrets match their state at " + plan.targetPosition + ".");
         return ExitCode.OK;
       }
       print(console, plan.changes);
@@ -86,7 +88,8 @@ public final class TenantRestore extends ClusterVerb {
    * The combined result of all pages. {@code plannedAtPosition} is the log position of the current state that was
    * compared with {@code targetPosition}.
    */
-  private record Plan(String path, String targetPosition, String plannedAtPosition, List<Change> changes) {}
+  private record Plan(String path, String targetPosition, String plannedAtPosition, List<Change> changes,
+      List<String> warnings) {}
 
   /** The differences for the secret at this path or, if there is none, for the folder. */
   private static Plan differences(SpikeClient client, String path, String to) throws CommandException {
@@ -111,15 +114,17 @@ public final class TenantRestore extends ClusterVerb {
 
   private static Plan sendPaged(SpikeClient client, TenantRestoreRequest first) {
     List<Change> changes = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     TenantRestoreRequest request = first;
     while (true) {
       TenantRestoreAnswer page = client.tenants().restore(request);
       changes.addAll(page.changes());
+      warnings.addAll(page.warnings());
       // Pin the same positions for all pages, despite new writes.
       request = new TenantRestoreRequest(first.path(), page.to().toString(), page.seen().toString(), page.next(),
           first.dryRun());
       if (page.next().isEmpty())
-        return new Plan(first.path(), request.to(), request.seen(), changes);
+        return new Plan(first.path(), request.to(), request.seen(), changes, warnings);
     }
   }
 

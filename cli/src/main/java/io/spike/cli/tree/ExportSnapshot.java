@@ -6,8 +6,8 @@ import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
 import io.spike.api.TenantDetails;
 import io.spike.api.WhoAmIAnswer;
-import io.spike.cli.command.Console;
 import io.spike.cli.command.CallErrors;
+import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -80,7 +80,7 @@ final class ExportSnapshot {
     ParallelRequests.map(folders(), this::listLiveSecrets, found::addAll);
     if (selection.isEverything())
       found.addAll(Folders.listSystemSecrets(client));
-    List<String> paths = Folders.withoutRotatorSecrets(selection.folder(), found, "exporting", console);
+    List<String> paths = FolderOperations.withoutRotatorSecrets(selection.folder(), found, "exporting", console);
     List<String> selected = selection instanceof ExportSelection.Hierarchy hierarchy ? select(hierarchy, paths) : paths;
     List<SecretTree.Secret> secrets = new ArrayList<>();
     try (Progress progress = Progress.start(console, "exporting", "secrets", selected.size())) {

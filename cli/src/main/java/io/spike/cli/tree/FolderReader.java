@@ -1,5 +1,6 @@
 package io.spike.cli.tree;
 
+import io.spike.api.PendingPaths;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class FolderReader {
     if (Folders.checkName(folderName) != null) {
       // The folder's error is enough: no path can be checked without it.
       json.skip();
-    } else if (Folders.isReservedForRotator(folder, path)) {
+    } else if (PendingPaths.isEnclosedBy(folder, path)) {
       json.reject(secret, "is in spike-rotator/, where the rotation controller keeps pending values; remove it");
     } else {
       new SecretReader(json, secret).read(path, /* requireType= */ false).ifPresent(secrets::add);

@@ -2,7 +2,6 @@ package io.spike.cli.tree;
 
 import io.spike.api.TenantDetails;
 import io.spike.api.Validation;
-import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.FolderOperations;
@@ -10,8 +9,6 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What a folder holds for {@code export} and {@code apply}. A folder is a path prefix that ends with a slash or is empty. */
@@ -20,7 +17,6 @@ final class Folders {
   static final String TENANTS = "tenants/";
 
   private static final String ROOT_NAME = "/";
-  private static final Pattern ROTATOR_FOLDER = Pattern.compile("(?:tenants/[^/]+/)?spike-rotator/");
 
   private Folders() {}
 
@@ -43,21 +39,6 @@ final class Folders {
 
   static boolean spansTenants(String folder) {
     return folder.isEmpty() || folder.equals(TENANTS);
-  }
-
-  /** Whether the path is in the rotation controller's folder, and {@code folder} encloses that one. */
-  static boolean isReservedForRotator(String folder, String path) {
-    Matcher reserved = ROTATOR_FOLDER.matcher(path);
-    return reserved.lookingAt() && folder.length() < reserved.end();
-  }
-
-  /** Removes what the rotation controller is working on; {@code action} is for the notice, such as "exporting". */
-  static List<String> withoutRotatorSecrets(String folder, List<String> paths, String action, Console console) {
-    List<String> kept = paths.stream().filter(path -> !isReservedForRotator(folder, path)).toList();
-    if (kept.size() < paths.size())
-      console.notice("not " + action + " " + FolderOperations.formatSecretCount(paths.size() - kept.size())
-          + " in spike-rotator/, where the rotation controller keeps pending values");
-    return kept;
   }
 
   /** The live secrets that the caller may see. Fails at a sealed tenant, which a single list across tenants would skip. */

@@ -2,8 +2,6 @@ package io.spike.cli.tree;
 
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.Rotation;
-import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
@@ -15,6 +13,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
+import io.spike.cli.secret.ManagedKeys;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
@@ -32,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param desired null if the secret is pruned
  * @param changedFields the fields that differ, if the action is {@code CONFIGURED} (kubectl's word for updated)
+ * @param managedKeys the keys of a rotation rule that it changes
  */
 record PlannedSecretChange(String path, Action action, SecretInfo current, SecretTree.@Nullable Secret desired,
-    List<String> changedFields) {
+    List<String> changedFields, List<String> managedKeys) {
 
   enum Action {
     CREATED, CONFIGURED, UNCHANGED, PRUNED
@@ -47,34 +47,39 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     String path = desired.path();
     Optional<CurrentSecret> live = CurrentSecret.read(client, path);
     if (live.isEmpty()) {
-      SecretInfo info = CurrentSecret.metadata(client, path).secret();
+      ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
+      SecretInfo info = metadata.secret();
       if (info.version() != 0)
         throw concurrentChangeError(path);
       CurrentSecret.requireWritable(path, info);
       requireExplicitTypeChange(info, desired);
-      return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of());
+      return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of(), ManagedKeys.of(metadata));
     }
     try (CurrentSecret current = live.get()) {
       requireExplicitTypeChange(current.info(), desired);
-      SecretTree.Secret kept = keepRotatedKeys(client, current, desired, console);
+      List<String> managedKeys = current.data().isEquivalent(desired.data())
+          ? List.of()
+          : ManagedKeys.of(CurrentSecret.metadata(client, path));
+      SecretTree.Secret kept = keepRotatedKeys(managedKeys, current, desired, console);
       List<String> changedFields = differences(client, current, kept);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
-          current.info(), kept, changedFields);
+          current.info(), kept, changedFields,
+          managedKeys.stream().filter(key -> hasKey(kept.data(), key) && !hasKey(current.data(), key)).toList());
     }
   }
 
+  private static boolean hasKey(RawJson data, String key) {
+    return data.isObject() && data.members().containsKey(key);
+  }
+
   /** A file that predates a rotation would otherwise replace a working credential with a revoked one. */
-  private static SecretTree.Secret keepRotatedKeys(SpikeClient client, CurrentSecret current, SecretTree.Secret desired,
-      Console console) throws CommandException {
-    Rotation rotation = current.data().isEquivalent(desired.data())
-        ? null
-        : CurrentSecret.metadata(client, desired.path()).rotation();
-    if (rotation == null || !current.data().isObject())
+  private static SecretTree.Secret keepRotatedKeys(List<String> managedKeys, CurrentSecret current,
+      SecretTree.Secret desired, Console console) {
+    if (managedKeys.isEmpty() || !current.data().isObject())
       return desired;
-    RotationRule rule = rotation.rule();
     Map<String, RawJson> values = new LinkedHashMap<>(desired.data().isObject() ? desired.data().members() : Map.of());
     current.data().members().forEach((key, value) -> {
-      if (rule.keys().contains(key) || (!rule.target().isEmpty() && key.equals(rule.userKey())))
+      if (managedKeys.contains(key))
         values.put(key, value);
     });
     SecretTree.Secret kept = desired.withData(RawJson.of(RawJson.object(values)));
@@ -92,7 +97,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
   }
 
   static PlannedSecretChange prune(SpikeClient client, String path) throws CommandException {
-    return new PlannedSecretChange(path, Action.PRUNED, CurrentSecret.metadata(client, path).secret(), null, List.of());
+    ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
+    return new PlannedSecretChange(path, Action.PRUNED, metadata.secret(), null, List.of(), ManagedKeys.of(metadata));
   }
 
   private static CommandException concurrentChangeError(String path) {
@@ -137,7 +143,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     try {
       if (desired == null) {
         // All versions, so that readers do not fall back to an older one.
-        client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.of(current.version())));
+        warn(console, client
+            .delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.of(current.version()))).warning());
       } else if (isDrift()) {
         write(client, desired, console);
       }
@@ -157,10 +164,13 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     byte[] data = action == Action.CREATED || changedFields.contains(VALUE) ? secret.data().bytes() : null;
     try (WriteTypedRequest request = new WriteTypedRequest(path, secret.attributes(), data, current.revision(),
         secret.creationTimestamp(), secret.lastUpdated())) {
-      String warning = client.call(SecretEndpoints.WRITE_TYPED, request).warning();
-      if (!warning.isEmpty())
-        console.notice(path + ": " + warning);
+      warn(console, client.call(SecretEndpoints.WRITE_TYPED, request).warning());
     }
+  }
+
+  private void warn(Console console, String warning) {
+    if (!warning.isEmpty())
+      console.notice(path + ": " + warning);
   }
 
   String describe(boolean dryRun) {

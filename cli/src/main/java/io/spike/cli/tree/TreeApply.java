@@ -11,6 +11,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.secret.FolderOperations;
+import io.spike.cli.secret.ManagedKeys;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -70,6 +71,9 @@ public final class TreeApply extends ClusterVerb {
       List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())
         console.notice("the file lists no secrets");
+      if (!ManagedKeys.confirm(parsed, console,
+          plan.stream().flatMap(change -> ManagedKeys.warning(change.path(), change.managedKeys()).stream()).toList()))
+        return ExitCode.OK;
       if (!parsed.has(DRY_RUN))
         return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, console) : ExitCode.OK;
       plan.forEach(change -> console.out().println(change.describe(true)));
@@ -106,7 +110,8 @@ public final class TreeApply extends ClusterVerb {
           if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
             console.notice("nothing to prune in " + Folders.toName(listing.getKey())
                 + ": no secrets that you may list were found; if you expected some, check your permissions and whether the tenant is sealed");
-          paths.addAll(Folders.withoutRotatorSecrets(listing.getKey(), listing.getValue(), "pruning", console));
+          paths
+              .addAll(FolderOperations.withoutRotatorSecrets(listing.getKey(), listing.getValue(), "pruning", console));
         });
     int found = paths.size();
     if (paths.removeIf(path -> !scope.canDescribe(path)))

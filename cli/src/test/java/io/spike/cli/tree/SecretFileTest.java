@@ -3,6 +3,7 @@ package io.spike.cli.tree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.PendingPaths;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.wire.JsonText;
@@ -189,6 +190,6 @@ class SecretFileTest {
       '',                       spike-rotator-old/a,            false
       """)
   void onlyRotatorFolderAtTenantRootIsReserved(String folder, String path, boolean reserved) {
-    assertThat(Folders.isReservedForRotator(folder, path)).isEqualTo(reserved);
+    assertThat(PendingPaths.isEnclosedBy(folder, path)).isEqualTo(reserved);
   }
 }

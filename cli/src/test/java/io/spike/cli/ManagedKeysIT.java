@@ -1,0 +1,86 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that change what a rotation rule manages. */
+@ExtendWith(RealNexus.Shared.class)
+class ManagedKeysIT {
+  private static final String WARNING = "a rotation rule manages";
+
+  /** Creates {@code db} with a rule, whose third version is deleted, and {@code other}. Returns their folder. */
+  private static String createSecrets(RealNexus nexus) {
+    String at = "tenants/managed-" + UUID.randomUUID() + "/";
+    nexus.run("secret put " + at + "other password=other", "secret put " + at + "db password=one",
+        "secret put " + at + "db password=two", "secret put " + at + "db password=three",
+        "secret delete " + at + "db", "secret rotation set " + at + "db --key password");
+    return at;
+  }
+
+  private static Shell.Result decline(RealNexus nexus, String command) {
+    Shell terminal = nexus.shell();
+    terminal.terminal = true;
+    terminal.input = "n\n".getBytes(UTF_8);
+    return terminal.run(command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secret put @db password=x", "secret put @db password=x --label a=b",
+      "secret patch @db --generate password", "secret patch @db --remove password", "secret rollback @db -v 1",
+      "secret delete @db", "secret undelete @db -v 3", "secret destroy @db --all", "secret delete -r @",
+      "secret copy @other @db --overwrite", "secret move @other @db --overwrite", "apply --prune -f FILE"})
+  void terminalIsPromptedUnlessYes(String template, RealNexus nexus, @TempDir Path directory) throws IOException {
+    String at = createSecrets(nexus);
+    Path file = Files.writeString(directory.resolve("secrets.yaml"),
+        "folder: " + at + "\nsecrets: {other: {value: {password: other}}}");
+    String command = template.replace("@", at).replace("FILE", file.toString());
+
+    Shell.Result declined = decline(nexus, command);
+    assertThat(declined.err()).contains(WARNING, "password");
+    assertThat(declined.out()).contains("canceled");
+    assertThat(nexus.admin.readMetadata(at + "db").currentVersion()).isEqualTo(2);
+
+    assertThat(decline(nexus, command + " --yes").err()).contains(WARNING);
+    assertThat(nexus.admin.readMetadata(at + "db").currentVersion()).isNotEqualTo(2);
+  }
+
+  @Test
+  void scriptsAndHarmlessChangesAreNotPrompted(RealNexus nexus) {
+    String at = createSecrets(nexus);
+    for (String command : List.of("patch @db host=a", "delete @db -v 1", "undelete @db -v 1", "put @new password=a")) {
+      Shell.Result result = decline(nexus, "secret " + command.replace("@", at));
+      assertThat(result.out()).as(command).isEqualTo("OK\n");
+      assertThat(result.err()).as(command).doesNotContain(WARNING);
+    }
+    assertThat(nexus.run("secret patch " + at + "db password=x").err()).contains(WARNING);
+  }
+
+  @Test
+  void folderCommandsWarnAndSkipPendingValues(RealNexus nexus) {
+    String at = createSecrets(nexus);
+    String pending = at + "spike-rotator/db";
+    String restore = "tenant restore " + at + " --as-of " + Instant.now();
+    nexus.run("secret put " + pending + " new=x", "secret patch " + at + "db password=x");
+
+    for (String command : List.of(restore, "secret delete -r " + at)) {
+      Shell.Result preview = nexus.shell().run(command + " --dry-run");
+      assertThat(preview.out()).contains(at + "db").doesNotContain(pending);
+      assertThat(preview.err()).contains(WARNING, "spike-rotator/");
+      nexus.run(command + " --yes");
+    }
+    nexus.run("secret put " + at + "other a=b", "secret move -r " + at + " tenants/managed-moved");
+    assertThat(nexus.admin.readMetadata(pending).currentVersion()).isOne();
+  }
+}
