@@ -280,7 +280,7 @@ test("a failed rotation is shown, and the rule keeps the secret from moving", as
   const { page } = admin;
   await visit(page, "incident");
   await awaitRow(page, "failed <b>no route</b>");
-  await link(panel(page, "Failed and overdue rotations"), path).click();
+  await link(panel(page, "Failed, overdue and untested rotations"), path).click();
   await button(panel(page, "Rotation"), "Rotate now").waitFor();
   await inspect(page, "secret-rotation");
 
@@ -298,6 +298,63 @@ test("a failed rotation is shown, and the rule keeps the secret from moving", as
   await button(page, "Move secret").click();
   await page.getByText("rotation rule applies to this path").waitFor();
   await button(page, "Cancel").click();
+});
+
+test("a rule is created, shows its tests, and guards its keys", async () => {
+  const path = `${FOLDER}ruled/db`;
+  await put(`${FOLDER}ruled/env`, '{"LOG":"info"}');
+  await put(`${FOLDER}ruled/copy`, '{"copied":"ruled-password-2"}');
+  const page = await open(
+    "ruled/db",
+    '{"username":"a","password":"ruled-password-1"}',
+    '{"username":"b","password":"ruled-password-2"}',
+  );
+  await button(page, "Add rotation rule").click();
+  await page.getByLabel("Target in").fill("db");
+  await page.getByLabel("Interval").fill("30d");
+  await page.getByLabel("Maintenance window").fill("Sat 02:00-04:00");
+  await button(page, "Add derived key").click();
+  await page.getByLabel("Key", { exact: true }).fill("URL");
+  await page.getByLabel("In secret").fill(`${FOLDER}ruled/env`);
+  await page.getByLabel("Template").fill("pg://{{username|url}}:{{password|url}}@db");
+  await inspect(page, "rotation-rule");
+  await button(page, "Add rule").click();
+  const status = panel(page, "Rotation");
+  for (const text of [/^untested$/, "Sat 02:00-04:00", `URL in ${FOLDER}ruled/env`, `copied in ${FOLDER}ruled/copy`])
+    await status.getByText(text).waitFor();
+
+  // Stands in for the controller.
+  const credentials = [
+    { user: "a", firstVersion: 1, lastVersion: 1, state: "working" },
+    { user: "b", firstVersion: 2, lastVersion: 2, state: "rejected" },
+  ];
+  const login = { outcome: "rejected", version: 2, error: "wrong password" };
+  const observation = { login, intervalSeconds: 900, examinedVersion: 2, credentials, derivedVersions: [1] };
+  await call("secrets/rotation?action=report-test", { path, id: "t", leaseSeconds: 60 });
+  await call("secrets/rotation?action=report-test", { path, id: "t", observation });
+  await visit(page, `secrets?prefix=${FOLDER}ruled/`);
+  await awaitRow(page, "env Secret managed");
+  await awaitRow(page, "copy Secret 1");
+  await link(page, "db").click();
+  for (const text of [/^failed$/, /^rejected$/, "Version 1 (a) still works"]) await status.getByText(text).waitFor();
+  assert.doesNotMatch(await status.innerText(), /revoked/);
+  await awaitRow(page, "password managed");
+  await inspect(page, "rotation-status");
+
+  await confirm(page, "Remove password", "Remove key");
+  await page.locator("input:invalid:focus").waitFor();
+  await button(page, "Cancel").click();
+  await button(page, "Reveal").click();
+  await button(page, "Edit").click();
+  const generate = button(page.getByRole("group", { name: "Entry 2" }), "Generate");
+  await generate.waitFor();
+  assert.equal(await page.getByLabel("anyway").count(), 0);
+  await generate.click();
+  await page.getByLabel("anyway").check();
+  await button(page, "Save").click();
+  await page.getByText("This affects keys that a rotation rule manages").waitFor();
+  await status.getByText("Not tested since the last change").waitFor();
+  await call("secrets/rotation", { path, force: true });
 });
 
 /** With the blast radius of a blocked reader of `shared` on the page. @param {Page} page */

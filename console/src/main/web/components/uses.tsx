@@ -40,7 +40,7 @@ export const useColumns: Columns<Use> = {
   "Last (UTC)": (use) => <Time value={use.last} />,
   "Allowed by": (use) => (
     <>
-      {use.policy} {!use.allowed && <Badge>revoked</Badge>}
+      {use.policy} {!use.allowed && <Badge>no longer has access</Badge>}
     </>
   ),
   Values: (use) => (

@@ -43,6 +43,8 @@ export const api = {
   writeValues: post<"WriteSecretRequest", "WriteSecretAnswer">("/v1/secrets/write"),
   deleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/delete"),
   undeleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
+  setRotation: post<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
+  copies: post<"ReadMetadataRequest", "RotationCopiesResponse">("/v1/secrets/rotation?action=copies"),
   rotate: post<"RotateSecretRequest", "RotationResponse">("/v1/secrets/rotation?action=rotate"),
   holders: post<"ReadMetadataRequest", "RotationHoldersResponse">("/v1/secrets/rotation?action=holders"),
   rotations: post<"ListRotationsRequest", "ListRotationsResponse">("/v1/secrets/rotation?action=list"),

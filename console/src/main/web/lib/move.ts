@@ -5,7 +5,7 @@ import { ApiError } from "./http";
 import { canonical, members } from "./json";
 import { checkNewPath } from "./paths";
 
-type Metadata = Pick<Schema["ReadMetadataResponse"], "currentVersion" | "settings" | "rotation"> & {
+type Metadata = Pick<Schema["ReadMetadataResponse"], "currentVersion" | "settings" | "rotation" | "managedKeys"> & {
   secret: Pick<Schema["SecretInfo"], "revision" | "attributes">;
 };
 
@@ -21,7 +21,8 @@ function same(a: unknown, b: unknown): boolean {
   return canonical(JSON.stringify(a)) === canonical(JSON.stringify(b));
 }
 
-async function metadata(path: string): Promise<Metadata> {
+/** Also of a path that has no secret. */
+export async function metadata(path: string): Promise<Metadata> {
   try {
     return await api.metadata({ path });
   } catch (error) {
@@ -79,6 +80,11 @@ export async function move(source: string, version: number, target: string, over
   if (from.rotation) {
     throw new Error("its rotation rule applies to this path; remove it with 'spike secret rotation delete' first");
   }
+  if (from.managedKeys) {
+    throw new Error(
+      "another secret's rotation rule writes derived keys to this path; change that rule with 'spike secret rotation set' first",
+    );
+  }
 
   const { attributes } = from.secret;
   const old = to.secret.attributes;
@@ -105,6 +111,11 @@ export async function move(source: string, version: number, target: string, over
       ? !isIdentical
       : (changesSettings && !same(to.settings, ABSENT.settings)) ||
         (changesAttributes && !same(old, ABSENT.secret.attributes));
+  if (to.managedKeys && !isIdentical && !overwrite) {
+    throw new DestinationExists(
+      `nothing was changed: a rotation rule manages ${to.managedKeys.join(", ")} in ${path}, and applications may fail to log in if you replace that`,
+    );
+  }
   if (overwrites && !overwrite) throw new DestinationExists(`nothing was changed: ${path} exists and differs`);
 
   if (!isIdentical) {

@@ -8,3 +8,8 @@ export function checkNewPath(path: string): void {
 export function tenantOf(path: string): string {
   return /^tenants\/([^/]+)\//.exec(path)?.[1] ?? "";
 }
+
+/** The prefix of all paths in a secret's tenant. */
+export function tenantRoot(path: string): string {
+  return /^tenants\/[^/]+\//.exec(path)?.[0] ?? "";
+}

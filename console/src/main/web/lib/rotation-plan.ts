@@ -11,7 +11,9 @@ export interface PlannedRotation {
 
 function exposesManagedKey({ carried, source }: Use, rotation: Schema["Rotation"]): boolean {
   if (!carried) return true;
-  if (!carried.assumed) return (carried.keys ?? []).some((key) => rotation.rule.keys?.includes(key));
+  const { keys = [], derivedKeys = [] } = rotation.rule;
+  const changed = [...keys, ...derivedKeys.filter(({ path }) => !path).map(({ key }) => key)];
+  if (!carried.assumed) return (carried.keys ?? []).some((key) => changed.includes(key));
   return carried.version !== rotation.version || Boolean(source && rotation.oldestValidVersion);
 }
 

@@ -8,9 +8,10 @@ import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import type { Use } from "../lib/reports";
-import { needsAttention, rotate } from "../lib/rotation";
+import { leftUndone, needsAttention, rotate } from "../lib/rotation";
 import { type PlannedRotation, planRotation } from "../lib/rotation-plan";
 import { count } from "../lib/text";
+import { RotationState } from "./rotation-status";
 
 const CONCURRENCY = 4;
 
@@ -67,11 +68,18 @@ export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): v
   const exposed = uses.filter((use) => use.state === "current" && !use.allowed);
   const run = async (plan: PlannedRotation[]) => {
     const problems: string[] = [];
+    let rotated = 0;
     await forEachConcurrently(plan, async ({ path, rotates, detail }) => {
-      if (rotates) await rotate(path, true).catch((error: Error) => problems.push(`${path}: ${error.message}`));
-      else problems.push(`${path}: ${detail}`);
+      try {
+        if (!rotates) throw new Error(detail);
+        const done = await rotate(path, true);
+        rotated++;
+        problems.push(...leftUndone(done, true).map((warning) => `${path}: ${warning}`));
+      } catch (error) {
+        problems.push(`Not rotated: ${path}: ${(error as Error).message}`);
+      }
     });
-    setResult({ rotated: plan.length - problems.length, problems: problems.sort() });
+    setResult({ rotated, problems: problems.sort() });
     reload();
   };
   return (
@@ -79,7 +87,7 @@ export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): v
       {result && (
         <Notice tone={result.problems.length ? "warning" : "good"} title={`Rotated ${count(result.rotated, "secret")}`}>
           {result.problems.map((problem) => (
-            <div key={problem}>Not rotated: {problem}</div>
+            <div key={problem}>{problem}</div>
           ))}
         </Notice>
       )}
@@ -108,14 +116,14 @@ export function FailingRotations() {
   });
   if (!error && data.length === 0) return null;
   return (
-    <Panel title="Failed and overdue rotations">
+    <Panel title="Failed, overdue and untested rotations">
       <Failure error={error} />
       <Table
         rows={data}
         empty=""
         columns={{
           Secret: ({ path }) => <SecretLink path={path} />,
-          State: ({ state }) => <Badge tone="warning">{state}</Badge>,
+          State: (rotation) => <RotationState rotation={rotation} />,
           Error: (rotation) => rotation.error,
         }}
       />

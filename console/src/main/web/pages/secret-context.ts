@@ -26,6 +26,10 @@ export function quoted(keys: string[]): string {
   return keys.map((key) => `'${key}'`).join(", ");
 }
 
+export function withWarning(title: string, { warning }: { warning?: string }): Outcome {
+  return { title, warnings: warning ? [sentence(warning)] : [] };
+}
+
 export function saved({ version, warning, lostKeys }: Omit<Schema["WriteSecretAnswer"], "neighbours">): Outcome {
   const lost = lostKeys.length > 0 ? [`It no longer has these keys: ${quoted(lostKeys)}`] : [];
   return { title: `Saved as version ${version}`, warnings: [...(warning ? [sentence(warning)] : []), ...lost] };

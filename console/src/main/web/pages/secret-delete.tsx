@@ -1,7 +1,8 @@
 import { ActionDialog } from "../components/action-dialog";
+import { ConfirmManagedKeys } from "../components/managed-keys";
 import { api, type Schema } from "../lib/api";
 import { DeleteExposure, RollbackExposure } from "./rollback-exposure";
-import type { SecretDialogProps } from "./secret-context";
+import { type SecretDialogProps, withWarning } from "./secret-context";
 
 /** The versions of the latest deletion, newest first. Those that were deleted before it were meant to be gone. */
 export function lastDeleted({ versions }: Schema["SecretDetails"]): number[] {
@@ -13,13 +14,14 @@ export function lastDeleted({ versions }: Schema["SecretDetails"]): number[] {
 
 export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps) {
   const run = async () => {
-    await api.deleteVersions({ path: details.path, all: true, cas: details.currentVersion });
-    onChanged({ title: "Deleted all versions" });
+    const response = await api.deleteVersions({ path: details.path, all: true, cas: details.currentVersion });
+    onChanged(withWarning("Deleted all versions", response));
   };
   return (
     <ActionDialog title="Delete this secret?" submit="Delete secret" danger run={run} onClose={onClose}>
       <p>Clients can no longer read any of its versions. You can undelete them for 30 days.</p>
       <DeleteExposure path={details.path} />
+      <ConfirmManagedKeys keys={details.managedKeys} />
     </ActionDialog>
   );
 }
@@ -28,8 +30,8 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
   const { path, currentVersion } = details;
   const next = details.versions.find((each) => each.state === "live" && each.version !== version)?.version;
   const run = async () => {
-    await api.deleteVersions({ path, versions: [version], cas: currentVersion });
-    onChanged({ title: `Deleted version ${version}` });
+    const response = await api.deleteVersions({ path, versions: [version], cas: currentVersion });
+    onChanged(withWarning(`Deleted version ${version}`, response));
   };
   return (
     <ActionDialog title={`Delete version ${version}?`} submit="Delete version" danger run={run} onClose={onClose}>
@@ -42,6 +44,7 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
       </p>
       {version === currentVersion && <DeleteExposure path={path} />}
       {version === currentVersion && next && <RollbackExposure path={path} version={next} />}
+      {version === currentVersion && <ConfirmManagedKeys keys={details.managedKeys} />}
     </ActionDialog>
   );
 }
@@ -59,13 +62,14 @@ function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps &
   const newest = Math.max(...versions);
   const named = `version${versions.length > 1 ? "s" : ""} ${versions.join(", ")}`;
   const run = async () => {
-    await api.undeleteVersions({ path, versions, cas: currentVersion });
-    onChanged({ title: `Undeleted ${named}` });
+    const response = await api.undeleteVersions({ path, versions, cas: currentVersion });
+    onChanged(withWarning(`Undeleted ${named}`, response));
   };
   return (
     <ActionDialog title={`Undelete ${named}?`} submit="Undelete" run={run} onClose={onClose}>
       <p>Version {newest > currentVersion ? `${newest} becomes` : `${currentVersion} stays`} current.</p>
       {newest > currentVersion && <RollbackExposure path={path} version={newest} />}
+      {newest > currentVersion && <ConfirmManagedKeys keys={details.managedKeys} />}
     </ActionDialog>
   );
 }

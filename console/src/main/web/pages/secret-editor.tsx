@@ -3,11 +3,13 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { EnvFileInput } from "../components/env-file";
 import { Checkbox, Form, Input, TextArea } from "../components/forms";
 import { Heading } from "../components/layout";
+import { ConfirmManagedKeys } from "../components/managed-keys";
 import { Failure, Notice } from "../components/states";
 import { api } from "../lib/api";
 import { loadCapabilities } from "../lib/caller";
 import { isString, type Member, toObject, toText } from "../lib/json";
 import { useAction, useLoad } from "../lib/load";
+import { metadata } from "../lib/move";
 import { checkNewPath } from "../lib/paths";
 import { navigate, type Params, type Route } from "../lib/route";
 import { random } from "../lib/session";
@@ -46,6 +48,7 @@ function toData(rows: Row[]): string {
 
 export function SecretEditor(props: {
   initial: Member[];
+  managedKeys?: string[];
   /** `fields` are the named inputs among the children. */
   save(data: string, fields: Params): Promise<void>;
   onCancel(): void;
@@ -61,6 +64,12 @@ export function SecretEditor(props: {
   const change = (row: Row, changes: Partial<Row>) =>
     setRows(rows.map((each) => (each === row ? { ...row, ...changes } : each)));
   const setValue = (row: Row, changes: Partial<Row>) => change(row, { ...changes, stored: undefined });
+  const isChanged = (key: string) => {
+    const row = rows.find((each) => each.key === key);
+    const old = new Map(props.initial).get(key);
+    // Without initial values, the new version replaces ones that were not read.
+    return props.initial.length === 0 || (row ? old === undefined || row.stored !== old : old !== undefined);
+  };
   const addFromFile = (values?: Map<string, string>) =>
     values &&
     setRows((current) => [
@@ -89,6 +98,7 @@ export function SecretEditor(props: {
         </fieldset>
       ))}
       <EnvFileInput onRead={addFromFile} />
+      <ConfirmManagedKeys keys={props.managedKeys?.filter(isChanged)} />
       <Failure error={action.error} />
       <div class="row">
         <button type="submit" class="primary" aria-disabled={action.busy}>
@@ -112,8 +122,14 @@ export function NewSecretPage({ route }: { route: Route }) {
   const isDenied = useLoad(entered, async (signal) =>
     entered ? !(await loadCapabilities(entered, signal)).may("secret put") : false,
   ).data;
+  const [managed, setManaged] = useState<{ path: string; keys: string[] }>();
   const create = async (data: string) => {
     checkNewPath(path);
+    // A deleted secret keeps its rule.
+    if (managed?.path !== path && (await loadCapabilities(path)).may("secret metadata")) {
+      const { managedKeys: keys, currentVersion } = await metadata(path);
+      if (keys && currentVersion === 0) return setManaged({ path, keys });
+    }
     await api.write(path, data, 0);
     navigate("secret", { path });
   };
@@ -121,7 +137,12 @@ export function NewSecretPage({ route }: { route: Route }) {
     <>
       <Heading title="New secret" />
       <div class="panel">
-        <SecretEditor initial={[]} save={create} onCancel={() => navigate("secrets", { prefix })}>
+        <SecretEditor
+          initial={[]}
+          managedKeys={managed?.path === path ? managed.keys : undefined}
+          save={create}
+          onCancel={() => navigate("secrets", { prefix })}
+        >
           <Input
             label="Path"
             required

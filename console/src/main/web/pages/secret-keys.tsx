@@ -1,9 +1,11 @@
 // Dialogs that change some keys of a secret without reading it.
+
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { EnvFileInput } from "../components/env-file";
 import { Checkbox, Input, TextArea } from "../components/forms";
 import { Badge } from "../components/layout";
+import { ConfirmManagedKeys } from "../components/managed-keys";
 import { Table } from "../components/tables";
 import { api, type Schema } from "../lib/api";
 import { ApiError } from "../lib/http";
@@ -41,8 +43,9 @@ function checkPatchable(json: string): void {
 export function KeyDialog(props: SecretDialogProps & { name?: string }) {
   const { details, name } = props;
   const { path, currentVersion: cas } = details;
+  const [key, setKey] = useState(name ?? "");
   const [value, setValue] = useState("");
-  const run = async ({ key = name ?? "", isJson }: Params) => {
+  const run = async ({ isJson }: Params) => {
     if (name === undefined && keysOf(details).includes(key)) {
       throw new Error(`the key '${key}' exists; cancel, and choose Change next to it`);
     }
@@ -57,7 +60,9 @@ export function KeyDialog(props: SecretDialogProps & { name?: string }) {
   const title = name === undefined ? "Add a key" : `Change '${name}'`;
   return (
     <ActionDialog title={title} submit="Save" run={run} onClose={props.onClose}>
-      {name === undefined && <Input label="Key" name="key" required />}
+      {name === undefined && (
+        <Input label="Key" required value={key} onInput={(event) => setKey(event.currentTarget.value)} />
+      )}
       <TextArea label="New value" required value={value} onInput={(event) => setValue(event.currentTarget.value)} />
       <div class="row">
         <Checkbox label="JSON" name="isJson" />
@@ -66,6 +71,7 @@ export function KeyDialog(props: SecretDialogProps & { name?: string }) {
         </button>
       </div>
       <p class="muted">This writes a new version with the other keys of version {cas}. No value is read.</p>
+      <ConfirmManagedKeys keys={props.details.managedKeys?.filter((each) => each === key)} />
     </ActionDialog>
   );
 }
@@ -76,6 +82,7 @@ export function RemoveKeyDialog(props: SecretDialogProps & { name: string }) {
   return (
     <ActionDialog title={`Remove '${props.name}'?`} submit="Remove key" danger run={run} onClose={props.onClose}>
       <p>This writes a new version with the other keys of version {cas}.</p>
+      <ConfirmManagedKeys keys={props.details.managedKeys?.filter((each) => each === props.name)} />
     </ActionDialog>
   );
 }
@@ -110,6 +117,7 @@ export function ImportDialog(props: SecretDialogProps) {
           columns={{ Key: (key) => <code>{key}</code>, "In the new version": effect }}
         />
       )}
+      <ConfirmManagedKeys keys={props.details.managedKeys?.filter((each) => replace || values?.has(each))} />
     </ActionDialog>
   );
 }

@@ -40,7 +40,7 @@ export function SecretRenewal({ details, capabilities: { may }, onChanged }: Sec
     };
     return (
       <Panel title="New version">
-        <SecretEditor initial={values} save={save} onCancel={close}>
+        <SecretEditor managedKeys={details.managedKeys} initial={values} save={save} onCancel={close}>
           <ValidityFields stored={secret.attributes} />
         </SecretEditor>
       </Panel>

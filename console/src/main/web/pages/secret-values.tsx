@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { focusHeading, Panel } from "../components/layout";
+import { Badge, focusHeading, Panel } from "../components/layout";
 import { Failure } from "../components/states";
 import { Table } from "../components/tables";
 import { Hidden, RowButton } from "../components/values";
@@ -32,7 +32,7 @@ export function SecretValues(props: Props) {
     };
     return (
       <Panel title="New version">
-        <SecretEditor initial={edited.values} onCancel={close} save={save} />
+        <SecretEditor managedKeys={details.managedKeys} initial={edited.values} onCancel={close} save={save} />
       </Panel>
     );
   }
@@ -118,7 +118,11 @@ function Values(props: Props & { onEdit(values: Member[]): void; onChange(change
         rows={all ? [...shown.keys()] : keysOf(details, version)}
         empty={all ? "This version has no values." : version ? "No keys are visible." : "There is no current version."}
         columns={{
-          Key: (key) => <code>{key}</code>,
+          Key: (key) => (
+            <>
+              <code>{key}</code> {details.managedKeys?.includes(key) && <Badge>managed</Badge>}
+            </>
+          ),
           Value: (key) => <Hidden json={shown.get(key)} />,
           ...((mayRead || mayWrite) && { Actions: keyActions }),
         }}

@@ -2,6 +2,7 @@ import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
+import { ConfirmManagedKeys } from "../components/managed-keys";
 import { Table } from "../components/tables";
 import { Identity, RowButton, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
@@ -72,6 +73,7 @@ function Rollback({ details, version, onChanged, onClose }: SecretDialogProps & 
     <ActionDialog title={`Roll back to version ${version}?`} submit="Roll back" run={run} onClose={onClose}>
       <p>This writes its values as a new version. They are not shown, but the audit log records that you read them.</p>
       <RollbackExposure path={path} version={version} />
+      <ConfirmManagedKeys keys={details.managedKeys} />
     </ActionDialog>
   );
 }

@@ -10,6 +10,7 @@ import { href, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 import { invalidity } from "../lib/validity";
+import { RuleDialog } from "./rotation-rule";
 import { Readers, WhoCan } from "./secret-access";
 import type { Outcome, SecretDialogProps, SecretProps } from "./secret-context";
 import { DeleteSecret, lastDeleted, UndeleteSecret } from "./secret-delete";
@@ -118,6 +119,11 @@ function Actions(secret: SecretProps) {
   const offered = (
     [
       ["Import .env", ImportDialog, may("secret put")],
+      [
+        "Add rotation rule",
+        RuleDialog,
+        isLive && may("secret terms") && !secret.details.rotation && secret.details.attributes?.type !== "workload",
+      ],
       ["Move", MoveDialog, isLive && may("secret get") && may("secret delete")],
       ["Delete", DeleteSecret, isLive && may("secret delete")],
       ["Undelete", UndeleteSecret, !isLive && may("secret undelete") && lastDeleted(secret.details).length > 0],

@@ -112,7 +112,11 @@ function Names({ params }: { params: Params }) {
             {showSpaces(path.slice(prefix.length) || path)}
           </a>
         ),
-        Kind: (name) => (name.folder ? "Folder" : name.deleted ? <Badge tone="warning">deleted</Badge> : "Secret"),
+        Kind: (name) => {
+          if (name.folder) return "Folder";
+          if (name.deleted) return <Badge tone="warning">deleted</Badge>;
+          return <>Secret {name.summary?.managed && <Badge>managed</Badge>}</>;
+        },
         Version: ({ summary }) => summary?.version,
         "Updated (UTC)": ({ summary }) => summary && <Time value={summary.lastUpdated} />,
         "Expires (UTC)": ({ summary }) => summary && <Expiry time={summary.expiryTime} asOf={asOf} />,
