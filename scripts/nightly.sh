@@ -87,9 +87,11 @@ with_mysql() {
   local directory=$root/target/tools/mysql
   if [ "$(id -u)" = 0 ]; then
     install_debian_packages mariadb-server-core mariadb-client-core
+    # For its password validation plugin.
+    unpack_debian_package mariadb-server
     [ -x "$directory/bin/mysqld" ] || micromamba create -q -y -p "$directory" -c conda-forge mysql-server
   fi
-  SPIKE_TEST_MYSQLD=$directory/bin/mysqld "$@"
+  SPIKE_TEST_MYSQLD=$directory/bin/mysqld SPIKE_TEST_MARIADB_PLUGINS=$root/target/tools/mariadb-server/usr/lib/mysql/plugin "$@"
 }
 
 # Uses the files of the step release, or else the image of the step image, if those ran.

@@ -14,6 +14,14 @@ install_debian_packages() {
   DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}"
 }
 
+# Unpacks package $1 into $tools/$1, because installing it would start a service.
+unpack_debian_package() {
+  [ ! -d "$tools/$1/usr" ] || return 0
+  mkdir -p "$tools/$1"
+  apt-get update -q
+  (cd "$tools/$1" && apt-get download -q "$1" && dpkg-deb -x "$1"_*.deb . && rm "$1"_*.deb)
+}
+
 # Installs program $1 from package $2. Debian has no Vault, MinIO or Kubernetes server, and its etcd package starts a service.
 install_conda_package() {
   ! command -v "$1" > /dev/null || return 0
@@ -37,6 +45,11 @@ if [ ! -x "$(pg_config --bindir 2> /dev/null)/initdb" ]; then
   [ -x /opt/spike-test-postgresql/bin/initdb ] || micromamba create -q -y -p /opt/spike-test-postgresql -c conda-forge postgresql=15
   ln -sf /opt/spike-test-postgresql/bin/pg_config "$tools/bin"
 fi
+if ! command -v pgbouncer > /dev/null; then
+  unpack_debian_package pgbouncer
+  ln -sf "$tools/pgbouncer/usr/sbin/pgbouncer" "$tools/bin"
+fi
+pgbouncer --version > /dev/null 2>&1 || install_debian_packages libc-ares2 libevent-2.1-7
 # Debian 12's Node.js is too old for Playwright.
 if ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' 2> /dev/null; then
   [ -x "$tools/nodejs/bin/node" ] || micromamba create -q -y -p "$tools/nodejs" -c conda-forge nodejs=20

@@ -72,8 +72,10 @@ admin << EOF
 create user rotator createrole password '$admin_password';
 create user shop_a in role shop password '$password';
 create user shop_b in role shop;
+alter role shop_a set role shop;
+alter role shop_b set role shop;
+grant shop_a, shop_b to rotator with admin option;
 EOF
-[ "$(admin -c 'show server_version_num')" -lt 160000 ] || admin -c 'grant shop_a, shop_b to rotator with admin option'
 
 jdbc=jdbc:postgresql://127.0.0.1:$PGPORT/postgres
 secret=tenants/acme/db

@@ -41,7 +41,7 @@ final class StandalonePrograms {
             spike sync --cluster prod --bindings web=acme,shop=acme --namespace spike"""),
       new Program("rotator", "io.spike.rotator.RotatorMain", """
           Run the controller that rotates secrets by their rules.
-          'spike rotator --help' lists the settings.
+          'spike rotator --help' lists the settings. 'spike rotator check' tests the targets without changing them.
           Example:
             spike rotator --targets targets.yaml"""));
 

@@ -79,6 +79,14 @@ public final class ExternalTls {
     }
   }
 
+  /** The system's CA bundle, for a library that takes a file. {@code SSL_CERT_FILE} overrides its location. */
+  public static Optional<Path> systemBundle(Map<String, String> environment) {
+    String named = environment.getOrDefault(BUNDLE_VARIABLE, "");
+    return named.isEmpty()
+        ? SYSTEM_BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst()
+        : Optional.of(Path.of(named));
+  }
+
   private static List<X509Certificate> systemAuthorities(Map<String, String> environment)
       throws IOException, GeneralSecurityException {
     List<X509Certificate> authorities = new ArrayList<>(
@@ -87,10 +95,7 @@ public final class ExternalTls {
     if (System.getProperty("javax.net.ssl.trustStore") != null) {
       return authorities;
     }
-    String named = environment.getOrDefault(BUNDLE_VARIABLE, "");
-    Optional<Path> bundle = named.isEmpty()
-        ? SYSTEM_BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst()
-        : Optional.of(Path.of(named));
+    Optional<Path> bundle = systemBundle(environment);
     if (bundle.isPresent()) {
       authorities.addAll(PemFiles.certificates(bundle.get()));
     }

@@ -2,9 +2,14 @@ package io.spike.rotator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.Printable;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,40 +21,100 @@ import org.slf4j.LoggerFactory;
 final class DatabaseAdmin implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseAdmin.class);
+  private static final int MAX_LOCK_ATTEMPTS = 1000;
+  /** Leaves room for the next step in a rule's status. */
+  private static final int MAX_PROBLEM_LENGTH = 200;
 
   private final TargetConfig.OfDatabase config;
   private final Connection session;
+  private final Values credential;
+  private final AdminSql server;
+  private final List<String> accessWarnings = new ArrayList<>();
 
-  /** @param isComplete the user is known to have no other password, and no connection from before */
+  /**
+   * @param isComplete the user is known to have no other password, and no connection to the database from before
+   * @param warnings what could not be done, such as ending the clients of a pooler
+   */
   record Reset(boolean isComplete, List<String> warnings) {}
 
-  private DatabaseAdmin(TargetConfig.OfDatabase config, Connection session) {
+  private DatabaseAdmin(TargetConfig.OfDatabase config, Connection session, Values credential) throws SQLException {
+    this.credential = credential;
     this.config = config;
     this.session = session;
+    this.server = config.database().adminSql(session, config.directRoute());
   }
 
   /** @param admins the administrator's credentials; the first that works is used */
   static DatabaseAdmin open(TargetConfig.OfDatabase config, String path, List<Values> admins) throws RotationException {
-    DatabaseAdmin admin = new DatabaseAdmin(config, connect(config, admins));
+    List<String> users = Objects.requireNonNull(config.usersByPath().get(path));
+    Connection session = connect(config, admins);
     try {
-      if (!config.database().tryLock(admin.session, lockKey(path))) {
-        admin.close();
-        throw new RotationException.BusyException();
-      }
+      DatabaseAdmin admin = new DatabaseAdmin(config, session, admins.getFirst());
+      // The users of the administrator's own secret are other controllers.
+      admin.lock(lockKey(path), path.equals(config.admin()) ? List.of() : users);
+      admin.resumeSuspended(users);
+      admin.server.requireConfidentiality();
       return admin;
     } catch (SQLException e) {
-      admin.close();
-      throw failure("cannot take the database lock", e, "");
+      close(session);
+      throw failure("cannot use the database", e, "");
+    } catch (RotationException | RuntimeException e) {
+      close(session);
+      throw e;
     }
   }
 
-  private static Connection connect(TargetConfig.OfDatabase config, List<Values> admins) throws RotationException {
+  /** Every user can take the lock, which must not let one put off its own revocation. */
+  private void lock(long key, List<String> users) throws SQLException, RotationException {
+    for (int attempt = 0; !server.tryLock(key); attempt++) {
+      List<String> holders = lockHoldersAmong(users, key);
+      if (holders.isEmpty()) {
+        // The holder may just have ended.
+        if (server.tryLock(key)) {
+          return;
+        }
+        throw new RotationException.BusyException();
+      }
+      if (attempt == MAX_LOCK_ATTEMPTS) {
+        throw new RotationException("one of the secret's users keeps taking the controller's lock; disable that user");
+      }
+      for (String id : holders) {
+        server.endConnection(id);
+      }
+    }
+  }
+
+  private List<String> lockHoldersAmong(List<String> users, long key) throws SQLException {
+    List<String> connections = new ArrayList<>();
+    try {
+      for (String user : users) {
+        connections.addAll(server.isSelf(user) ? List.of() : server.connections(user));
+      }
+      connections.retainAll(server.lockHolders(key));
+      return connections;
+    } catch (AdminSql.MissingPrivilegeException _) {
+      return List.of();
+    }
+  }
+
+  /** Undoes what a controller left when it crashed in a revocation. */
+  private void resumeSuspended(List<String> users) throws SQLException {
+    try {
+      for (String user : users) {
+        new PasswordReset(server, user, true).resume();
+      }
+    } catch (AdminSql.MissingPrivilegeException _) {
+      // Then it cannot have suspended anyone.
+    }
+  }
+
+  static Connection connect(TargetConfig.OfDatabase config, List<Values> admins) throws RotationException {
     Values admin = admins.getFirst();
     if (admin.get("username").isEmpty() || admin.get("password").isEmpty()) {
       throw new RotationException("the target's admin secret needs the keys username and password");
     }
     try {
-      return config.database().connect(config.url(), admin.get("username"), admin.get("password"));
+      return config.database().connect(config.directRoute(), admin.get("username"), admin.get("password"));
     } catch (SQLException e) {
       if (admins.size() > 1) {
         return connect(config, admins.subList(1, admins.size()));
@@ -58,24 +123,73 @@ final class DatabaseAdmin implements AutoCloseable {
     }
   }
 
-  private static long lockKey(String path) {
+  static long lockKey(String path) {
     return UUID.nameUUIDFromBytes(path.getBytes(UTF_8)).getLeastSignificantBits();
   }
 
+  /** A password that passes the server's validation. */
   String newPassword(long length) throws RotationException {
-    return Values.randomText(length);
+    return passwordPolicy().generate(length);
   }
 
-  void requireSameAccess(String current, String next) throws RotationException {}
+  /** Whether a password that was generated earlier still passes. */
+  boolean isValidPassword(String password) throws RotationException {
+    return passwordPolicy().isMetBy(password);
+  }
 
+  private PasswordPolicy passwordPolicy() throws RotationException {
+    try {
+      return config.symbols() ? server.passwordPolicy().withSymbol() : server.passwordPolicy();
+    } catch (SQLException e) {
+      throw failure("cannot read the server's password policy", e, "");
+    }
+  }
+
+  /** Fails if {@code next} lacks what {@code current} has. If that cannot be read, {@link #reset} has a warning. */
+  void requireSameAccess(String current, String next) throws RotationException {
+    try {
+      List<Problem> problems = current.equals(next) ? List.of() : server.missingAccess(current, next);
+      if (!problems.isEmpty()) {
+        String first = Printable.line(problems.getFirst().description());
+        throw new RotationException("switching to " + next + " would cost the application access: "
+            + first.substring(0, Math.min(first.length(), MAX_PROBLEM_LENGTH))
+            + "; 'spike rotator check' prints the repair");
+      }
+    } catch (AdminSql.MissingPrivilegeException e) {
+      accessWarnings.add(Database.describe(e, ""));
+    } catch (SQLException e) {
+      throw failure("cannot compare the access of " + current + " and " + next, e, "");
+    }
+  }
+
+  /**
+   * Sets the password, and discards a retained one.
+   *
+   * @param endConnections false to only count the user's connections
+   */
   Reset reset(String user, String password, boolean endConnections) throws RotationException {
-    setPassword(user, password);
-    return new Reset(false, List.of());
+    PasswordReset reset = new PasswordReset(server, user, endConnections);
+    try {
+      Set<String> warnings = new LinkedHashSet<>(accessWarnings);
+      boolean isComplete = reset.run(password, () -> {
+        if (endConnections && config.hasProxy()
+            && !new PgBouncer(config, credential).endClients(user)) {
+          warnings.add(
+              "cannot end the clients of " + user + " at the pooler in testUrl, which could restore the old password;"
+                  + " close them there, and with PgBouncer add the administrator to admin_users");
+        }
+      });
+      warnings.addAll(reset.warnings());
+      return new Reset(isComplete && (endConnections || !config.hasProxy()), List.copyOf(warnings));
+    } catch (SQLException e) {
+      throw failure("cannot change the password of " + user, e, password);
+    }
   }
 
+  /** Only for a rollback. */
   void setPassword(String user, String password) throws RotationException {
     try {
-      config.database().setPassword(session, user, password);
+      server.setPassword(user, password);
     } catch (SQLException e) {
       throw failure("cannot change the password of " + user, e, password);
     }
@@ -87,6 +201,10 @@ final class DatabaseAdmin implements AutoCloseable {
 
   @Override
   public void close() {
+    close(session);
+  }
+
+  private static void close(Connection session) {
     try {
       session.close();
     } catch (SQLException e) {

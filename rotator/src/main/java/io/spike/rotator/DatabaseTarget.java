@@ -33,7 +33,8 @@ final class DatabaseTarget implements Target {
     this.rotation = rotation;
     if (!rotation.path().equals(config.admin())
         && accounts.users().stream().map(accounts::loginName).anyMatch(admins.getFirst().get("username")::equals)) {
-      throw new RotationException("the target lists its own administrator as this secret's user; correct its configuration");
+      throw new RotationException(
+          "the target lists its own administrator as this secret's user; correct its configuration");
     }
     this.admin = DatabaseAdmin.open(config, rotation.path(), admins);
   }
@@ -60,7 +61,8 @@ final class DatabaseTarget implements Target {
     String named = accounts.requireUser(current);
     // After a rollback to a dead password, running applications still use the other user.
     List<String> working = credentials.replaced().stream().filter(each -> each.state() == State.WORKING)
-        .sorted(Comparator.comparingLong(PublishedCredential::lastVersion)).map(PublishedCredential::user).filter(accounts.users()::contains).toList();
+        .sorted(Comparator.comparingLong(PublishedCredential::lastVersion)).map(PublishedCredential::user)
+        .filter(accounts.users()::contains).toList();
     String inUse = credentials.isRejected(current) && !working.isEmpty() ? working.getLast() : named;
     String next = otherThan(inUse);
     try {
@@ -80,12 +82,13 @@ final class DatabaseTarget implements Target {
   @Override
   public Values create(Values current, Values generated, CredentialList credentials) throws RotationException {
     RotationRule rule = rotation.rule();
-    return new Values(Map.of(rule.userKey(), accounts.loginName(nextUser(current, credentials)), rule.keys().getFirst(), admin.newPassword(rule.length())));
+    return new Values(Map.of(rule.userKey(), accounts.loginName(nextUser(current, credentials)), rule.keys().getFirst(),
+        admin.newPassword(rule.length())));
   }
 
   @Override
   public boolean accepts(Values pending) throws RotationException {
-    return !accounts.userOf(pending).isEmpty();
+    return !accounts.userOf(pending).isEmpty() && admin.isValidPassword(accounts.passwordOf(pending));
   }
 
   @Override
@@ -135,7 +138,8 @@ final class DatabaseTarget implements Target {
     test(pending, pending);
     confirmReset(accounts.userOf(pending), accounts.passwordOf(pending), credentials);
     credentials.replaced().stream().filter(each -> !accounts.users().contains(each.user()))
-        .forEach(each -> warnings.add("the target does not list the user of " + each.label() + "; " + RotationException.REVOKE_BY_HAND));
+        .forEach(each -> warnings
+            .add("the target does not list the user of " + each.label() + "; " + RotationException.REVOKE_BY_HAND));
   }
 
   private void confirmReset(String user, String password, CredentialList credentials) {
@@ -148,9 +152,11 @@ final class DatabaseTarget implements Target {
       switch (login.outcome()) {
         case ACCEPTED -> {
           credentials.mark(each, State.WORKING);
-          warnings.add("an old password of " + user + " still logs in; check the server's authentication method, and any connection pooler");
+          warnings.add("an old password of " + user
+              + " still logs in; check the server's authentication method, and any connection pooler");
         }
-        case UNREACHABLE -> warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
+        case UNREACHABLE ->
+          warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
         case REJECTED -> credentials.mark(each, completelyReset.contains(user)
             ? State.REVOKED
             : old.isPresent() || !each.mayLogIn() ? State.REJECTED : State.UNTESTED);
@@ -161,12 +167,12 @@ final class DatabaseTarget implements Target {
   /** The first login proves the reset, and both clear the server's count of failures, so that no account is locked. */
   private Login tryBetweenLogins(String user, String password, String old) {
     DatabaseLogins logins = accounts.logins();
-    Login proof = logins.tryPublished(user, password);
+    Login proof = logins.tryDirect(user, password);
     if (proof.outcome() != Login.Outcome.ACCEPTED) {
       return new Login(Login.Outcome.UNREACHABLE, "its new one does not log in (" + proof.error() + ")");
     }
     Login result = logins.tryReplaced(user, old);
-    logins.tryPublished(user, password);
+    logins.tryDirect(user, password);
     return result;
   }
 

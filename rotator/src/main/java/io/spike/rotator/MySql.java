@@ -1,19 +1,31 @@
 package io.spike.rotator;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.spike.identity.ExternalTls;
+import java.io.IOException;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HexFormat;
+import java.util.Base64;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.export.SslMode;
+import org.mariadb.jdbc.util.constants.Capabilities;
 
 /** MariaDB and MySQL. A user is {@code NAME@HOST}, or a name for the host {@code %}. */
 final class MySql implements Database {
+
+  static final String VERIFY_PARAMETER = "sslMode=verify-full";
+
+  private static final Pattern CHOSEN_ENCRYPTION = Pattern.compile("(?i)[?&(](sslMode|useSsl|serverRsaPublicKeyFile)=");
+  private static final Set<Integer> ACCESS_DENIED = Set.of(1045, 1698);
 
   @Override
   public String urlPrefix() {
@@ -27,53 +39,98 @@ final class MySql implements Database {
 
   @Override
   public String loginName(String user) {
+    return name(user);
+  }
+
+  static String name(String user) {
     return user.contains("@") ? user.substring(0, user.lastIndexOf('@')) : user;
   }
 
-  private static String host(String user) {
+  static String host(String user) {
     return user.contains("@") ? user.substring(user.lastIndexOf('@') + 1) : "%";
   }
 
   @Override
-  public Connection connect(String url, String loginName, String password) throws SQLException {
+  public Connection connect(DatabaseUrl url, String loginName, String password) throws SQLException {
     Properties properties = Database.credentials(loginName, password);
     properties.setProperty("connectTimeout", "10000");
     properties.setProperty("socketTimeout", "60000");
     // Otherwise the server could request any file of this machine.
     properties.setProperty("allowLocalInfile", "false");
-    return Objects.requireNonNull(new Driver().connect(url, properties));
+    Configuration given = Configuration.parse(url.text());
+    if (isVerified(url) && given.serverSslCert() == null && given.trustStore() == null
+        && given.fallbackToSystemTrustStore()) {
+      properties.setProperty("serverSslCert", systemAuthorities());
+    }
+    // The driver has no mode that prefers TLS, which is the default of MySQL's own clients.
+    if (!CHOSEN_ENCRYPTION.matcher(url.text()).find()) {
+      try {
+        return open(url.withParameter("sslMode=trust"), properties);
+      } catch (SQLException e) {
+        if (!isTlsUnavailable(e)) {
+          throw e;
+        }
+      }
+    }
+    // The driver itself refuses to log in with a password as text without TLS.
+    return open(url.text(), properties);
+  }
+
+  /** Never uses the driver's pool, whose connections would prove nothing about a password. */
+  private static Connection open(String url, Properties properties) throws SQLException {
+    // Parsing adds the URL's parameters to the properties.
+    return Driver.connect(Configuration.parse(url, (Properties) properties.clone()));
+  }
+
+  private static boolean isTlsUnavailable(SQLException failure) {
+    return String.valueOf(failure.getMessage()).contains("ssl not enabled in the server")
+        || failure.getCause() instanceof SSLHandshakeException;
+  }
+
+  /** As PEM text. The driver would use only the JVM's trust store, which is empty in the packaged runtime. */
+  private static String systemAuthorities() throws SQLException {
+    try {
+      X509TrustManager trust = (X509TrustManager) ExternalTls.trustManagers(null, System.getenv())[0];
+      StringBuilder pem = new StringBuilder();
+      for (X509Certificate authority : trust.getAcceptedIssuers()) {
+        pem.append("-----BEGIN CERTIFICATE-----\n")
+            .append(Base64.getMimeEncoder().encodeToString(authority.getEncoded()))
+            .append("\n-----END CERTIFICATE-----\n");
+      }
+      return pem.toString();
+    } catch (IOException | CertificateEncodingException e) {
+      throw new SQLException(e.getMessage(), e);
+    }
+  }
+
+  /** A server or account that requires TLS refuses other logins as if the password were wrong. */
+  @Override
+  public DatabaseUrl forReplacedPassword(DatabaseUrl url) {
+    return new DatabaseUrl(url.text().replaceAll("(?i)(?<=[?&])(sslMode|useSsl)=(disabled?|false|0)(&|$)", ""),
+        url.cleartext());
   }
 
   @Override
   public boolean isWrongPassword(SQLException failure) {
-    return failure.getErrorCode() == 1045;
+    return ACCESS_DENIED.contains(failure.getErrorCode());
   }
 
   @Override
-  public boolean tryLock(Connection session, long key) throws SQLException {
-    Database.execute(session, "set session wait_timeout = " + IDLE_TIMEOUT_SECONDS);
-    return Database.isTrue(session, "select get_lock(?, 0)", "spike-rotator-" + Long.toHexString(key));
+  public boolean isVerified(DatabaseUrl url) throws SQLException {
+    Configuration given = Configuration.parse(url.text());
+    return given.addresses().stream().map(host -> Objects.requireNonNullElse(host.sslMode, given.sslMode()))
+        .allMatch(mode -> mode == SslMode.VERIFY_CA || mode == SslMode.VERIFY_FULL);
   }
 
-  /** MariaDB logs statements as they are, so it gets a hash. MySQL removes passwords from its logs by default. */
   @Override
-  public void setPassword(Connection session, String user, String password) throws SQLException {
-    if (Database.isTrue(session, "select version() like '%MariaDB%'")) {
-      // Unlike ALTER USER, this fails for a user of another plugin, instead of switching it to this weaker one.
-      Database.execute(session, "set password for ?@? = ?", loginName(user), host(user), nativeHash(password));
-    } else if (Database.isTrue(session, "select @@log_raw")) {
-      throw new SQLException("the server would log the password; turn off its log_raw setting");
-    } else {
-      Database.execute(session, "alter user ?@? identified by ?", loginName(user), host(user), password);
-    }
+  public String verifyParameter() {
+    return VERIFY_PARAMETER;
   }
 
-  private static String nativeHash(String password) {
-    try {
-      MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
-      return "*" + HexFormat.of().withUpperCase().formatHex(sha1.digest(sha1.digest(password.getBytes(UTF_8))));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+  @Override
+  public AdminSql adminSql(Connection session, DatabaseUrl url) throws SQLException {
+    boolean isEncrypted = session.unwrap(org.mariadb.jdbc.Connection.class).getContext()
+        .hasClientCapability(Capabilities.SSL);
+    return new MySqlAdminSql(session, isEncrypted || url.isCleartextAllowed());
   }
 }

@@ -28,7 +28,14 @@ public final class RotatorMain extends ServerProcess<RotatorSettings> {
 
   /** Runs until SIGTERM, see {@link ServerProcess#run}. */
   public static void main(String[] arguments) {
+    List<String> words = List.of(arguments);
+    if (words.indexOf("check") == 0) {
+      System.exit(CheckCommand.run(words.subList(1, words.size()), System.getenv()));
+    }
     new RotatorMain().run(arguments);
+    if (words.contains("--help") || words.contains("-h")) {
+      System.out.print("\n" + CheckCommand.HELP);
+    }
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.spike.rotator;
 
-import java.util.regex.Pattern;
 import io.spike.api.GoDuration;
 import io.spike.api.RotationRule;
 import io.spike.api.Validation;
@@ -73,14 +72,16 @@ final class TargetsFile {
 
   private static TargetConfig database(String name, Map<String, Object> fields, Database database)
       throws ConfigException {
-    requireOnly(fields, name, "kind", "url", "admin", "secrets");
-    String url = text(fields.get("url"), name + ".url");
-    if (!url.startsWith(database.urlPrefix())) {
-      throw new ConfigException(name + ".url must start with " + database.urlPrefix());
+    requireOnly(fields, name, "kind", "url", "testUrl", "allowCleartext", "symbols", "admin", "secrets");
+    String url = url(fields.get("url"), name + ".url", database);
+    String testUrl = fields.containsKey("testUrl") ? url(fields.get("testUrl"), name + ".testUrl", database) : "";
+    DatabaseUrl.Cleartext cleartext = DatabaseUrl.Cleartext.ON_LOOPBACK;
+    if (fields.containsKey("allowCleartext")) {
+      cleartext = isTrue(fields.get("allowCleartext"), name + ".allowCleartext")
+          ? DatabaseUrl.Cleartext.ALWAYS
+          : DatabaseUrl.Cleartext.NEVER;
     }
-    if (CREDENTIAL_IN_URL.matcher(url).find()) {
-      throw new ConfigException(name + ".url must not contain a user or password; store them in the admin secret");
-    }
+    boolean symbols = isTrue(fields.getOrDefault("symbols", false), name + ".symbols");
     String admin = path(text(fields.get("admin"), name + ".admin"), name + ".admin");
     Map<String, List<String>> usersByPath = new TreeMap<>();
     for (Map.Entry<String, Object> secret : map(fields.get("secrets"), name + ".secrets").entrySet()) {
@@ -97,7 +98,25 @@ final class TargetsFile {
       }
       usersByPath.put(path(secret.getKey(), where), users);
     }
-    return new TargetConfig.OfDatabase(database, url, admin, usersByPath);
+    return new TargetConfig.OfDatabase(database, url, testUrl, cleartext, symbols, admin, usersByPath);
+  }
+
+  private static String url(@Nullable Object value, String where, Database database) throws ConfigException {
+    String url = text(value, where);
+    if (!url.startsWith(database.urlPrefix())) {
+      throw new ConfigException(where + " must start with " + database.urlPrefix());
+    }
+    if (CREDENTIAL_IN_URL.matcher(url).find()) {
+      throw new ConfigException(where + " must not contain a user or password; store them in the admin secret");
+    }
+    return url;
+  }
+
+  private static boolean isTrue(@Nullable Object value, String where) throws ConfigException {
+    if (!(value instanceof Boolean flag)) {
+      throw new ConfigException(where + " must be true or false, without quotes");
+    }
+    return flag;
   }
 
   private static TargetConfig program(String name, Map<String, Object> fields) throws ConfigException {
@@ -131,7 +150,7 @@ final class TargetsFile {
     Map<List<String>, String> pathByUser = new HashMap<>();
     for (TargetConfig target : targets) {
       if (target instanceof TargetConfig.OfDatabase database) {
-        String server = database.url().substring(database.database().urlPrefix().length()).split("[/?]", -1)[0];
+        String server = database.directRoute().servers();
         for (Map.Entry<String, List<String>> secret : database.usersByPath().entrySet()) {
           for (String user : secret.getValue()) {
             String other = pathByUser.put(List.of(server, user), secret.getKey());

@@ -12,7 +12,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule IS_AN_ORDINARY_CLIENT = classes().should().onlyDependOnClassesThat().resideInAnyPackage(
-      "java..",
+      "java..", "javax.net.ssl",
       "org.jspecify..", "org.slf4j..", "org.eclipse.jetty..", "io.prometheus..", "org.postgresql..", "org.mariadb..",
       "org.snakeyaml..", "io.spike.rotator..",
       "io.spike.client",

@@ -40,6 +40,8 @@ class TargetsFileTest {
       admin:        | admim:                                  | unknown field 'admim'
       //db/shop     | //db/shop?password=hunter2              | must not contain a user or password
       jdbc:postgres | jdbc:h2:postgres                        | must start with jdbc:postgresql://
+      admin:        | testUrl: jdbc:postgresql://pool/shop?password=hunter2\\n    admin: | testUrl must not contain
+      admin:        | allowCleartext: no\\n    admin:        | allowCleartext must be true or false
       shop_b]       | shop_b, shop_c]                         | one user, or two
       shop_b]       | shop_b]\\n      web/db: [shop_b]       | listed for both shop/db and web/db
       shop_b]       | shop_b]\\n      shop/db: [other]       | line 8

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import org.awaitility.Awaitility;
 final class TestDatabase implements AutoCloseable {
 
   static final String ADMIN_PASSWORD = "admin-password";
+  /** Files in the home of a strict server. */
+  static final String CERTIFICATE = "server.pem";
+  static final String KEY = "server.key";
 
   final Database database;
   final String kind;
@@ -42,6 +46,20 @@ final class TestDatabase implements AutoCloseable {
   }
 
   static TestDatabase postgreSql(Path home, int port) throws IOException, InterruptedException {
+    return postgreSql(home, port, "", List.of());
+  }
+
+  /** Requires TLS, except of the user {@code plain}, whose logins send the password as text. */
+  static TestDatabase strictPostgreSql(Path home, int port) throws IOException, InterruptedException {
+    createCertificate(home);
+    Path hba = Files.writeString(home.resolve("hba.conf"),
+        "host all plain 127.0.0.1/32 password\nhostssl all all 127.0.0.1/32 scram-sha-256\n");
+    return postgreSql(home, port, "?sslmode=verify-full&sslrootcert=" + home.resolve(CERTIFICATE), List.of("--ssl=on",
+        "--ssl_cert_file=" + home.resolve(CERTIFICATE), "--ssl_key_file=" + home.resolve(KEY), "--hba_file=" + hba));
+  }
+
+  private static TestDatabase postgreSql(Path home, int port, String parameters, List<String> options)
+      throws IOException, InterruptedException {
     Prerequisites.requireCommand("PostgreSQL", "pg_config", "--bindir");
     String bin = run(home, List.of("pg_config", "--bindir")).strip();
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -51,13 +69,39 @@ final class TestDatabase implements AutoCloseable {
     List<String> command = unprivileged(bin + "/postgres", "-D", "data", "-h", "127.0.0.1", "-p",
         Integer.toString(port),
         "-k", "", "-c", "log_statement=all", "-c", "fsync=off");
-    return new TestDatabase(new PostgreSql(), "postgresql", "jdbc:postgresql://127.0.0.1:" + port + "/postgres",
+    return new TestDatabase(new PostgreSql(), "postgresql",
+        "jdbc:postgresql://127.0.0.1:" + port + "/postgres" + parameters,
         home.resolve(Path.of(command.getFirst()).getFileName() + ".out"),
-        ExternalServer.start(home, port, command.toArray(String[]::new)));
+        ExternalServer.start(home, port, Stream.concat(command.stream(), options.stream()).toArray(String[]::new)));
   }
 
   /** @param program {@code mariadbd}, or the path of MySQL's {@code mysqld} */
   static TestDatabase mySql(Path home, int port, String program) throws IOException, InterruptedException {
+    return mySql(home, port, program, "?allowPublicKeyRetrieval=true", List.of());
+  }
+
+  /** Requires TLS, and validates passwords. MariaDB then logs no statements. */
+  static TestDatabase strictMySql(Path home, int port, String program)
+      throws IOException, InterruptedException, SQLException {
+    createCertificate(home);
+    boolean isMariaDb = program.equals("mariadbd");
+    List<String> options = new ArrayList<>(List.of("--ssl-cert=" + home.resolve(CERTIFICATE),
+        "--ssl-key=" + home.resolve(KEY), "--require-secure-transport"));
+    if (isMariaDb) {
+      String plugins = System.getenv().getOrDefault("SPIKE_TEST_MARIADB_PLUGINS", "/usr/lib/mysql/plugin");
+      Prerequisites.require(Files.exists(Path.of(plugins, "simple_password_check.so")), "MariaDB's plugins");
+      options.addAll(List.of("--plugin-dir=" + plugins, "--general-log=0"));
+    }
+    TestDatabase started = mySql(home, port, program, "?sslMode=verify-full&serverSslCert=" + home.resolve(CERTIFICATE),
+        options);
+    started.execute(isMariaDb
+        ? "install soname 'simple_password_check'"
+        : "install component 'file://component_validate_password'");
+    return started;
+  }
+
+  private static TestDatabase mySql(Path home, int port, String program, String parameters, List<String> options)
+      throws IOException, InterruptedException {
     Prerequisites.requireCommand(program, program, "--version");
     List<String> common = List.of("--no-defaults", "--user=" + System.getProperty("user.name"),
         "--datadir=" + home.resolve("data"));
@@ -69,10 +113,19 @@ final class TestDatabase implements AutoCloseable {
     Path log = home.resolve("statements.log");
     ExternalServer server = ExternalServer.start(home, port, Duration.ofMinutes(2), Stream.of(List.of(program), common,
         List.of("--bind-address=127.0.0.1", "--port=" + port, "--socket=" + home.resolve("socket"), "--loose-mysqlx=0",
-            "--init-file=" + init, "--general-log", "--general-log-file=" + log))
+            "--init-file=" + init, "--general-log", "--general-log-file=" + log),
+        options)
         .flatMap(List::stream).toArray(String[]::new));
     return new TestDatabase(new MySql(), "mysql",
-        "jdbc:mariadb://127.0.0.1:" + port + "/?allowPublicKeyRetrieval=true", log, server);
+        "jdbc:mariadb://127.0.0.1:" + port + "/" + parameters, log, server);
+  }
+
+  private static void createCertificate(Path home) throws IOException, InterruptedException {
+    Prerequisites.requireCommand("OpenSSL", "openssl", "req", "-help");
+    Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
+    run(home,
+        unprivileged("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=database", "-addext",
+            "subjectAltName=IP:127.0.0.1", "-keyout", KEY, "-out", CERTIFICATE));
   }
 
   /** PostgreSQL refuses to run as root. */
@@ -82,7 +135,7 @@ final class TestDatabase implements AutoCloseable {
         : Stream.empty(), Stream.of(command)).toList();
   }
 
-  private static String run(Path home, List<String> command) throws IOException, InterruptedException {
+  static String run(Path home, List<String> command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();

@@ -1,0 +1,77 @@
+package io.spike.rotator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+/** What holds for MySQL and MariaDB, with password validation. */
+abstract class MySqlAdminCases extends DatabaseAdminCases {
+
+  abstract String defaultRoleSql(String role, String user);
+
+  /** The setting with which the server logs passwords. */
+  abstract String logSetting();
+
+  @Override
+  String disableSql(String user) {
+    return "alter user " + user + " account lock";
+  }
+
+  @Override
+  String takeLockSql(long key) {
+    return "select get_lock('spike-rotator-" + Long.toHexString(key) + "', 60)";
+  }
+
+  @Test
+  void passwordNeedsSymbol() throws Exception {
+    runRecipe("symbol");
+    try (DatabaseAdmin admin = open("symbol")) {
+      assertThat(admin.isValidPassword("OnlyLetters123")).isFalse();
+      assertThatThrownBy(() -> admin.reset("symbol_a", "OnlyLetters123", true)).hasMessageContaining("policy");
+      connect("symbol_a", OLD).close();
+      for (int i = 0; i < 20; i++) {
+        admin.setPassword("symbol_a", admin.newPassword(16));
+      }
+    }
+  }
+
+  @Test
+  void textNeedsTlsOrPermission() throws Exception {
+    runRecipe("clear");
+    String withoutTls = plainUrl() + "?sslMode=disable&allowPublicKeyRetrieval=true";
+    execute("set global require_secure_transport = 0");
+    try {
+      assertThatThrownBy(() -> open("clear", withoutTls, "allowCleartext: false"))
+          .hasMessageContaining("as text without TLS");
+      open("clear", withoutTls, "allowCleartext: true").close();
+      open("clear", withoutTls, "").close();
+      open("clear", plainUrl(), "allowCleartext: false").close();
+    } finally {
+      execute("set global require_secure_transport = 1");
+    }
+  }
+
+  @Test
+  void serverThatLogsPasswordsIsRefused() throws Exception {
+    runRecipe("logged");
+    execute("set global " + logSetting() + " = 1");
+    try {
+      assertThatThrownBy(() -> open("logged")).hasMessageContaining(logSetting());
+    } finally {
+      execute("set global " + logSetting() + " = 0");
+    }
+  }
+
+  @Test
+  void missingGrantsBlockSwitchUntilRepaired() throws Exception {
+    runRecipe("reader");
+    execute("create database d", "create table d.`a`` ON b`(`x, Y)` int, z int)", "create table d.t(id int)",
+        "create function d.f() returns int deterministic return 1", "grant execute on function d.f to reader_a",
+        "grant select (`x, Y)`, z), delete on d.`a`` ON b` to reader_a", "create role extra",
+        "grant select on d.t to extra",
+        "grant extra to reader_a, reader_b", defaultRoleSql("extra", "reader_a"));
+
+    assertSwitchNeedsRepair("reader", "reader_b lacks", "select d.f(), `x, Y)`, z, id from d.`a`` ON b`, d.t");
+  }
+}
