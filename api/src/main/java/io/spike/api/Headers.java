@@ -39,7 +39,7 @@ public final class Headers {
   /** A {@link Reason}, on 503 responses. */
   public static final String REASON = "X-Spike-Reason";
 
-  /** An error message in printable ASCII, if there is one; never contains a secret value. */
+  /** An error or warning in printable ASCII, if there is one; never contains a secret value. */
   public static final String MESSAGE = "X-Spike-Message";
 
   /** On a 409 for a failed check-and-set: the current version, 0 for none. */

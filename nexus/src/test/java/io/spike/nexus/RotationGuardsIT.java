@@ -28,7 +28,7 @@ class RotationGuardsIT {
     assertThat(secret.vault(400, pilot, "DELETE", "metadata/" + DB, "")).contains("in progress");
 
     secret.report("finish");
-    assertThat(secret.vault(200, pilot, "DELETE", "metadata/" + DB, "")).contains("rule was deleted");
+    assertThat(secret.vault(204, pilot, "DELETE", "metadata/" + DB, "")).contains("rule was deleted");
   }
 
   @Test
@@ -43,7 +43,7 @@ class RotationGuardsIT {
     AuditCaller pilot = secret.pilot();
     secret.derive();
 
-    assertThat(secret.vault(200, pilot, "DELETE", "metadata/env", "")).contains(WARNING + " (URL)");
+    assertThat(secret.vault(204, pilot, "DELETE", "metadata/env", "")).contains(WARNING + " (URL)");
     assertThat(secret.vault(200, pilot, "POST", "data/env", "{'data':{'URL':'x'}}")).contains(WARNING);
     secret.send(400, pilot, SecretEndpoints.WRITE_TYPED, "env", secret.binding());
 
@@ -80,7 +80,7 @@ class RotationGuardsIT {
         .contains(WARNING + " (user)");
     secret.vault(204, pilot, "POST", "destroy/" + DB, "{'versions':[1]}");
     for (String action : List.of("delete/", "undelete/", "destroy/")) {
-      assertThat(secret.vault(200, pilot, "POST", action + DB, "{'versions':[3]}")).contains(WARNING);
+      assertThat(secret.vault(204, pilot, "POST", action + DB, "{'versions':[3]}")).contains(WARNING);
     }
   }
 
@@ -95,6 +95,6 @@ class RotationGuardsIT {
     }
     assertThat(responses).singleElement().asString().contains(WARNING).doesNotContain("password");
     assertThat(secret.patch(200, writer, DB, "{'port':1}")).doesNotContain(WARNING);
-    assertThat(secret.vault(200, writer, "DELETE", "data/" + DB, "")).contains(WARNING);
+    assertThat(secret.vault(204, writer, "DELETE", "data/" + DB, "")).contains(WARNING);
   }
 }

@@ -11,6 +11,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.AuditTarget;
 import io.spike.api.Backoff;
+import io.spike.api.DerivedKey;
+import io.spike.api.LoginResult;
+import io.spike.api.PendingPaths;
+import io.spike.api.PublishedCredential;
+import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
@@ -36,7 +41,7 @@ class ArchitectureTest {
       JavaClass.Predicates.resideInAPackage("io.spike.api..")
           .and(DescribedPredicate
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
-                  RotationRule.class, AuditTarget.class))));
+                  RotationRule.class, DerivedKey.class, PublishedCredential.class, LoginResult.class, RotationObservation.class, PendingPaths.class, AuditTarget.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

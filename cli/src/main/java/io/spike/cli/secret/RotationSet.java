@@ -131,6 +131,8 @@ public final class RotationSet extends ClusterVerb {
       if (flag.equals(DERIVE) != (parts.length == 2))
         throw CommandException.usage(DERIVE + " takes [PATH#]KEY=TEMPLATE, and " + REMOVE_DERIVED + " takes [PATH#]KEY.");
       int hash = parts[0].indexOf('#');
+      if (hash < 0 && parts[0].contains("/"))
+        throw CommandException.usage("separate the path from the key with '#', as in " + rulePath + "#url.");
       String path = hash < 0 ? rulePath : SecretArguments.path(parts[0].substring(0, hash));
       if (!DerivedKey.tenantRoot(path).equals(root))
         throw CommandException.usage(path + " is not in the tenant of " + rulePath + "; a derived key needs the full path of a secret there.");

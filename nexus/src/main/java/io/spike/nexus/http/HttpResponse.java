@@ -46,6 +46,11 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
     return new HttpResponse(status, contentType, body, streamed, position, reason, errorCode, errorMessage, null);
   }
 
+  /** Returns a copy with a message for a header, which has only printable ASCII. */
+  public HttpResponse withWarning(String warning) {
+    return new HttpResponse(status, contentType, body, streamed, position, reason, error, warning.replaceAll("[^ -~]", "?"), failure);
+  }
+
   /** Returns a copy whose audit record and headers report {@code failure}. */
   HttpResponse withError(Failure failure) {
     return new HttpResponse(status, contentType, body, streamed, position, failure.reason(), failure.code().wire(),

@@ -82,7 +82,7 @@ public final class RotationRecords {
     return status(path, updater.update(RecordUpdater.Cause.sideEffect(call), () -> {
       StoredRecord<StoredLoginTest> old = store.metadata().read(tenant, RecordKind.ROTATION_TEST, at.path());
       SecretState secret = latest(path);
-      StoredLoginTest next = transition.apply(old.value().orElse(StoredLoginTest.NONE).under(requireRule(secret.metadata()), secret.origin()));
+      StoredLoginTest next = transition.apply(old.value().orElse(StoredLoginTest.NONE).under(requireRule(secret.metadata()), secret.origin().restoreSequence()));
       return new RecordUpdater.Plan<>(next, List.of(old.replace(next, "", EntryLifetime.UNTIL_REPLACED)),
           RecordUpdater.authorizedBy(call, tenant));
     }).position());

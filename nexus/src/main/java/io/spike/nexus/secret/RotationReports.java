@@ -80,7 +80,7 @@ public final class RotationReports {
     }
     StoredRotation seen = RotationRecords.requireRule(secret.metadata());
     requireCurrent(!seen.isRunning() && secret.related().loginTest(TenantPath.parse(path).path()).orElseThrow()
-        .under(seen, secret.origin()).isInProgress(report.id()));
+        .under(seen, secret.origin().restoreSequence()).isInProgress(report.id()));
     // Metadata is permanent, so it is written only for news.
     if (Optional.ofNullable(secret.rotation(path)).map(Rotation::verification).filter(status -> !status.readOnly()).isPresent()
         && !secret.metadata().withRotation(seen.observed(found)).equals(secret.metadata())) {

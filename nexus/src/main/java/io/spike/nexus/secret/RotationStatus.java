@@ -45,7 +45,7 @@ final class RotationStatus {
   Rotation describe() {
     RotationVerification verification = secret.related().loginTest(TenantPath.parse(path).path())
         .filter(_ -> !rule.target().isEmpty() || !rule.derivedKeys().isEmpty())
-        .map(test -> verification(test.under(stored, secret.origin()))).orElse(null);
+        .map(test -> verification(test.under(stored, secret.origin().restoreSequence()))).orElse(null);
     Summary summary = summarize(verification);
     // Without a next attempt, no version of the controller changes the target.
     return new Rotation(path, rule, summary.state, time(stored.rotatedAt()), stored.publishedVersion(),

@@ -3,7 +3,6 @@ package io.spike.store.metadata;
 import io.spike.api.Backoff;
 import io.spike.api.LoginResult;
 import io.spike.api.RotationObservation;
-import io.spike.store.log.Origin;
 import io.spike.store.proto.RotationTest;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,10 +33,10 @@ public final class StoredLoginTest {
   }
 
   /** Drops everything that belongs to an earlier rule, or to the cluster from which this one was restored. */
-  public StoredLoginTest under(StoredRotation rule, Origin origin) {
-    return message.getRuleChanged() == rule.changedAt() && message.getRestoreSequence() == origin.restoreSequence()
+  public StoredLoginTest under(StoredRotation rule, long restoreSequence) {
+    return message.getRuleChanged() == rule.changedAt() && message.getRestoreSequence() == restoreSequence
         ? this
-        : new StoredLoginTest(cleared().setRuleChanged(rule.changedAt()).setRestoreSequence(origin.restoreSequence()));
+        : new StoredLoginTest(cleared().setRuleChanged(rule.changedAt()).setRestoreSequence(restoreSequence));
   }
 
   private RotationTest.Builder cleared() {

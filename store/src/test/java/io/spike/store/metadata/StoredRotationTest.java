@@ -8,7 +8,6 @@ import io.spike.api.LoginResult;
 import io.spike.api.PublishedCredential;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
-import io.spike.store.log.Origin;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +27,7 @@ class StoredRotationTest {
     StoredDerivedKey key = new StoredDerivedKey(new DerivedKey("env", "url", "{{p|url}}"), "author", "login", 1, 0);
     StoredRotation rule = StoredRotation.of(new RotationRule("db", List.of("p"), "u", 32, 60, 0, "02:00-04:00", List.of()), 1)
         .changed(2, 1, List.of(key, key.removed(3))).requested(4, true).started(5, Duration.ZERO).finished(6, 3, false, FOUND);
-    StoredLoginTest test = StoredLoginTest.NONE.under(rule, new Origin(7, 8, 0));
+    StoredLoginTest test = StoredLoginTest.NONE.under(rule, 7);
     List<String> formats = Stream.of(MetadataFields.NONE.withRotation(rule).withDerivedFrom(List.of("db")).encode(),
         test.requested(9).started("tester", "id", 10).encode(), test.finished("tester", FOUND, 11).encode()).map(HexFormat.of()::formatHex).toList();
     try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("rotation-6.hex"))) {

@@ -66,11 +66,10 @@ final class SecretRoutes {
             .map(SecretService.Changed::warning));
   }
 
+  /** A body for the warning would need status 200, which some clients treat as a failure. */
   static HttpResponse emptySuccess(Call call, VaultRequest request, Result<String> warning) {
-    if (!warning.value().isEmpty()) {
-      request.warn(warning.value());
-    }
-    return VaultEnvelope.emptySuccess(call, request, warning.position());
+    HttpResponse response = VaultEnvelope.emptySuccess(call, request, warning.position());
+    return warning.value().isEmpty() ? response : response.withWarning(warning.value());
   }
 
   private Route<VaultRequest> versionsRoute(Operation operation, Action action) {

@@ -307,6 +307,10 @@ public final class VaultKvApi implements Api {
         new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
     add.accept(Headers.REQUEST_ID, origin.requestId());
     add.accept("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
+    String warning = response.message();
+    if (warning != null && response.error() == null) {
+      add.accept(Headers.MESSAGE, warning);
+    }
     if (response.status() == 503) {
       add.accept("Retry-After", "1");
     }
