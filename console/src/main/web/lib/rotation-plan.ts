@@ -32,7 +32,10 @@ function skipReason(uses: Use[]): string {
 export async function planRotation(path: string, uses: Use[], signal: AbortSignal): Promise<PlannedRotation> {
   const skip = (detail: string) => ({ path, rotates: false, detail });
   try {
-    const { rotation } = await api.metadata({ path }, { signal });
+    const { rotation, managedKeys } = await api.metadata({ path }, { signal });
+    if (!rotation && managedKeys?.length) {
+      return skip(`it has no rule of its own; another secret's rotation updates ${managedKeys.join(", ")}`);
+    }
     if (!rotation) {
       return skip(
         "the secret has no rotation rule; a key from a provider or database must be replaced there, or needs a rule with a target",

@@ -159,7 +159,7 @@ class RotationOracleIT {
       case DESTROY_OLDER -> versions(DB, SecretDetails.State.LIVE).stream().skip(1).limit(2)
           .forEach(version -> spike.admin.destroy(DB, List.of(version)));
       case RESTORE_TENANT -> {
-        String position = spike.admin.position().toString();
+        String position = String.valueOf(spike.admin.position());
         spike.rotate(DB, random.nextBoolean());
         readCurrent();
         spike.cli("tenant", "restore", "shop", "--as-of", position, "--yes").orFail();

@@ -13,7 +13,6 @@ import io.spike.api.SecretUsesRequest;
 import io.spike.api.SetRotationRequest;
 import io.spike.client.SpikeClient;
 import java.io.IOException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package io.spike.cli.audit;
 
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretUse;
@@ -25,8 +26,13 @@ record PlannedRotation(String path, Action action, String detail) {
   /** @param uses the secret's rows in the debt */
   static PlannedRotation of(SpikeClient client, String path, List<SecretUse> uses) {
     try {
-      return client.rotations().get(path).map(rotation -> of(rotation, uses))
-          .orElseGet(() -> new PlannedRotation(path, Action.NO_RULE, "the secret has no rotation rule"));
+      ReadMetadataResponse metadata = client.readMetadata(path);
+      Rotation rotation = metadata.rotation();
+      if (rotation != null)
+        return of(rotation, uses);
+      return metadata.managedKeys().isEmpty()
+          ? new PlannedRotation(path, Action.NO_RULE, "the secret has no rotation rule")
+          : new PlannedRotation(path, Action.SKIP, "it has no rule of its own; another secret's rotation updates " + String.join(", ", metadata.managedKeys()));
     } catch (SpikeException e) {
       return new PlannedRotation(path, Action.SKIP, "cannot read its rule: " + e.getMessage());
     }

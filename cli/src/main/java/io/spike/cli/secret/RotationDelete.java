@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.RotationRule;
 import io.spike.api.SetRotationRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -25,9 +26,14 @@ public final class RotationDelete extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     return client -> {
-      RotationGet.require(client, path);
+      RotationRule rule = RotationGet.require(client, path).rule();
       client.rotations().set(new SetRotationRequest(path, null, parsed.has(RotationSet.FORCE)));
       console.out().println("OK");
+      if (!rule.target().isEmpty())
+        console.notice("warning: nothing was revoked at target " + rule.target()
+            + ", and rotation-debt no longer tracks this secret's credentials once they are replaced or deleted");
+      if (!rule.derivedKeys().isEmpty())
+        console.notice("its derived keys keep their values, and are no longer updated");
       return ExitCode.OK;
     };
   }
