@@ -59,6 +59,8 @@ class RotatorIT extends DatabaseRotationCases {
     spike.put(own, Map.of("username", "other", "password", "x"));
     assertThat(spike.rotate(own, false).error()).contains("must be one of the users");
 
+    assertThatThrownBy(() -> spike.setRule(own, "other", 0)).hasMessageContaining("previous credential still works");
+    spike.admin.rotations().set(new SetRotationRequest(own, null, true));
     spike.setRule(own, "other", 0);
     assertThat(spike.rotate(own, false).error()).contains("no target 'other' that lists this secret");
     assertThat(database.accepts(other)).isTrue();
