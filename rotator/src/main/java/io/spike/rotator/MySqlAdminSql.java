@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +27,10 @@ final class MySqlAdminSql implements AdminSql {
   /** Access denied to a database, a thread, a table, a column or an operation. */
   private static final Set<Integer> DENIED = Set.of(1044, 1095, 1142, 1143, 1227);
   private static final int NO_SUCH_THREAD = 1094;
+  private static final int NO_SUCH_USER = 1133;
   private static final int LOCK_TIMEOUT = 1205;
+  private static final Pattern CONNECTION_LIMIT = Pattern.compile("MAX_CONNECTIONS_PER_HOUR ([0-9]+)");
+  private static final Set<Integer> PASSWORD_REUSED = Set.of(1819, 3638);
 
   private final Connection session;
   private final boolean canSendText;
@@ -43,6 +48,7 @@ final class MySqlAdminSql implements AdminSql {
   private final Problem cannotList;
   private final Problem cannotEnd;
   private final Problem cannotAlter;
+  private List<String> lastChange = List.of();
 
   MySqlAdminSql(Connection session, boolean canSendText) throws SQLException {
     this.session = session;
@@ -141,16 +147,21 @@ final class MySqlAdminSql implements AdminSql {
   @Override
   public void setPassword(String user, String password) throws SQLException {
     requireConfidentiality();
-    String name = MySql.name(user);
-    String host = MySql.host(user);
+    // Unlike ALTER USER, this fails for a user of another plugin, instead of switching it to a weaker one.
+    String sql = "set password for ?@? = " + (needsText ? "password(?)" : "?");
     if (!isMariaDb) {
-      Database.execute(session, "alter user ?@? identified by ?", name, host, password);
+      sql = "alter user ?@? identified by ?";
     } else if (needsText) {
       Database.execute(session, "set session slow_query_log = 0");
-      Database.execute(session, "set password for ?@? = password(?)", name, host, password);
-    } else {
-      // Unlike ALTER USER, this fails for a user of another plugin, instead of switching it to this weaker one.
-      Database.execute(session, "set password for ?@? = ?", name, host, nativeHash(password));
+    }
+    try {
+      Database.execute(session, sql, MySql.name(user), MySql.host(user), needsText ? password : nativeHash(password));
+      lastChange = List.of(user, password);
+    } catch (SQLException e) {
+      // A password history forbids repeating a change. The next login with that password then clears MySQL's cache.
+      if (!PASSWORD_REUSED.contains(e.getErrorCode()) || !lastChange.equals(List.of(user, password))) {
+        throw e;
+      }
     }
   }
 
@@ -166,10 +177,23 @@ final class MySqlAdminSql implements AdminSql {
 
   @Override
   public Optional<LoginState> loginState(String user) throws SQLException {
-    return readUser(isMariaDb ? """
-        select json_value(priv, '$.account_locked') in ('1', 'true'), coalesce(json_value(priv, '$.max_connections'), 0)
-        from mysql.global_priv where""" : "select account_locked = 'Y', max_connections from mysql.user where", user)
-        .stream().findFirst().map(row -> new LoginState(!row.getFirst().equals("1"), Long.parseLong(row.getLast())));
+    if (!isMariaDb) {
+      return readUser("select account_locked, max_connections from mysql.user where", user).stream().findFirst()
+          .map(row -> new LoginState(row.getFirst().equals("N"), Long.parseLong(row.getLast())));
+    }
+    try {
+      // A user that keeps changing its password would starve a read of MariaDB's table.
+      String sql = read("show create user ?@?", MySql.name(user), MySql.host(user)).getFirst().getFirst();
+      String options = sql.substring(Math.max(sql.lastIndexOf('`'), sql.lastIndexOf('\'')));
+      Matcher limit = CONNECTION_LIMIT.matcher(options);
+      return Optional
+          .of(new LoginState(!options.contains("ACCOUNT LOCK"), limit.find() ? Long.parseLong(limit.group(1)) : 0));
+    } catch (SQLException e) {
+      if (e.getErrorCode() == NO_SUCH_USER) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   @Override

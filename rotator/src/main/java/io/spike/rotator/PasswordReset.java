@@ -81,8 +81,8 @@ final class PasswordReset {
     discardOtherPasswords();
     // Also for a suspended user: a login that began with the old password would succeed once it is resumed.
     isAlone = isKnown(this::hasNotReconnected) && isAlone;
-    // Such a login, even if refused, puts the old password back into MySQL's cache, which this clears.
-    discardOtherPasswords();
+    // Such a login, even if refused, puts the old password back into MySQL's cache, which only a change clears.
+    change(() -> server.setPassword(user, password));
     return isAlone && isKnown(this::hasNotReconnected);
   }
 

@@ -55,7 +55,7 @@ class MySqlAdminIT extends MySqlAdminCases {
   @Test
   void retainedPasswordIsDiscarded() throws Exception {
     runRecipe("retained");
-    execute("alter user retained_a identified by 'Other-password-3' retain current password");
+    execute("alter user retained_a identified by 'Other-password-3' retain current password password history 5");
     try (DatabaseAdmin admin = open("retained")) {
       admin.reset("retained_a", NEW, false);
     }
