@@ -58,6 +58,11 @@ interface AdminSql {
   /** What the administrator lacks to rotate and revoke this user. */
   List<Problem> missingPrivileges(String user) throws SQLException;
 
+  /** Settings of the user that do not take effect. */
+  default List<Problem> settingProblems(String user) throws SQLException {
+    return List.of();
+  }
+
   /** What an application would lose by switching users now. */
   List<Problem> missingAccess(String current, String next) throws SQLException;
 

@@ -2,6 +2,7 @@ package io.spike.rotator;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,7 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report) {
     String names = String.join(" and ", users);
     try {
       Set<Problem> missing = new LinkedHashSet<>();
+      List<Problem> settings = new ArrayList<>();
       for (String user : users) {
         if (server.isSelf(user) && !path.equals(config.admin())) {
           report.add(new Problem(path + " lists the administrator as its user; give it users of its own"));
@@ -87,13 +89,16 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report) {
           return;
         }
         missing.addAll(server.missingPrivileges(user));
+        settings.addAll(server.settingProblems(user));
       }
       if (missing.isEmpty()) {
         // Fails if the server's views of connections have been restricted.
         server.pendingLogins(users.getFirst());
       }
       report.add(missing, "the administrator can rotate and revoke " + names);
-      if (users.size() > 1) {
+      settings.forEach(report::add);
+      // Their repair changes what there is to compare.
+      if (users.size() > 1 && settings.isEmpty()) {
         report.add(server.alternationProblems(users.getFirst(), users.getLast()), names + " have the same access");
       }
     } catch (SQLException e) {

@@ -101,6 +101,25 @@ record PostgreSqlAccess(Connection session) {
           where (e.dbid, e.classid, e.objid) = (d.dbid, d.classid, d.objid) and e.deptype in ('o', d.deptype)
             and pg_has_role(b.oid, e.refobjid, 'USAGE'))""";
 
+  private static final String POLICIES_BY_NAME = """
+      select polrelid::regclass::text
+      from a, b, pg_policy, concat(pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)) expression
+      where expression ~* 'user|current_role' group by polrelid
+      having bool_or(strpos(expression, quote_literal(a.rolname)) > 0) and not bool_or(strpos(expression, quote_literal(b.rolname)) > 0)""";
+
+  /** A login succeeds with only a warning if the user may not take its configured role. */
+  List<Problem> roleProblems(String user) throws SQLException {
+    String role = setting(user, "role").orElse("none");
+    if (role.equals("none") || role.equals(actingRole(user))) {
+      return List.of();
+    }
+    return List.of(Database.isTrue(session, "select true from pg_roles where rolname = ?", role)
+        ? new Problem(user + " may not take its role " + role,
+            "GRANT " + quote(role) + " TO " + quote(user) + inheritOption())
+        : new Problem("the role " + role + " of " + user + " does not exist",
+            alterInDatabase(user) + " SET role = 'none'"));
+  }
+
   List<Problem> missing(String current, String next) throws SQLException {
     List<Problem> problems = new ArrayList<>();
     owned(current, next).ifPresent(description -> problems.add(new Problem(description)));
@@ -118,6 +137,10 @@ record PostgreSqlAccess(Connection session) {
       problems.add(new Problem(next + " lacks the search_path of " + current, setSearchPath(next, path.get())));
     } else if (path.isPresent() && !path.equals(nextPath)) {
       problems.add(new Problem(next + " has another search_path than " + current + "; give both the same"));
+    }
+    for (String table : Database.column(session, ROLES + POLICIES_BY_NAME, current, next)) {
+      problems
+          .add(new Problem("a row policy on " + table + " names " + current + " but not " + next + "; add it there"));
     }
     for (String other : Database.column(session, ROLES + OTHER_DATABASES, current, next)) {
       problems

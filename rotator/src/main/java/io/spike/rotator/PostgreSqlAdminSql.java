@@ -167,6 +167,11 @@ final class PostgreSqlAdminSql implements AdminSql {
   }
 
   @Override
+  public List<Problem> settingProblems(String user) throws SQLException {
+    return access.roleProblems(user);
+  }
+
+  @Override
   public List<Problem> missingAccess(String current, String next) throws SQLException {
     return access.missing(current, next);
   }

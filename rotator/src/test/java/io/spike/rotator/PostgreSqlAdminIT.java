@@ -174,6 +174,27 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
   }
 
   @Test
+  void roleThatUsersMayNotTakeIsRepaired() throws Exception {
+    runRecipe("lost");
+    runAs("lost_a", "create table kept(id int)");
+    execute("revoke lost from lost_a, lost_b");
+    repair("lost");
+    runAs("lost_a", "select from kept");
+  }
+
+  @Test
+  void rowPolicyForOneNameBlocksSwitch() throws Exception {
+    runRecipe("named");
+    execute("create table private(id int); alter table private enable row level security",
+        "create policy mine on private using (session_user = 'named_a')");
+    try (DatabaseAdmin admin = open("named")) {
+      assertThatThrownBy(() -> admin.requireSameAccess("named_a", "named_b")).hasMessageContaining("public.private");
+    }
+    execute("alter policy mine on private using (session_user in ('named_a', 'named_b'))");
+    check("named", 0);
+  }
+
+  @Test
   void tableInAnotherDatabaseBlocksSwitch() throws Exception {
     createUsersWithoutActingRole("far");
     execute("create database far owner far");
