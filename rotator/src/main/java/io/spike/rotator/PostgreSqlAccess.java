@@ -126,6 +126,21 @@ record PostgreSqlAccess(Connection session) {
     for (List<String> gap : gaps(actingRole(current), actingRole(next), current, next)) {
       problems.add(new Problem(next + " lacks " + gap.getFirst(), gap.getLast()));
     }
+    problems.addAll(missingAtLogin(current, next));
+    for (String table : Database.column(session, ROLES + POLICIES_BY_NAME, current, next)) {
+      problems
+          .add(new Problem("a row policy on " + table + " names " + current + " but not " + next + "; add it there"));
+    }
+    for (String other : Database.column(session, ROLES + OTHER_DATABASES, current, next)) {
+      problems
+          .add(new Problem(next + " lacks access in the database " + other + "; check a target whose url names it"));
+    }
+    return problems;
+  }
+
+  /** These belong to the user that logs in, whichever role it then takes. */
+  private List<Problem> missingAtLogin(String current, String next) throws SQLException {
+    List<Problem> problems = new ArrayList<>();
     if (Database.isTrue(session, ROLES + "select has_database_privilege(a.oid, db.oid, 'CONNECT')"
         + " and not has_database_privilege(b.oid, db.oid, 'CONNECT') from a, b, db", current, next)) {
       problems
@@ -138,15 +153,22 @@ record PostgreSqlAccess(Connection session) {
     } else if (path.isPresent() && !path.equals(nextPath)) {
       problems.add(new Problem(next + " has another search_path than " + current + "; give both the same"));
     }
-    for (String table : Database.column(session, ROLES + POLICIES_BY_NAME, current, next)) {
-      problems
-          .add(new Problem("a row policy on " + table + " names " + current + " but not " + next + "; add it there"));
+    // A disabled user's limit may have the marker of a revocation.
+    for (String limit : Database.column(session, ROLES + """
+        select a.rolconnlimit from a, b where a.rolcanlogin and b.rolcanlogin
+          and b.rolconnlimit >= 0 and a.rolconnlimit not between 0 and b.rolconnlimit""", current, next)) {
+      problems.add(new Problem(next + " has a lower connection limit",
+          "ALTER ROLE " + quote(next) + " CONNECTION LIMIT " + limit));
     }
-    for (String other : Database.column(session, ROLES + OTHER_DATABASES, current, next)) {
+    if (isReadOnly(next) && !isReadOnly(current)) {
       problems
-          .add(new Problem(next + " lacks access in the database " + other + "; check a target whose url names it"));
+          .add(new Problem(next + " is read-only", alterInDatabase(next) + " SET default_transaction_read_only = off"));
     }
     return problems;
+  }
+
+  private boolean isReadOnly(String user) throws SQLException {
+    return Database.isTrue(session, "select ?::bool", setting(user, "default_transaction_read_only").orElse("off"));
   }
 
   /** A new object belongs to the role that creates it, so users that create objects must act as one role. */

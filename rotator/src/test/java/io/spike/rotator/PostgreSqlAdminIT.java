@@ -195,6 +195,13 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
   }
 
   @Test
+  void restrictedUserBlocksSwitchUntilRepaired() throws Exception {
+    runRecipe("limited");
+    execute("alter role limited_b connection limit 0; alter role limited_b set default_transaction_read_only = on");
+    assertSwitchNeedsRepair("limited", "connection limit", "create table written(id int); drop table written");
+  }
+
+  @Test
   void tableInAnotherDatabaseBlocksSwitch() throws Exception {
     createUsersWithoutActingRole("far");
     execute("create database far owner far");
