@@ -26,6 +26,9 @@ interface AdminSql {
   /** Fails if a new password would be readable on the network or in the server's log. */
   void requireConfidentiality() throws SQLException;
 
+  /** The same under all names of a running server. */
+  String serverId() throws SQLException;
+
   boolean isReadOnly() throws SQLException;
 
   PasswordPolicy passwordPolicy() throws SQLException;

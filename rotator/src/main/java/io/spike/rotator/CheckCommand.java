@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class CheckCommand {
 
   private final SpikeClient spike;
   private final CheckReport report;
+  private final Map<List<String>, String> pathByUser = new HashMap<>();
 
   CheckCommand(SpikeClient spike, CheckReport report) {
     this.spike = spike;
@@ -114,7 +116,7 @@ final class CheckCommand {
             report.addUnchecked(path, "cannot read its rule: " + e.getMessage());
           }
         }));
-        admin.ifPresent(values -> new DatabaseCheck(database, report).run(values, lengthByPath));
+        admin.ifPresent(values -> new DatabaseCheck(database, report, pathByUser).run(values, lengthByPath));
       }
     }
   }

@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Examines a database's set-up. It changes nothing, and takes no lock. */
-record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report) {
+/**
+ * Examines a database's set-up. It changes nothing, and takes no lock.
+ *
+ * @param pathByUser the secret of each server and user, shared by the checks of all targets
+ */
+record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<List<String>, String> pathByUser) {
 
   /** @param lengthByPath the password length of each secret that has a rule */
   void run(Values admin, Map<String, Long> lengthByPath) {
@@ -83,6 +87,11 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report) {
       for (String user : users) {
         if (server.isSelf(user) && !path.equals(config.admin())) {
           report.add(new Problem(path + " lists the administrator as its user; give it users of its own"));
+        }
+        String other = pathByUser.putIfAbsent(List.of(server.serverId(), user), path);
+        if (other != null && !other.equals(path)) {
+          report.add(new Problem(other + " has the same user " + user
+              + " under another name of this server; give each secret its own users"));
         }
         if (!checkLoginState(server, user)) {
           report.addUnchecked("the access of " + names, "a user is missing");

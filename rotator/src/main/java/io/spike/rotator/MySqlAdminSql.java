@@ -116,6 +116,11 @@ final class MySqlAdminSql implements AdminSql {
   }
 
   @Override
+  public String serverId() throws SQLException {
+    return Database.column(session, "select concat_ws(' ', @@hostname, @@port, @@server_id, @@datadir)").getFirst();
+  }
+
+  @Override
   public boolean isReadOnly() throws SQLException {
     return Database.isTrue(session, "select concat(@@read_only) not in ('0', 'OFF')");
   }

@@ -50,6 +50,11 @@ final class PostgreSqlAdminSql implements AdminSql {
   public void requireConfidentiality() {}
 
   @Override
+  public String serverId() throws SQLException {
+    return Database.column(session, "select extract(epoch from pg_postmaster_start_time())").getFirst();
+  }
+
+  @Override
   public boolean isReadOnly() throws SQLException {
     return Database.isTrue(session, "select current_setting('transaction_read_only')::bool");
   }

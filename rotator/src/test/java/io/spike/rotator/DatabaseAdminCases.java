@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -132,7 +133,8 @@ abstract class DatabaseAdminCases {
   List<String> check(String name, int exitCode) throws Exception {
     List<String> lines = new ArrayList<>();
     CheckReport report = new CheckReport(lines::add);
-    new DatabaseCheck(target(name, database.url, ""), report).run(credential(name + "_admin", OLD), Map.of(PATH, 32L));
+    new DatabaseCheck(target(name, database.url, ""), report, new HashMap<>()).run(credential(name + "_admin", OLD),
+        Map.of(PATH, 32L));
     assertThat(report.finish()).as(String.join("\n", lines)).isEqualTo(exitCode);
     return lines;
   }
@@ -290,10 +292,24 @@ abstract class DatabaseAdminCases {
   }
 
   @Test
+  void checkFindsSharedUserUnderAnotherHostName() throws Exception {
+    runRecipe("twice");
+    List<String> lines = new ArrayList<>();
+    Map<List<String>, String> pathByUser = new HashMap<>();
+    for (String host : List.of("127.0.0.1", "localhost")) {
+      TargetConfig.OfDatabase target = new TargetConfig.OfDatabase(database.database,
+          plainUrl().replace("127.0.0.1", host), "",
+          DatabaseUrl.Cleartext.ON_LOOPBACK, false, ADMIN, Map.of("db/" + host, List.of("twice_a")));
+      new DatabaseCheck(target, new CheckReport(lines::add), pathByUser).run(credential("twice_admin", OLD), Map.of());
+    }
+    assertThat(String.join("\n", lines)).containsOnlyOnce("has the same user twice_a");
+  }
+
+  @Test
   void checkReportsUnverifiedTlsAndMissingUser() throws Exception {
     runRecipe("typo");
     List<String> lines = new ArrayList<>();
-    new DatabaseCheck(target("tpyo", plainUrl(), "allowCleartext: false"), new CheckReport(lines::add))
+    new DatabaseCheck(target("tpyo", plainUrl(), "allowCleartext: false"), new CheckReport(lines::add), new HashMap<>())
         .run(credential("typo_admin", OLD), Map.of());
     assertThat(String.join("\n", lines)).contains("PROBLEM: url does not require TLS", "tpyo_a does not exist");
   }
