@@ -180,9 +180,18 @@ record PostgreSqlAccess(Connection session) {
     if (owned.isEmpty() && !canCreatePrivately(first, second) && !canCreatePrivately(second, first)) {
       return Optional.empty();
     }
-    return Optional.of(new Problem(
-        owned.orElse("a table that " + first + " or " + second + " creates would not belong to the other"),
-        shareOwnership(first, second)));
+    String description = owned
+        .orElse("a table that " + first + " or " + second + " creates would not belong to the other");
+    List<String> tables = Database.column(session,
+        """
+            select distinct polrelid::regclass::text from pg_policy
+            where concat_ws(' ', pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)) ~ '\\m(CURRENT_USER|CURRENT_ROLE|USER)\\M'""");
+    if (!tables.isEmpty() && !actingRole(first).equals(actingRole(second))) {
+      return Optional.of(new Problem(
+          description + "; the repair changes current_user, so first use session_user in the row policies on "
+              + String.join(", ", tables)));
+    }
+    return Optional.of(new Problem(description, shareOwnership(first, second)));
   }
 
   private Optional<String> owned(String owner, String other) throws SQLException {

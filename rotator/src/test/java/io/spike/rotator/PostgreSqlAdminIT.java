@@ -202,6 +202,22 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
   }
 
   @Test
+  void repairWaitsForPolicyOnCurrentUser() throws Exception {
+    createUsersWithoutActingRole("acting");
+    execute(
+        "create table guarded as select 1; grant select on guarded to acting; alter table guarded enable row level security",
+        "create policy p on guarded using (current_user in ('acting_a', 'acting_b'))");
+    try {
+      assertThat(check("acting", 10)).allMatch(line -> line.startsWith("--"))
+          .anyMatch(line -> line.contains("public.guarded"));
+    } finally {
+      execute("alter policy p on guarded using (session_user in ('acting_a', 'acting_b'))");
+    }
+    repair("acting");
+    runAs("acting_a", "select 1 / count(*) from guarded");
+  }
+
+  @Test
   void tableInAnotherDatabaseBlocksSwitch() throws Exception {
     createUsersWithoutActingRole("far");
     execute("create database far owner far");
