@@ -12,7 +12,10 @@ export interface PlannedRotation {
 function exposesManagedKey({ carried, source }: Use, rotation: Schema["Rotation"]): boolean {
   if (!carried) return true;
   const { keys = [], derivedKeys = [] } = rotation.rule;
-  const changed = [...keys, ...derivedKeys.filter(({ path }) => !path).map(({ key }) => key)];
+  const isSecret = (template = "") =>
+    [...template.matchAll(/\{\{([^{}|]+)\|/g)].some((found) => keys.includes(found[1]?.trim() ?? ""));
+  const ownDerived = derivedKeys.filter(({ path, template }) => !path && isSecret(template));
+  const changed = [...keys, ...ownDerived.map(({ key }) => key)];
   if (!carried.assumed) return (carried.keys ?? []).some((key) => changed.includes(key));
   return carried.version !== rotation.version || Boolean(source && rotation.oldestValidVersion);
 }

@@ -3,8 +3,8 @@ package io.spike.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +48,11 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
     return PLACEHOLDER.matcher(template).results().map(found -> found.group(1).strip()).toList();
   }
 
+  /** False if it only has the user's name. */
+  public boolean isSecret(RotationRule rule) {
+    return rule.target().isEmpty() || !Set.copyOf(sourceKeys()).equals(Set.of(rule.userKey()));
+  }
+
   public String render(UnaryOperator<String> valueOfKey) {
     return PLACEHOLDER.matcher(template).replaceAll(found -> {
       String value = valueOfKey.apply(found.group(1).strip());
@@ -68,8 +73,8 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
     // Every writer of the secret controls its other keys, and could send the password to another host with them.
     if (!rule.credentialKeys().containsAll(sourceKeys()))
       return subject + " can refer only to " + String.join(", ", rule.credentialKeys()) + "; write everything else as text";
-    if (Collections.disjoint(rule.keys(), sourceKeys()))
-      return subject + " must contain a rotated key, such as {{" + rule.keys().getFirst() + "|url}}";
+    if (sourceKeys().isEmpty())
+      return subject + " must contain a key of the rule, such as {{" + rule.keys().getFirst() + "|url}}";
     return path.isEmpty() && rule.credentialKeys().contains(key) ? key + " cannot be both rotated and derived" : null;
   }
 }

@@ -32,7 +32,7 @@ final class DatabaseAdmin implements AutoCloseable {
   private final List<String> accessWarnings = new ArrayList<>();
 
   /**
-   * @param isComplete the user is known to have no other password, and no connection to the database from before
+   * @param isComplete the user is known to have no other password, and no connection from before
    * @param warnings what could not be done, such as ending the clients of a pooler
    */
   record Reset(boolean isComplete, List<String> warnings) {}
@@ -170,17 +170,20 @@ final class DatabaseAdmin implements AutoCloseable {
   Reset reset(String user, String password, boolean endConnections) throws RotationException {
     PasswordReset reset = new PasswordReset(server, user, endConnections);
     try {
-      Set<String> warnings = new LinkedHashSet<>(accessWarnings);
+      Set<String> warnings = new LinkedHashSet<>();
       boolean isComplete = reset.run(password, () -> {
         if (endConnections && config.hasProxy()
             && !new PgBouncer(config, credential).endClients(user)) {
           warnings.add(
               "cannot end the clients of " + user + " at the pooler in testUrl, which could restore the old password;"
-                  + " close them there, and with PgBouncer add the administrator to admin_users");
+                  + " add the administrator to PgBouncer's admin_users and revoke again, or close them there, "
+ + "delete the rule and set it again");
         }
       });
+      boolean mayHavePooledClient = config.hasProxy() && (!endConnections || !warnings.isEmpty());
+      warnings.addAll(accessWarnings);
       warnings.addAll(reset.warnings());
-      return new Reset(isComplete && (endConnections || !config.hasProxy()), List.copyOf(warnings));
+      return new Reset(isComplete && !mayHavePooledClient, List.copyOf(warnings));
     } catch (SQLException e) {
       throw failure("cannot change the password of " + user, e, password);
     }

@@ -5,6 +5,7 @@ import io.spike.api.DerivedKeyGrantsResponse.DerivedKeyGrant;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -125,8 +126,9 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
   /** A failure does not stop the others. */
   private Update forEachSecret(Action action) {
     List<String> paths = rotation.rule().derivedPaths();
+    String userError = fixedUserError();
     if (paths.isEmpty()) {
-      return Update.NONE;
+      return new Update(List.of(), userError);
     }
     List<DerivedKeyGrant> grants = spike.call(RotationEndpoints.DERIVED_KEY_GRANTS, new ReadMetadataRequest(rotation.path())).grants();
     List<Long> current = new ArrayList<>();
@@ -140,9 +142,23 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
         failedByCause.computeIfAbsent(describe(e), _ -> new ArrayList<>()).add(path);
       }
     }
-    return new Update(failedByCause.isEmpty() ? current : List.of(), failedByCause.entrySet().stream()
-        .map(each -> failure(each.getValue(), each.getKey()))
-        .collect(Collectors.joining("; ")));
+    return failedByCause.isEmpty()
+        ? new Update(current, userError)
+        : new Update(List.of(), failedByCause.entrySet().stream().map(each -> failure(each.getValue(), each.getKey())).collect(Collectors.joining("; ")));
+  }
+
+  /** With two users, a fixed name would get the other one's password. Empty if there is none. */
+  private String fixedUserError() {
+    RotationRule rule = rotation.rule();
+    if (!(accounts instanceof DatabaseAccounts database) || database.users().size() < 2) {
+      return "";
+    }
+    boolean hasUserKey = rule.derivedKeys().stream().anyMatch(key -> !key.path().isEmpty() && !key.isSecret(rule));
+    return rule.derivedKeys().stream().filter(key -> !key.sourceKeys().contains(rule.userKey()))
+        .filter(key -> (!key.path().isEmpty() && !hasUserKey)
+            || database.users().stream().map(database::loginName).anyMatch(key.render(_ -> " ")::contains))
+        .findFirst().map(key -> "the derived key " + key.key() + " does not follow the user, which alternates; put {{"
+            + rule.userKey() + "|url}} into its template, or derive the user's key too").orElse("");
   }
 
   private List<DerivedKeyGrant> requireGranted(List<DerivedKey> keys, List<DerivedKeyGrant> grants) throws RotationException {

@@ -301,6 +301,7 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
       Database.execute(leaver, restoreOwnPasswordSql());
       assertThat(database.accepts(credential("pooled_a", OLD))).as("the reason for the warning").isTrue();
       assertThat(reset.warnings()).singleElement().asString().contains("pooler");
+      assertThat(reset.isComplete()).isFalse();
     }
   }
 }

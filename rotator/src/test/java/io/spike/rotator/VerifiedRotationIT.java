@@ -278,6 +278,35 @@ class VerifiedRotationIT extends DatabaseFixture {
   }
 
   @Test
+  void derivedKeysOfTwoUsersMustFollowTheUser() throws Exception {
+    String path = create("fixed", "fixed_a", "fixed_b");
+    derive(spike.admin, path, "fixed", new DerivedKey("", "url", "postgres://fixed_a:{{password|url}}@db"));
+    assertThat(spike.rotate(path, false).error()).contains("{{username|url}}");
+
+    spike.put("tenants/fixed/env", Map.of("USER", "fixed_a"));
+    derive(spike.admin, path, "fixed", new DerivedKey("", "url", URL), new DerivedKey("env", "PASSWORD", "{{password|raw}}"));
+    assertThat(spike.rotate(path, false).error()).contains("{{username|url}}");
+
+    derive(spike.admin, path, "fixed", new DerivedKey("env", "USER", "{{username|raw}}"));
+    assertThat(spike.rotate(path, false).error()).isEmpty();
+    assertThat(spike.read("tenants/fixed/env").get("USER")).isEqualTo("fixed_b");
+  }
+
+  @Test
+  void addingTheTargetTracksWhatRandomTextReplaced() throws Exception {
+    String path = create("late", "late");
+    spike.setRule(path, "", 0);
+    leak(path);
+    spike.rotate(path, true);
+
+    spike.setRule(path, "late", 0);
+    spike.settle(path);
+    assertThat(debt()).contains(path);
+    spike.rotate(path, true);
+    assertThat(debt()).doesNotContain(path);
+  }
+
+  @Test
   void closedWindowStopsOnlyRoutineRequests() throws Exception {
     String path = create("window", "windowed");
     String window = LocalDate.now(ZoneOffset.UTC).plusDays(3).getDayOfWeek() + " 02:00-03:00";

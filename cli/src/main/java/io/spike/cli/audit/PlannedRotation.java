@@ -61,7 +61,7 @@ record PlannedRotation(String path, Action action, String detail) {
       return true;
     if (!known.assumed())
       return !Collections.disjoint(known.keys(), rotation.rule().keys())
- || rotation.rule().derivedKeysIn("").stream().anyMatch(derived -> known.keys().contains(derived.key()));
+ || rotation.rule().derivedKeysIn("").stream().anyMatch(derived -> derived.isSecret(rotation.rule()) && known.keys().contains(derived.key()));
     // The known version is gone, but one that a rotation published has new managed values. After a move, the credential
     // that it replaced may be the known one; within one secret, the report lists that case as not assumed.
     return known.version() != rotation.version() || (use.source() != null && rotation.oldestValidVersion() != 0);

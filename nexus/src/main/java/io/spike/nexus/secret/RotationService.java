@@ -68,7 +68,10 @@ public final class RotationService {
     StoredRotation next = (isNewCredential ? old.abandoned() : old).withRule(rule);
     List<StoredDerivedKey> derivedKeys = change.applyTo(old);
     if (records.recordsTests()) {
-      next = next.changed(secret.time(), isNewCredential ? secret.currentVersionNumber() : old.firstVersion(), derivedKeys);
+      // A rule that never changed a target has revoked nothing, so its versions count under the corrected rule.
+      boolean startsAnew = isNewCredential && (fields.rotation().isEmpty() || change.request().force()
+          || (!old.rule().target().isEmpty() && old.publishedVersion() != 0));
+      next = next.changed(secret.time(), startsAnew ? secret.currentVersionNumber() : new LiveCredentials(old, secret).firstVersion(), derivedKeys);
     }
     String invalid = next.rule().validationError();
     if (invalid != null) {

@@ -129,7 +129,7 @@ final class RotationStatus {
     List<String> survivors = credentials.survivedRevocation().stream().map(PublishedCredential::label).toList();
     if (!survivors.isEmpty()) {
       return Optional.of(new Summary(Rotation.State.FAILED, "the revocation did not cover " + String.join(", ", survivors)
-          + "; 'spike secret rotation get' has the cause"));
+          + "; see the warnings of 'spike secret rotation get', and check that the controller is newer than 0.2.0"));
     }
     Instant next = verification.nextTest();
     if (next != null && now > Clocks.nanos(next) + GRACE) {

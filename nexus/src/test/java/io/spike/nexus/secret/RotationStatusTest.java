@@ -3,6 +3,7 @@ package io.spike.nexus.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.LoginResult;
+import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
@@ -79,6 +80,14 @@ class RotationStatusTest {
     assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.ACCEPTED, 2)).displayState()).isEqualTo("untested");
     assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.UNREACHABLE, 1)).error()).contains("unreachable");
     assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.REJECTED, 1)).error()).contains("rejected");
+  }
+
+  @Test
+  void revocationWithoutObservationFailsTrackedRule() {
+    StoredRotation tracked = RULE.observed(new RotationObservation(new LoginResult(LoginResult.Outcome.ACCEPTED, 1, ""), 60, 2,
+        List.of(new PublishedCredential("a", 2, 2, PublishedCredential.State.WORKING, false, null)), List.of(), "", List.of()));
+    assertThat(describe(tracked.requested(HOUR, true).started(HOUR, Duration.ZERO).finished(HOUR, 3, false), HOUR,
+        tested(LoginResult.Outcome.ACCEPTED, 1)).error()).contains("did not cover version 2");
   }
 
   @Test

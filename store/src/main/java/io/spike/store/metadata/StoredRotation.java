@@ -101,7 +101,7 @@ public final class StoredRotation {
     return List.copyOf(message.getWarningsList());
   }
 
-  /** When the last rotation for a leak finished; 0 if none has with an observation. */
+  /** When the last rotation for a leak finished; 0 if none has since credentials were listed. */
   public long revokedAt() {
     return message.getRevoked();
   }
@@ -162,8 +162,9 @@ public final class StoredRotation {
   }
 
   public StoredRotation finished(long now, long version, boolean keepsPrevious) {
+    boolean endsRevocation = isRevocationRequested() && message.getLastRevocationRequest() <= message.getStartedRequest();
     return new StoredRotation(withoutFailure().clearStarted().clearLeasedUntil().setRotated(now).setVersion(version)
-        .setCompletedRequest(message.getStartedRequest()).setRequested(now)
+        .setCompletedRequest(message.getStartedRequest()).setRevoked(endsRevocation && examinedVersion() != 0 ? now : revokedAt()).setRequested(now)
         .setOldestValidVersion(keepsPrevious ? firstVersionOfCurrentCredential() : 0));
   }
 
@@ -171,7 +172,7 @@ public final class StoredRotation {
     StoredRotation next = observed(found).finished(now, version, keepsPrevious);
     return new StoredRotation(next.message.toBuilder().clearWarnings()
         .addAllWarnings(found.warnings().stream().limit(MAX_WARNINGS).map(StoredRotation::shorten).toList())
-        .setRevoked(isRevocationRequested() && !next.isRevocationRequested() ? now : revokedAt()));
+        );
   }
 
   /** A rotation in progress stays so, because its pending value may already be the one that works. */

@@ -98,7 +98,7 @@ final class ValueExposureCheck {
 
   /** The derived keys through which a version may reveal another secret's credential that has not been revoked. */
   List<SecretLookup.Derivation> liveDerivations(SecretLookup.VersionAt version) {
-    return secrets.derivationsIn(version.path()).stream().filter(each -> mayHaveLiveCredential(each, timeOf(version))
+    return secrets.derivationsIn(version.path()).stream().filter(each -> each.stored().key().isSecret(each.credentials().stored().rule())).filter(each -> mayHaveLiveCredential(each, timeOf(version))
         && digests(version.sequence()).map(values -> values.byKey.containsKey(each.stored().key().key())).orElse(true)).toList();
   }
 
@@ -184,7 +184,7 @@ final class ValueExposureCheck {
         return credentials.mayRepeat(version);
       }
       RotationRule rule = credentials.stored().rule();
-      List<String> keys = Stream.concat(rule.keys().stream(), rule.derivedKeysIn("").stream().map(DerivedKey::key)).toList();
+      List<String> keys = Stream.concat(rule.keys().stream(), rule.derivedKeysIn("").stream().filter(derived -> derived.isSecret(rule)).map(DerivedKey::key)).toList();
       return secret.versions().stream().filter(other -> other.number() != secret.current() && credentials.mayStillWork(other.number()))
           .flatMap(other -> digests.computeIfAbsent(other.sequence(), ValueExposureCheck.this::digests).stream())
           .anyMatch(other -> !Collections.disjoint(other.keysWithAny(known.all()), keys));
