@@ -72,7 +72,8 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
       return subject + " must state each value's encoding: write {{KEY|url}} in a URL, and {{KEY|raw}} elsewhere";
     // Every writer of the secret controls its other keys, and could send the password to another host with them.
     if (!rule.credentialKeys().containsAll(sourceKeys()))
-      return subject + " can refer only to " + String.join(", ", rule.credentialKeys()) + "; write everything else as text";
+      return subject + " can refer only to " + String.join(", ", rule.credentialKeys())
+          + "; write everything else as text";
     if (sourceKeys().isEmpty())
       return subject + " must contain a key of the rule, such as {{" + rule.keys().getFirst() + "|url}}";
     return path.isEmpty() && rule.credentialKeys().contains(key) ? key + " cannot be both rotated and derived" : null;

@@ -61,7 +61,8 @@ public record MaintenanceWindow(Set<DayOfWeek> days, LocalTime start, Duration l
   private static DayOfWeek parseDay(String name) {
     return Stream.of(DayOfWeek.values())
         .filter(day -> name.length() >= 3 && day.name().startsWith(name.toUpperCase(Locale.ROOT))).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is not a day; write days as Sat,Sun or Mon-Fri"));
+        .orElseThrow(
+            () -> new IllegalArgumentException("'" + name + "' is not a day; write days as Sat,Sun or Mon-Fri"));
   }
 
   /** The first moment from {@code time} on at which the window is open. */

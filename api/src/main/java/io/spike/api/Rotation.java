@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK") State state,
     @OmitEmpty @Nullable Instant rotatedAt, long version, long oldestValidVersion, @OmitEmpty @Nullable Instant dueAt,
     @OmitEmpty @Nullable Instant nextAttempt, long requested, long completed, @OmitEmpty boolean revoke,
-    @OmitEmpty String id, long failures, @OmitEmpty String error, @OmitEmpty boolean waiting, @OmitEmpty @Nullable RotationVerification verification) {
+    @OmitEmpty String id, long failures, @OmitEmpty String error, @OmitEmpty boolean waiting,
+    @OmitEmpty @Nullable RotationVerification verification) {
 
   /** The {@link #displayState} of a rule that is overdue because it is waiting. */
   public static final String WAITING = "waiting";

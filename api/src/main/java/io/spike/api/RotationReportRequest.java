@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 @Json(required = {"path", "event"})
 public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Event event, @OmitEmpty String id,
-    @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error, @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation) {
+    @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error,
+    @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation) {
   /** From a controller that reports no observations. */
-  public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds, boolean keepsPrevious, String error) {
+  public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds,
+      boolean keepsPrevious, String error) {
     this(path, event, id, version, leaseSeconds, keepsPrevious, error, false, null);
   }
 
@@ -29,7 +31,6 @@ public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Eve
   public RotationReportRequest observing(@Nullable RotationObservation found) {
     return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found);
   }
-
 
   public static RotationReportRequest start(Rotation seen, long currentVersion, Duration lease) {
     return new RotationReportRequest(seen.path(), Event.START, seen.id(), currentVersion, lease.toSeconds(), false, "");

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record RotationRule(@OmitEmpty String target, List<String> keys, String userKey, long length,
-    long everySeconds, long maxWaitSeconds, @OmitEmpty @Nullable String window, @OmitEmpty List<DerivedKey> derivedKeys) {
+    long everySeconds, long maxWaitSeconds, @OmitEmpty @Nullable String window,
+    @OmitEmpty List<DerivedKey> derivedKeys) {
 
   private static final int MAX_KEYS = 16;
   static final int MAX_KEY_LENGTH = 128;
@@ -38,7 +39,8 @@ public record RotationRule(@OmitEmpty String target, List<String> keys, String u
   }
 
   /** A rule without a window or derived keys. */
-  public RotationRule(String target, List<String> keys, String userKey, long length, long everySeconds, long maxWaitSeconds) {
+  public RotationRule(String target, List<String> keys, String userKey, long length, long everySeconds,
+      long maxWaitSeconds) {
     this(target, keys, userKey, length, everySeconds, maxWaitSeconds, null, List.of());
   }
 

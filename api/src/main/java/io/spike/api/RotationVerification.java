@@ -20,5 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record RotationVerification(@OmitEmpty @Nullable LoginResult login, @OmitEmpty @Nullable Instant testedAt,
-    @OmitEmpty @Nullable Instant nextTest, @OmitEmpty boolean retest, @OmitEmpty String derivedError, long examinedVersion,
-    List<PublishedCredential> credentials, @OmitEmpty List<String> warnings, @OmitEmpty boolean restored, @OmitEmpty boolean readOnly) {}
+    @OmitEmpty @Nullable Instant nextTest, @OmitEmpty boolean retest, @OmitEmpty String derivedError,
+    long examinedVersion,
+    List<PublishedCredential> credentials, @OmitEmpty List<String> warnings, @OmitEmpty boolean restored,
+    @OmitEmpty boolean readOnly) {}

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param removedDerivedKeys those to no longer update, by path and key
  */
 @Json(required = "path")
-public record SetRotationRequest(String path, @OmitEmpty @Nullable RotationRule rule, @OmitEmpty boolean force, @OmitEmpty List<DerivedKey> removedDerivedKeys) {
+public record SetRotationRequest(String path, @OmitEmpty @Nullable RotationRule rule, @OmitEmpty boolean force,
+    @OmitEmpty List<DerivedKey> removedDerivedKeys) {
   /** Removes no derived key. */
   public SetRotationRequest(String path, @Nullable RotationRule rule, boolean force) {
     this(path, rule, force, List.of());

@@ -28,15 +28,18 @@ class RotationRuleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"02:00-04:00, 2027-01-01T03:59:00Z, 2027-01-01T03:59:00Z", "02:00-04:00, 2027-01-01T04:00:00Z, 2027-01-02T02:00:00Z",
-      "Fri 23:00-01:00, 2027-01-02T00:30:00Z, 2027-01-02T00:30:00Z", "sat-mon 00:00-24:00, 2027-01-05T00:00:00Z, 2027-01-09T00:00:00Z",
+  @CsvSource({"02:00-04:00, 2027-01-01T03:59:00Z, 2027-01-01T03:59:00Z",
+      "02:00-04:00, 2027-01-01T04:00:00Z, 2027-01-02T02:00:00Z",
+      "Fri 23:00-01:00, 2027-01-02T00:30:00Z, 2027-01-02T00:30:00Z",
+      "sat-mon 00:00-24:00, 2027-01-05T00:00:00Z, 2027-01-09T00:00:00Z",
       "Sun 02:00-03:00 Europe/Berlin, 2027-03-27T00:00:00Z, 2027-03-28T01:00:00Z"})
   void windowSpansMidnightAndClockChanges(String window, Instant time, Instant open) {
     assertThat(MaintenanceWindow.parse(window).nextOpen(time)).isEqualTo(open);
   }
 
   @ParameterizedTest
-  @CsvSource({"0 3 * * SAT, HH:MM", "Sa 02:00-04:00, not a day", "25:00-04:00, invalid", "02:00-04:00 Mars, invalid", "02:00-02:01, at least"})
+  @CsvSource({"0 3 * * SAT, HH:MM", "Sa 02:00-04:00, not a day", "25:00-04:00, invalid", "02:00-04:00 Mars, invalid",
+      "02:00-02:01, at least"})
   void invalidWindowIsRejected(String window, String cause) {
     assertThat(error(window)).contains(cause);
   }

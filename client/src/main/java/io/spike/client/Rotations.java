@@ -50,7 +50,8 @@ public final class Rotations {
 
   /** Requests a login test, also of a credential that was rejected, and does not wait for it. */
   public Rotation test(String path) {
-    return Objects.requireNonNull(client.call(RotationEndpoints.TEST_ROTATION, new ReadMetadataRequest(path)).rotation());
+    return Objects
+        .requireNonNull(client.call(RotationEndpoints.TEST_ROTATION, new ReadMetadataRequest(path)).rotation());
   }
 
   /** Returns the copies of a secret's credential that its rule does not update. */

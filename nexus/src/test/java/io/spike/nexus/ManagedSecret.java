@@ -55,7 +55,8 @@ record ManagedSecret(ExposureTenant tenant) {
   }
 
   String vault(int status, AuditCaller caller, String method, String path, String body) throws Exception {
-    RawHttps.Response response = VaultCalls.call(caller.client(), status, method, tenant.name() + "/secret/" + path, body.replace('\'', '"'));
+    RawHttps.Response response = VaultCalls.call(caller.client(), status, method, tenant.name() + "/secret/" + path,
+        body.replace('\'', '"'));
     return status == 204 ? String.valueOf(response.header("X-Spike-Message")) : response.body();
   }
 

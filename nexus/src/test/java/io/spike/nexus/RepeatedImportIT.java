@@ -313,7 +313,8 @@ class RepeatedImportIT {
     from.put("db", "leaked");
     move();
     EventStore store = to.cluster().leaderStore();
-    Secret.Version leaked = store.secrets().find(store.tenants().number(to.name()).orElseThrow(), "db").orElseThrow().versions().getFirst();
+    Secret.Version leaked = store.secrets().find(store.tenants().number(to.name()).orElseThrow(), "db").orElseThrow()
+        .versions().getFirst();
     from.vault("DELETE", "secret/metadata/db", "");
     for (int i = 0; i < 11; i++) {
       from.put("db", "new");
@@ -343,12 +344,15 @@ class RepeatedImportIT {
   void rotationTestAtDestinationCausesNoDifference() throws Exception {
     String at = "{'path':'" + from.path("db") + "',";
     from.put("db", "v");
-    from.pilot().ok(RotationEndpoints.SET_ROTATION.target(), at + "'rule':{'target':'db','keys':['v'],'userKey':'u','length':32}}");
+    from.pilot().ok(RotationEndpoints.SET_ROTATION.target(),
+        at + "'rule':{'target':'db','keys':['v'],'userKey':'u','length':32}}");
     move();
 
     String report = RotationEndpoints.REPORT_ROTATION_TEST.target();
     assertThat(to.pilot().ok(report, at + "'id':'1'}").body()).contains("\"readOnly\":true", "\"state\":\"due\"");
-    assertThat(to.pilot().ok(report, at + "'id':'1','observation':{'login':{'outcome':'accepted','version':1},'intervalSeconds':60,'examinedVersion':1}}").body())
+    assertThat(to.pilot().ok(report, at
+        + "'id':'1','observation':{'login':{'outcome':'accepted','version':1},'intervalSeconds':60,'examinedVersion':1}}")
+        .body())
         .contains("\"state\":\"ok\"");
     assertThat(to.importFile(export())).isEmpty();
   }

@@ -61,8 +61,10 @@ final class CredentialList {
 
   /** The operator may have listed its user since. This also reads its values before a new version can prune them. */
   private PublishedCredential withListedUser(PublishedCredential entry) {
-    return valuesOf(entry).filter(_ -> entry.user().isEmpty()).map(values -> new PublishedCredential(accounts.userOf(values),
-        entry.firstVersion(), entry.lastVersion(), entry.state(), false, entry.generatedAt())).orElse(entry);
+    return valuesOf(entry).filter(_ -> entry.user().isEmpty())
+        .map(values -> new PublishedCredential(accounts.userOf(values),
+            entry.firstVersion(), entry.lastVersion(), entry.state(), false, entry.generatedAt()))
+        .orElse(entry);
   }
 
   void addNewVersions() {
@@ -100,8 +102,9 @@ final class CredentialList {
     }
     PublishedCredential earlier = same.getLast();
     boolean continues = earlier.lastVersion() == number - 1 && entries.remove(earlier);
-    entries.add(new PublishedCredential(earlier.user(), continues ? earlier.firstVersion() : number, number, earlier.state(),
-        false, earlier.generatedAt()));
+    entries.add(
+        new PublishedCredential(earlier.user(), continues ? earlier.firstVersion() : number, number, earlier.state(),
+            false, earlier.generatedAt()));
   }
 
   /** They may have a password of any user. A program's single version can still be revoked once it is undeleted. */
@@ -109,7 +112,8 @@ final class CredentialList {
     if (accounts.users().isEmpty()) {
       entries.add(new PublishedCredential("", first, last, State.UNTESTED, first < last, null));
     }
-    accounts.users().forEach(user -> entries.add(new PublishedCredential(user, first, last, State.UNTESTED, true, null)));
+    accounts.users()
+        .forEach(user -> entries.add(new PublishedCredential(user, first, last, State.UNTESTED, true, null)));
   }
 
   /** Empty if none of its versions can be read, or they may differ. */
@@ -123,7 +127,8 @@ final class CredentialList {
 
   boolean hasValues(PublishedCredential entry, Values values) {
     List<String> keys = accounts.users().isEmpty() ? rule.keys() : rule.credentialKeys();
-    return valuesOf(entry).filter(known -> keys.stream().allMatch(key -> known.get(key).equals(values.get(key)))).isPresent();
+    return valuesOf(entry).filter(known -> keys.stream().allMatch(key -> known.get(key).equals(values.get(key))))
+        .isPresent();
   }
 
   private List<PublishedCredential> withValues(Values values) {
@@ -161,8 +166,10 @@ final class CredentialList {
     entries.removeIf(PublishedCredential::isRevoked);
   }
 
-  RotationObservation toObservation(LoginResult login, Duration interval, DerivedKeys.Update derived, List<String> warnings) {
-    List<PublishedCredential> sorted = entries.stream().sorted(Comparator.comparingLong(PublishedCredential::firstVersion)).toList();
+  RotationObservation toObservation(LoginResult login, Duration interval, DerivedKeys.Update derived,
+      List<String> warnings) {
+    List<PublishedCredential> sorted = entries.stream()
+        .sorted(Comparator.comparingLong(PublishedCredential::firstVersion)).toList();
     Map<List<Object>, PublishedCredential> merged = new LinkedHashMap<>();
     List<PublishedCredential> kept = new ArrayList<>();
     int excess = sorted.size() - MAX_ENTRIES;
@@ -174,10 +181,12 @@ final class CredentialList {
       }
     }
     kept.addAll(0, merged.values());
-    return new RotationObservation(login, interval.toSeconds(), examined, kept, derived.versions(), derived.error(), warnings);
+    return new RotationObservation(login, interval.toSeconds(), examined, kept, derived.versions(), derived.error(),
+        warnings);
   }
 
   private static PublishedCredential merge(PublishedCredential older, PublishedCredential newer) {
-    return new PublishedCredential(older.user(), older.firstVersion(), Math.max(older.lastVersion(), newer.lastVersion()), older.state(), true, null);
+    return new PublishedCredential(older.user(), older.firstVersion(),
+        Math.max(older.lastVersion(), newer.lastVersion()), older.state(), true, null);
   }
 }

@@ -11,7 +11,8 @@ record DatabaseAccounts(DatabaseLogins logins, List<String> users, RotationRule 
     if (rotation.rule().keys().size() != 1) {
       throw new RotationException("a database takes exactly one key, its password; change the rule's --key");
     }
-    return new DatabaseAccounts(new DatabaseLogins(config), Objects.requireNonNull(config.usersByPath().get(rotation.path())), rotation.rule());
+    return new DatabaseAccounts(new DatabaseLogins(config),
+        Objects.requireNonNull(config.usersByPath().get(rotation.path())), rotation.rule());
   }
 
   String loginName(String user) {
@@ -41,7 +42,8 @@ record DatabaseAccounts(DatabaseLogins logins, List<String> users, RotationRule 
   public Login tryCurrent(SecretVersions versions) throws RotationException {
     Values current = versions.current();
     if (passwordOf(current).isEmpty()) {
-      throw new RotationException("its key '" + rule.keys().getFirst() + "' is missing or empty; run 'spike secret rotate'");
+      throw new RotationException(
+          "its key '" + rule.keys().getFirst() + "' is missing or empty; run 'spike secret rotate'");
     }
     return logins.tryPublished(requireUser(current), passwordOf(current));
   }

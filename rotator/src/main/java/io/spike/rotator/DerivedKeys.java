@@ -107,7 +107,8 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
         return secret.version();
       }
       // A database has confirmed the value. Otherwise any writer of the rule's secret could put text into this one.
-      if (accounts.users().isEmpty() && !hasCurrentValues(published) && !grants.stream().allMatch(grant -> hasCurrentValues(grant.version()))) {
+      if (accounts.users().isEmpty() && !hasCurrentValues(published)
+          && !grants.stream().allMatch(grant -> hasCurrentValues(grant.version()))) {
         throw new RotationException("the value was changed by hand; rotate it, or derive the key again");
       }
       // After the read, so that a newer credential from another controller is not overwritten.
@@ -130,7 +131,8 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
     if (paths.isEmpty()) {
       return new Update(List.of(), userError);
     }
-    List<DerivedKeyGrant> grants = spike.call(RotationEndpoints.DERIVED_KEY_GRANTS, new ReadMetadataRequest(rotation.path())).grants();
+    List<DerivedKeyGrant> grants = spike
+        .call(RotationEndpoints.DERIVED_KEY_GRANTS, new ReadMetadataRequest(rotation.path())).grants();
     List<Long> current = new ArrayList<>();
     Map<String, List<String>> failedByCause = new LinkedHashMap<>();
     for (String relative : paths) {
@@ -144,7 +146,8 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
     }
     return failedByCause.isEmpty()
         ? new Update(current, userError)
-        : new Update(List.of(), failedByCause.entrySet().stream().map(each -> failure(each.getValue(), each.getKey())).collect(Collectors.joining("; ")));
+        : new Update(List.of(), failedByCause.entrySet().stream().map(each -> failure(each.getValue(), each.getKey()))
+            .collect(Collectors.joining("; ")));
   }
 
   /** With two users, a fixed name would get the other one's password. Empty if there is none. */
@@ -158,17 +161,21 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
         .filter(key -> (!key.path().isEmpty() && !hasUserKey)
             || database.users().stream().map(database::loginName).anyMatch(key.render(_ -> " ")::contains))
         .findFirst().map(key -> "the derived key " + key.key() + " does not follow the user, which alternates; put {{"
-            + rule.userKey() + "|url}} into its template, or derive the user's key too").orElse("");
+            + rule.userKey() + "|url}} into its template, or derive the user's key too")
+        .orElse("");
   }
 
-  private List<DerivedKeyGrant> requireGranted(List<DerivedKey> keys, List<DerivedKeyGrant> grants) throws RotationException {
+  private List<DerivedKeyGrant> requireGranted(List<DerivedKey> keys, List<DerivedKeyGrant> grants)
+      throws RotationException {
     List<DerivedKeyGrant> granted = grants.stream().filter(grant -> keys.contains(grant.derivedKey())).toList();
     if (granted.size() < keys.size()) {
       throw new RotationException("whoever derived them has lost access, or another rule has them; review them, and "
           + "derive them again with 'spike secret rotation set --derive'");
     }
-    if (accounts.users().isEmpty() && !keys.stream().allMatch(key -> rotation.rule().keys().containsAll(key.sourceKeys()))) {
-      throw new RotationException("only a database's user can be derived into another secret; write it into the template");
+    if (accounts.users().isEmpty()
+        && !keys.stream().allMatch(key -> rotation.rule().keys().containsAll(key.sourceKeys()))) {
+      throw new RotationException(
+          "only a database's user can be derived into another secret; write it into the template");
     }
     return granted;
   }

@@ -67,19 +67,22 @@ final class PendingValues {
       Map<String, RawJson> fields = RawJson.of(Objects.requireNonNull(stored.data())).members();
       return Values.of(stored).get("rotation").equals(id)
           ? Optional.of(new Pending(version, Values.of(fields.getOrDefault("new", RawJson.NULL)),
-              Values.of(fields.getOrDefault("old", RawJson.NULL)), Long.parseLong("0" + Values.of(stored).get("oldVersion"))))
+              Values.of(fields.getOrDefault("old", RawJson.NULL)),
+              Long.parseLong("0" + Values.of(stored).get("oldVersion"))))
           : Optional.empty();
     }
   }
 
   Pending store(Rotation rotation, Values next, Values replaced, long replacedVersion) {
     String path = pathOf(rotation.path());
-    JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id()).name("oldVersion").string(Long.toString(replacedVersion));
+    JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id()).name("oldVersion")
+        .string(Long.toString(replacedVersion));
     next.writeTo(json.name("new"));
     byte[] data = replaced.writeTo(json.name("old")).endObject().finish();
     SecretAttributes bound = new SecretAttributes(SecretType.WORKLOAD, ownId, Map.of(), Map.of(), null, null);
     try (WriteTypedRequest request = new WriteTypedRequest(path, bound, data, revision(path), null, null)) {
-      return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced, replacedVersion);
+      return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced,
+          replacedVersion);
     }
   }
 

@@ -24,7 +24,8 @@ record ProgramAccounts(Program program, Rotation rotation) implements Accounts {
       Program.Exit exit = program.run("test", versions.current(), tested);
       return exit.status() == 0
           ? new Login(Login.Outcome.ACCEPTED, "")
-          : new Login(exit.status() == UNREACHABLE ? Login.Outcome.UNREACHABLE : Login.Outcome.REJECTED, exit.describe("test"));
+          : new Login(exit.status() == UNREACHABLE ? Login.Outcome.UNREACHABLE : Login.Outcome.REJECTED,
+              exit.describe("test"));
     } catch (RotationException e) {
       return new Login(Login.Outcome.UNREACHABLE, String.valueOf(e.getMessage()));
     }
@@ -38,7 +39,8 @@ record ProgramAccounts(Program program, Rotation rotation) implements Accounts {
     trusted.entrySet().removeIf(each -> !each.getValue().equals(published.byKey().get(each.getKey()))
         && !(rotated.contains(each.getKey()) ? PLAIN_SECRET : PLAIN_NAME).matcher(each.getValue()).matches());
     if (!trusted.keySet().containsAll(rotated)) {
-      throw new RotationException("a rotated key is missing, or was written by hand with characters that are not passed to a program; run 'spike secret rotate'");
+      throw new RotationException(
+          "a rotated key is missing, or was written by hand with characters that are not passed to a program; run 'spike secret rotate'");
     }
     return new Values(trusted);
   }

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 final class ProgramTarget implements Target {
 
   private static final int STEPS = 4;
-  
 
   private final Program program;
   private final Rotation rotation;
@@ -61,8 +60,8 @@ final class ProgramTarget implements Target {
   @Override
   public void apply(Values current, Values pending) throws RotationException {
     if (!current.containsAll(pending)) {
-run("apply", current, pending);
-}
+      run("apply", current, pending);
+    }
   }
 
   @Override
@@ -79,11 +78,13 @@ run("apply", current, pending);
   public void revoke(Values replaced, Values pending, CredentialList credentials) throws RotationException {
     // After a rollback or an edit, the replaced credential is not the only one, so its failure must not stop the others.
     Map<Boolean, List<PublishedCredential>> byIsReplaced = credentials.replaced().stream()
-        .collect(Collectors.partitioningBy(each -> credentials.valuesOf(each).filter(old -> isSame(old, replaced, pending)).isPresent()));
+        .collect(Collectors.partitioningBy(
+            each -> credentials.valuesOf(each).filter(old -> isSame(old, replaced, pending)).isPresent()));
     List<PublishedCredential> others = byIsReplaced.getOrDefault(false, List.of());
     try {
       run("revoke", replaced, pending);
-      byIsReplaced.getOrDefault(true, List.of()).forEach(each -> credentials.mark(each, PublishedCredential.State.REVOKED_UNVERIFIED));
+      byIsReplaced.getOrDefault(true, List.of())
+          .forEach(each -> credentials.mark(each, PublishedCredential.State.REVOKED_UNVERIFIED));
     } finally {
       others.forEach(each -> revokeOther(each, pending, credentials));
     }

@@ -74,7 +74,8 @@ final class Reconciler {
 
   /** The time of the next test or attempt. */
   static Optional<Instant> nextWork(Rotation rotation) {
-    return Stream.concat(Stream.ofNullable(nextTest(rotation)), Stream.ofNullable(rotation.nextAttempt())).min(Comparator.naturalOrder());
+    return Stream.concat(Stream.ofNullable(nextTest(rotation)), Stream.ofNullable(rotation.nextAttempt()))
+        .min(Comparator.naturalOrder());
   }
 
   private static @Nullable Instant nextTest(Rotation rotation) {

@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 final class Rotator {
   private static final Logger LOG = LoggerFactory.getLogger(Rotator.class);
 
-
   private final SpikeClient spike;
   private final Targets targets;
   private final PendingValues pendingValues;
@@ -68,7 +67,8 @@ final class Rotator {
       if (seen.id().isEmpty() && !seen.revoke()) {
         new DerivedKeys(spike, seen, target.accounts(), versions).requireWritable();
       }
-      Rotation rotation = spike.rotations().report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null));
+      Rotation rotation = spike.rotations()
+          .report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null));
       if (!rotation.rule().equals(seen.rule()) || rotation.revoke() != seen.revoke()) {
         throw new RotationException.BusyException();
       }
@@ -144,7 +144,8 @@ final class Rotator {
         versions.publish(derived.withOwn(next));
       } catch (RotationException | SpikeException e) {
         // After a conflict or an unknown outcome, these may no longer be the current values. The next attempt finds out.
-        boolean isUncertain = e instanceof SpikeException failure && (failure.outcomeUnknown() || failure.kind() == SpikeException.Kind.CONFLICT);
+        boolean isUncertain = e instanceof SpikeException failure
+            && (failure.outcomeUnknown() || failure.kind() == SpikeException.Kind.CONFLICT);
         if (!isUncertain && mayHaveWorked(current)) {
           target.rollBack(current, next);
         }
@@ -162,11 +163,15 @@ final class Rotator {
 
     private void finish(DerivedKeys.Update update, boolean keepsPrevious) {
       long version = versions.currentNumber();
-      target.warnings().forEach(warning -> LOG.warn("{}: {}", Printable.line(rotation.path()), Printable.line(warning)));
-      spike.rotations().report(RotationReportRequest.finish(rotation, version, keepsPrevious).observing(rotation.verification() == null
-          ? null
-          : credentials.toObservation(new LoginResult(LoginResult.Outcome.ACCEPTED, version, ""), testInterval, update,
-              target.warnings().stream().limit(RotationObservation.MAX_ITEMS).toList())));
+      target.warnings()
+          .forEach(warning -> LOG.warn("{}: {}", Printable.line(rotation.path()), Printable.line(warning)));
+      spike.rotations()
+          .report(RotationReportRequest.finish(rotation, version, keepsPrevious)
+              .observing(rotation.verification() == null
+                  ? null
+                  : credentials.toObservation(new LoginResult(LoginResult.Outcome.ACCEPTED, version, ""), testInterval,
+                      update,
+                      target.warnings().stream().limit(RotationObservation.MAX_ITEMS).toList())));
       done(Step.FINISHED);
     }
 

@@ -30,7 +30,8 @@ record RotatorSettings(ServerSettings common, List<String> addresses, @Nullable 
   private static final ServerSetting TARGETS = new ServerSetting("SPIKE_ROTATOR_TARGETS", "--targets", null);
   private static final ServerSetting REVOKE_DELAY = new ServerSetting("SPIKE_ROTATOR_REVOKE_DELAY", "--revoke-delay",
       "10s");
-  private static final ServerSetting TEST_INTERVAL = new ServerSetting("SPIKE_ROTATOR_TEST_INTERVAL", "--test-interval", RotationObservation.DEFAULT_INTERVAL.toMinutes() + "m");
+  private static final ServerSetting TEST_INTERVAL = new ServerSetting("SPIKE_ROTATOR_TEST_INTERVAL", "--test-interval",
+      RotationObservation.DEFAULT_INTERVAL.toMinutes() + "m");
   private static final ServerSetting RESYNC = new ServerSetting("SPIKE_ROTATOR_RESYNC_INTERVAL", "--resync-interval",
       "5m");
   private static final ServerSetting HEALTH = new ServerSetting("SPIKE_ROTATOR_HEALTH_PORT", "--health-port", null);
@@ -39,7 +40,8 @@ record RotatorSettings(ServerSettings common, List<String> addresses, @Nullable 
   private static final Duration MAX_REVOKE_DELAY = Duration.ofMinutes(2);
 
   static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(ADDRESSES, TARGETS, REVOKE_DELAY, TEST_INTERVAL, RESYNC, HEALTH), "SPIKE_ROTATOR_", List.of());
+      ServerSetting.withCommonSettings(ADDRESSES, TARGETS, REVOKE_DELAY, TEST_INTERVAL, RESYNC, HEALTH),
+      "SPIKE_ROTATOR_", List.of());
 
   static RotatorSettings parse(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(KNOWN, arguments, environment);
@@ -66,7 +68,8 @@ record RotatorSettings(ServerSettings common, List<String> addresses, @Nullable 
     if (resyncInterval.toSeconds() < 1) {
       throw new ConfigException(sources.nameOf(RESYNC) + " must be at least 1s");
     }
-    return new RotatorSettings(ServerSettings.read(sources), addresses, targets, revokeDelay, testInterval, resyncInterval,
+    return new RotatorSettings(ServerSettings.read(sources), addresses, targets, revokeDelay, testInterval,
+        resyncInterval,
         ServerSettings.plainAddress(sources, HEALTH));
   }
 }

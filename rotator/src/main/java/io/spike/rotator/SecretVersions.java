@@ -35,7 +35,8 @@ final class SecretVersions {
 
   /** Fails with a conflict unless {@code expected} is the current version. Returns the new one. */
   static long patch(SpikeClient spike, String path, long expected, Values changes) {
-    try (WriteJsonRequest patch = new WriteJsonRequest(path, changes.writeTo(new JsonOutput()).finish(), true, OptionalLong.of(expected))) {
+    try (WriteJsonRequest patch = new WriteJsonRequest(path, changes.writeTo(new JsonOutput()).finish(), true,
+        OptionalLong.of(expected))) {
       return spike.writeJson(patch).version();
     }
   }
@@ -84,7 +85,8 @@ final class SecretVersions {
   }
 
   private Optional<Values> read(long number) {
-    if (all().stream().noneMatch(version -> version.number() == number && version.state() == SecretDetails.State.LIVE)) {
+    if (all().stream()
+        .noneMatch(version -> version.number() == number && version.state() == SecretDetails.State.LIVE)) {
       return Optional.empty();
     }
     try (ReadJsonResponse secret = spike.readJson(path, number)) {

@@ -36,15 +36,18 @@ final class Targets {
     TargetConfig config = find(rotation);
     Values admin = readAdmin(config.admin());
     return switch (config) {
-      case TargetConfig.OfProgram program -> new ProgramTarget(new Program(program, rotation.path(), admin), rotation, revokeDelay);
-      case TargetConfig.OfDatabase database -> new DatabaseTarget(database, rotation, candidates(config, rotation, admin));
+      case TargetConfig.OfProgram program ->
+        new ProgramTarget(new Program(program, rotation.path(), admin), rotation, revokeDelay);
+      case TargetConfig.OfDatabase database ->
+        new DatabaseTarget(database, rotation, candidates(config, rotation, admin));
     };
   }
 
   /** Does not log in as a database's administrator, whose password may be out of date too. */
   Accounts accounts(Rotation rotation) throws RotationException {
     return rotation.rule().target().isEmpty() ? Accounts.NONE : switch (find(rotation)) {
-      case TargetConfig.OfProgram program -> new ProgramAccounts(new Program(program, rotation.path(), readAdmin(program.admin())), rotation);
+      case TargetConfig.OfProgram program ->
+        new ProgramAccounts(new Program(program, rotation.path(), readAdmin(program.admin())), rotation);
       case TargetConfig.OfDatabase database -> DatabaseAccounts.of(database, rotation);
     };
   }

@@ -34,7 +34,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     String path = seen.path();
     String id = UUID.randomUUID().toString();
     // First, so that two controllers, or one that cannot store its result, do not repeat a wrong password.
-    Rotation rotation = report(new RotationTestReport(path, id, LEASE.plus(targets.programTimeout(seen)).toSeconds(), null));
+    Rotation rotation = report(
+        new RotationTestReport(path, id, LEASE.plus(targets.programTimeout(seen)).toSeconds(), null));
     long version = spike.readMetadata(path).currentVersion();
     RotationObservation found;
     try {
@@ -81,7 +82,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
         update, List.of());
   }
 
-  private static LoginResult tryCurrent(Rotation rotation, Accounts accounts, SecretVersions versions, CredentialList credentials) {
+  private static LoginResult tryCurrent(Rotation rotation, Accounts accounts, SecretVersions versions,
+      CredentialList credentials) {
     long version = versions.currentNumber();
     if (credentials.isRejected(versions.current()) && !Objects.requireNonNull(rotation.verification()).retest()) {
       return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential");
@@ -89,7 +91,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     try {
       Login login = accounts.tryCurrent(versions);
       if (login.outcome() != Login.Outcome.UNREACHABLE) {
-        credentials.mark(versions.current(), login.outcome() == Login.Outcome.ACCEPTED ? State.WORKING : State.REJECTED);
+        credentials.mark(versions.current(),
+            login.outcome() == Login.Outcome.ACCEPTED ? State.WORKING : State.REJECTED);
       }
       return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
     } catch (RotationException e) {
@@ -101,7 +104,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
   private static void tryPrevious(Accounts accounts, CredentialList credentials) {
     for (PublishedCredential each : credentials.replaced()) {
       credentials.valuesOf(each)
-          .filter(values -> each.state() == State.WORKING && !credentials.isRejected(values) && accounts.rejects(values))
+          .filter(
+              values -> each.state() == State.WORKING && !credentials.isRejected(values) && accounts.rejects(values))
           .ifPresent(values -> credentials.mark(values, State.REJECTED));
     }
   }

@@ -46,8 +46,7 @@ class RotationOracleIT {
   private static final String ROLE = "spiffe://spike.ist/spike/pilot/role/";
 
   private enum Action {
-    ROTATE, REVOKE, CRASH, KILL, WRONG_PASSWORD, CHANGE_BY_HAND, EDIT_OTHER_KEY, EDIT_URL, ROLL_BACK, DELETE_NEWEST,
-    DELETE_ALL, DESTROY_OLDER, DELETE_URL, RESTORE_TENANT, RESTORE_BACKUP
+    ROTATE, REVOKE, CRASH, KILL, WRONG_PASSWORD, CHANGE_BY_HAND, EDIT_OTHER_KEY, EDIT_URL, ROLL_BACK, DELETE_NEWEST, DELETE_ALL, DESTROY_OLDER, DELETE_URL, RESTORE_TENANT, RESTORE_BACKUP
   }
 
   @TempDir
@@ -120,7 +119,8 @@ class RotationOracleIT {
         create user shop_b in role shop; alter role shop_b set role shop""");
     spike = new RotatorFixture(home);
     spike.put("tenants/ops/admin", Map.of("username", "admin", "password", TestDatabase.ADMIN_PASSWORD));
-    spike.defineTarget("shop", "{kind: postgresql, url: '%s', admin: tenants/ops/admin, secrets: {%s: [%s]}}".formatted(database.url, DB, users));
+    spike.defineTarget("shop", "{kind: postgresql, url: '%s', admin: tenants/ops/admin, secrets: {%s: [%s]}}"
+        .formatted(database.url, DB, users));
     spike.put(DB, Map.of("username", "shop_a", "password", "first&=%"));
     spike.put(ENV, Map.of("LOG", "info"));
     spike.cli("secret", "metadata", "put", DB, "--non-secret-key", "username", "--non-secret-key", "note").orFail();
@@ -173,7 +173,8 @@ class RotationOracleIT {
   }
 
   private List<Long> versions(String path, SecretDetails.State state) {
-    return spike.admin.details(path).versions().stream().filter(each -> each.state() == state).map(SecretDetails.Version::number).toList();
+    return spike.admin.details(path).versions().stream().filter(each -> each.state() == state)
+        .map(SecretDetails.Version::number).toList();
   }
 
   private void undeleteAll() {
@@ -247,7 +248,8 @@ class RotationOracleIT {
     RotationVerification found = Objects.requireNonNull(status.verification());
     Set<String> reported = published.entrySet().stream()
         .filter(each -> each.getKey() > found.examinedVersion()
-            || found.credentials().stream().anyMatch(credential -> credential.mayLogIn() && credential.covers(each.getKey())))
+            || found.credentials().stream()
+                .anyMatch(credential -> credential.mayLogIn() && credential.covers(each.getKey())))
         .map(each -> each.getValue().get("password")).collect(Collectors.toSet());
     Map<String, Boolean> accepted = new HashMap<>();
     published.forEach((version, values) -> {

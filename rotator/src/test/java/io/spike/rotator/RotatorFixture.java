@@ -122,7 +122,8 @@ final class RotatorFixture implements AutoCloseable {
 
   Spike.Result submitShard(Path shards) throws IOException {
     return Spike.runIn(shards, Files.readString(shards.resolve("spike.recovery.1.txt")), "dev", "as", "--data",
-        cluster.directory().toString(), "spiffe://spike.ist/spike/pilot/role/restore", "--", Spike.root().resolve("spike").toString(),
+        cluster.directory().toString(), "spiffe://spike.ist/spike/pilot/role/restore", "--",
+        Spike.root().resolve("spike").toString(),
         "operator", "restore");
   }
 
@@ -158,7 +159,8 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   Rotator rotator(Consumer<Rotator.Step> listener) {
-    return new Rotator(controller, ID, targets, Duration.ZERO, RotationObservation.DEFAULT_INTERVAL, (_, step) -> listener.accept(step));
+    return new Rotator(controller, ID, targets, Duration.ZERO, RotationObservation.DEFAULT_INTERVAL,
+        (_, step) -> listener.accept(step));
   }
 
   Rotator crashingAfter(Rotator.Step last) {

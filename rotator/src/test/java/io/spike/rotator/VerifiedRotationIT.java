@@ -59,11 +59,13 @@ class VerifiedRotationIT extends DatabaseFixture {
   }
 
   private static List<State> states(Rotation rotation) {
-    return Objects.requireNonNull(rotation.verification()).credentials().stream().map(PublishedCredential::state).toList();
+    return Objects.requireNonNull(rotation.verification()).credentials().stream().map(PublishedCredential::state)
+        .toList();
   }
 
   private long failedLogins(String user) throws IOException {
-    return database.log().lines().filter(line -> line.contains("authentication failed for user \"" + user + "\"")).count();
+    return database.log().lines().filter(line -> line.contains("authentication failed for user \"" + user + "\""))
+        .count();
   }
 
   private void leak(String path) {
@@ -74,11 +76,14 @@ class VerifiedRotationIT extends DatabaseFixture {
   }
 
   private List<String> debt() {
-    return spike.admin.audit().onGap(_ -> {}).uses(new SecretUsesRequest("", "", null, null, "", List.of("username"), "")).stream().map(SecretUse::path).toList();
+    return spike.admin.audit().onGap(_ -> {})
+        .uses(new SecretUsesRequest("", "", null, null, "", List.of("username"), "")).stream().map(SecretUse::path)
+        .toList();
   }
 
   private void derive(SpikeClient author, String path, String target, DerivedKey... keys) {
-    author.rotations().set(new SetRotationRequest(path, new RotationRule(target, List.of("password"), "username", 32, 0, 3600, null, List.of(keys)), false));
+    author.rotations().set(new SetRotationRequest(path,
+        new RotationRule(target, List.of("password"), "username", 32, 0, 3600, null, List.of(keys)), false));
   }
 
   @Test
@@ -127,7 +132,8 @@ class VerifiedRotationIT extends DatabaseFixture {
       assertThat(debt()).contains(path);
 
       spike.rotate(path, true);
-      assertThatThrownBy(() -> Database.execute(leaver, "alter user open password 'first-open'")).isInstanceOf(SQLException.class);
+      assertThatThrownBy(() -> Database.execute(leaver, "alter user open password 'first-open'"))
+          .isInstanceOf(SQLException.class);
       assertThat(debt()).doesNotContain(path);
     }
   }
@@ -167,7 +173,8 @@ class VerifiedRotationIT extends DatabaseFixture {
     assertThat(leaked).exists();
     assertThat(debt()).contains(path);
 
-    assertThat(states(spike.rotate(path, true))).containsExactly(State.REVOKED_UNVERIFIED, State.REVOKED_UNVERIFIED, State.WORKING);
+    assertThat(states(spike.rotate(path, true))).containsExactly(State.REVOKED_UNVERIFIED, State.REVOKED_UNVERIFIED,
+        State.WORKING);
     assertThat(leaked).doesNotExist();
     assertThat(debt()).doesNotContain(path);
 
@@ -191,8 +198,10 @@ class VerifiedRotationIT extends DatabaseFixture {
         .isEqualTo("postgres://derived_b:" + spike.read(path).get("password") + "@db/shop");
     spike.admin.rotations().test(path);
     spike.settle(path);
-    Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(spike.admin.rotations().holders(path).holders())
-        .filteredOn(holder -> !holder.actor().contains("superuser")).extracting(holder -> holder.actor() + " " + holder.path()).containsExactly(WORKLOAD + " " + env));
+    Awaitility.await().atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> assertThat(spike.admin.rotations().holders(path).holders())
+            .filteredOn(holder -> !holder.actor().contains("superuser"))
+            .extracting(holder -> holder.actor() + " " + holder.path()).containsExactly(WORKLOAD + " " + env));
 
     spike.admin.deletePolicy("ann", OptionalLong.empty());
     spike.admin.destroy(env, List.of(1L));
@@ -255,7 +264,8 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.settle(path);
     Values first = spike.read(path);
     Rotation requested = spike.admin.rotations().rotate(path, false);
-    assertThatThrownBy(() -> spike.crashingAfter(Rotator.Step.PUBLISHED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    assertThatThrownBy(() -> spike.crashingAfter(Rotator.Step.PUBLISHED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
     spike.admin.delete(env, List.of(1L, 2L));
 
     spike.settle(path);
@@ -267,7 +277,8 @@ class VerifiedRotationIT extends DatabaseFixture {
   void resumedRotationDoesNotCallItsOwnPasswordRevoked() throws Exception {
     String path = create("resumed", "resumed");
     Rotation requested = spike.admin.rotations().rotate(path, false);
-    assertThatThrownBy(() -> spike.crashingAfter(Rotator.Step.PUBLISHED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    assertThatThrownBy(() -> spike.crashingAfter(Rotator.Step.PUBLISHED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
     Values leaked = spike.read(path);
     leak(path);
     spike.admin.destroy(path, List.of(2L));
@@ -284,7 +295,8 @@ class VerifiedRotationIT extends DatabaseFixture {
     assertThat(spike.rotate(path, false).error()).contains("{{username|url}}");
 
     spike.put("tenants/fixed/env", Map.of("USER", "fixed_a"));
-    derive(spike.admin, path, "fixed", new DerivedKey("", "url", URL), new DerivedKey("env", "PASSWORD", "{{password|raw}}"));
+    derive(spike.admin, path, "fixed", new DerivedKey("", "url", URL),
+        new DerivedKey("env", "PASSWORD", "{{password|raw}}"));
     assertThat(spike.rotate(path, false).error()).contains("{{username|url}}");
 
     derive(spike.admin, path, "fixed", new DerivedKey("env", "USER", "{{username|raw}}"));
@@ -338,6 +350,7 @@ class VerifiedRotationIT extends DatabaseFixture {
   }
 
   private void awaitStatus(String path, Predicate<Rotation> condition) {
-    Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(300)).until(() -> spike.status(path), condition);
+    Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(300))
+        .until(() -> spike.status(path), condition);
   }
 }

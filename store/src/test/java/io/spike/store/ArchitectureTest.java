@@ -41,7 +41,9 @@ class ArchitectureTest {
       JavaClass.Predicates.resideInAPackage("io.spike.api..")
           .and(DescribedPredicate
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
-                  RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class, LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class, AuditTarget.class))));
+                  RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
+                  LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
+                  AuditTarget.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

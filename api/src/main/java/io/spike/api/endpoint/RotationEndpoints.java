@@ -47,19 +47,23 @@ public final class RotationEndpoints {
 
   /** Request a test of the published credential, even if it was rejected. It is done once the status has a {@code login}. */
   public static final Endpoint<ReadMetadataRequest, RotationResponse> TEST_ROTATION = Endpoint
-      .write(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationResponse.class, "secret terms").withAction("test");
+      .write(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationResponse.class, "secret terms")
+      .withAction("test");
 
   /** Report a controller's test. Also needs the put permission. Fails with a conflict if the report is outdated. */
   public static final Endpoint<RotationTestReport, RotationResponse> REPORT_ROTATION_TEST = Endpoint
-      .write(Routes.SECRETS_ROTATION, RotationTestReport.class, RotationResponse.class, "rotation report").withAction("report-test");
+      .write(Routes.SECRETS_ROTATION, RotationTestReport.class, RotationResponse.class, "rotation report")
+      .withAction("report-test");
 
   /** List the derived keys in other secrets that a controller may write now. Also needs the metadata permission. */
   public static final Endpoint<ReadMetadataRequest, DerivedKeyGrantsResponse> DERIVED_KEY_GRANTS = Endpoint
-      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, DerivedKeyGrantsResponse.class, "rotation holders").withAction("grants");
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, DerivedKeyGrantsResponse.class, "rotation holders")
+      .withAction("grants");
 
   /** List the copies of a secret's credential that its rule does not update. */
   public static final Endpoint<ReadMetadataRequest, RotationCopiesResponse> ROTATION_COPIES = Endpoint
-      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationCopiesResponse.class, "secret metadata").withAction("copies");
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationCopiesResponse.class, "secret metadata")
+      .withAction("copies");
 
   private RotationEndpoints() {}
 }

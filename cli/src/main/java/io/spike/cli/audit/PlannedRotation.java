@@ -32,7 +32,8 @@ record PlannedRotation(String path, Action action, String detail) {
         return of(rotation, uses);
       return metadata.managedKeys().isEmpty()
           ? new PlannedRotation(path, Action.NO_RULE, "the secret has no rotation rule")
-          : new PlannedRotation(path, Action.SKIP, "it has no rule of its own; another secret's rotation updates " + String.join(", ", metadata.managedKeys()));
+          : new PlannedRotation(path, Action.SKIP, "it has no rule of its own; another secret's rotation updates "
+              + String.join(", ", metadata.managedKeys()));
     } catch (SpikeException e) {
       return new PlannedRotation(path, Action.SKIP, "cannot read its rule: " + e.getMessage());
     }
@@ -61,7 +62,8 @@ record PlannedRotation(String path, Action action, String detail) {
       return true;
     if (!known.assumed())
       return !Collections.disjoint(known.keys(), rotation.rule().keys())
- || rotation.rule().derivedKeysIn("").stream().anyMatch(derived -> derived.isSecret(rotation.rule()) && known.keys().contains(derived.key()));
+          || rotation.rule().derivedKeysIn("").stream()
+              .anyMatch(derived -> derived.isSecret(rotation.rule()) && known.keys().contains(derived.key()));
     // The known version is gone, but one that a rotation published has new managed values. After a move, the credential
     // that it replaced may be the known one; within one secret, the report lists that case as not assumed.
     return known.version() != rotation.version() || (use.source() != null && rotation.oldestValidVersion() != 0);

@@ -23,9 +23,11 @@ final class RotationCopies {
   static void print(RotationCopiesResponse found, Console console) {
     if (!found.copies().isEmpty())
       console.notice("warning: rotations do not update these copies: " + found.copies().stream()
-          .map(copy -> copy.path() + "#" + copy.key()).collect(Collectors.joining(", ")) + "; add them with 'spike secret rotation set --derive'");
+          .map(copy -> copy.path() + "#" + copy.key()).collect(Collectors.joining(", "))
+          + "; add them with 'spike secret rotation set --derive'");
     if (!found.incomplete().isEmpty())
       console.notice("the search for copies that rotations do not update is incomplete: " + found.incomplete());
-    found.syncedPaths().forEach(path -> console.notice(path + " is synced to Kubernetes: the pods that hold it are unknown, and no rotation waits for them"));
+    found.syncedPaths().forEach(path -> console
+        .notice(path + " is synced to Kubernetes: the pods that hold it are unknown, and no rotation waits for them"));
   }
 }

@@ -51,11 +51,14 @@ public final class RotationGet extends ClusterVerb {
       RotationHoldersResponse holders = rotation.oldestValidVersion() == 0 ? null : holders(client, path, console);
       RotationCopiesResponse copies = RotationCopies.find(client, path);
       Fields document = RotationList.document(rotation)
-          .add("unmanagedCopies", copies.copies().stream().map(copy -> new Fields().add("path", copy.path()).add("key", copy.key())).toList())
+          .add("unmanagedCopies",
+              copies.copies().stream().map(copy -> new Fields().add("path", copy.path()).add("key", copy.key()))
+                  .toList())
           .add("copiesIncomplete", copies.incomplete()).add("syncedPaths", copies.syncedPaths());
       if (holders != null)
         document.add("holders", holders.holders().stream().map(holder -> new Fields().add("actor", holder.actor())
-            .add("version", holder.version()).add("readAt", holder.readAt()).add("path", holder.path().isEmpty() ? path : holder.path())).toList());
+            .add("version", holder.version()).add("readAt", holder.readAt())
+            .add("path", holder.path().isEmpty() ? path : holder.path())).toList());
       new Renderer(console.out(), format).print(document, () -> {
         print(console.out(), rotation);
         if (holders != null)
@@ -87,7 +90,8 @@ public final class RotationGet extends ClusterVerb {
     out.println("Target:        " + RotationList.target(rule));
     out.println("Keys:          " + String.join(", ", rule.keys()) + " (" + rule.length() + " characters)");
     rule.derivedKeys().forEach(each -> out.println("Derived:       "
-        + Printable.line((each.path().isEmpty() ? "" : each.fullPath(rotation.path()) + "#") + each.key() + "=" + each.template())));
+        + Printable.line(
+            (each.path().isEmpty() ? "" : each.fullPath(rotation.path()) + "#") + each.key() + "=" + each.template())));
     out.println("Every:         " + RotationList.interval(rule.everySeconds()));
     if (rule.window() != null)
       out.println("Window:        " + rule.window());
@@ -97,7 +101,8 @@ public final class RotationGet extends ClusterVerb {
     RotationVerification verification = rotation.verification();
     if (verification != null) {
       out.println("Last test:     " + lastTest(rule, verification));
-      verification.credentials().forEach(each -> out.println("Credential:    " + Printable.line(RotationText.describe(each))));
+      verification.credentials()
+          .forEach(each -> out.println("Credential:    " + Printable.line(RotationText.describe(each))));
     }
     if (rotation.failures() > 0)
       out.println("Error:         " + rotation.error() + " (failed attempts: " + rotation.failures() + ")");
@@ -126,6 +131,7 @@ public final class RotationGet extends ClusterVerb {
       out.println("Held by:       " + (holders.incomplete() || !copies.copies().isEmpty() ? "unknown" : "nobody"));
     copies.syncedPaths().forEach(path -> out.println("Held by:       unknown pods (" + path + ")"));
     holders.holders().forEach(holder -> out.println("Held by:       " + EscapedIds.toReadable(holder.actor())
-        + " (read version " + holder.version() + (holder.path().isEmpty() ? "" : " of " + holder.path()) + " at " + RotationList.time(holder.readAt()) + ")"));
+        + " (read version " + holder.version() + (holder.path().isEmpty() ? "" : " of " + holder.path()) + " at "
+        + RotationList.time(holder.readAt()) + ")"));
   }
 }

@@ -39,7 +39,9 @@ public final class RotationList extends ClusterVerb {
     return Format.addTo(Command
         .named("list", "[prefix]", "List rotation rules and their status.",
             "Exits with 9 if a sealed or suspended tenant's rules are missing.")
-        .with(Flag.toggle("exit with 10 if a rule has failed, is overdue or is waiting after a restore, and with 9 if one is untested", CHECK)));
+        .with(Flag.toggle(
+            "exit with 10 if a rule has failed, is overdue or is waiting after a restore, and with 9 if one is untested",
+            CHECK)));
   }
 
   @Override
@@ -50,7 +52,9 @@ public final class RotationList extends ClusterVerb {
       ListRotationsResponse found = client.rotations().list(prefix);
       Table table = new Table("PATH", "STATE", "TARGET", "EVERY", "ROTATED", "NEXT", "TESTED", "ERROR");
       found.rotations().forEach(each -> table.row(each.path(), each.displayState(), target(each.rule()),
-          interval(each.rule().everySeconds()), time(each.rotatedAt()), time(each.nextAttempt()), time(Optional.ofNullable(each.verification()).map(RotationVerification::testedAt).orElse(null)), each.error()));
+          interval(each.rule().everySeconds()), time(each.rotatedAt()), time(each.nextAttempt()),
+          time(Optional.ofNullable(each.verification()).map(RotationVerification::testedAt).orElse(null)),
+          each.error()));
       new Renderer(console.out(), format).print(found.rotations().stream().map(RotationList::document).toList(),
           () -> table.print(console.out()));
       boolean isIncomplete = !found.skippedTenants().isEmpty();
@@ -61,7 +65,8 @@ public final class RotationList extends ClusterVerb {
       if (parsed.has(CHECK) && found.rotations().stream()
           .anyMatch(each -> each.state() == Rotation.State.FAILED || each.state() == Rotation.State.OVERDUE))
         return ExitCode.CHANGES;
-      if (parsed.has(CHECK) && found.rotations().stream().anyMatch(each -> each.displayState().equals(Rotation.UNTESTED))) {
+      if (parsed.has(CHECK)
+          && found.rotations().stream().anyMatch(each -> each.displayState().equals(Rotation.UNTESTED))) {
         console.notice("some rules have not been tested since they changed; repeat the check once the controller has");
         return ExitCode.INCOMPLETE;
       }
@@ -76,20 +81,28 @@ public final class RotationList extends ClusterVerb {
         .add("everySeconds", rule.everySeconds()).add("maxWaitSeconds", rule.maxWaitSeconds())
         .add("rotatedAt", rotation.rotatedAt()).add("version", rotation.version())
         .add("oldestValidVersion", rotation.oldestValidVersion()).add("nextAttempt", rotation.nextAttempt())
-        .add("failures", rotation.failures()).add("error", rotation.error()).add("waiting", rotation.waiting()).add("window", rule.window())
-        .add("derivedKeys", rule.derivedKeys().stream().map(each -> new Fields().add("path", each.fullPath(rotation.path()))
-            .add("key", each.key()).add("template", each.template())).toList())
+        .add("failures", rotation.failures()).add("error", rotation.error()).add("waiting", rotation.waiting())
+        .add("window", rule.window())
+        .add("derivedKeys",
+            rule.derivedKeys().stream().map(each -> new Fields().add("path", each.fullPath(rotation.path()))
+                .add("key", each.key()).add("template", each.template())).toList())
         .add("warnings", RotationText.warnings(rotation))
         .add("verification", Optional.ofNullable(rotation.verification()).map(RotationList::document).orElse(null));
   }
 
   private static Fields document(RotationVerification verification) {
     LoginResult login = verification.login();
-    return new Fields().add("login", login == null ? null : new Fields().add("outcome", login.outcome().wire()).add("version", login.version()).add("error", login.error()))
+    return new Fields()
+        .add("login",
+            login == null
+                ? null
+                : new Fields().add("outcome", login.outcome().wire()).add("version", login.version()).add("error",
+                    login.error()))
         .add("testedAt", verification.testedAt()).add("nextTest", verification.nextTest())
         .add("derivedError", verification.derivedError()).add("examinedVersion", verification.examinedVersion())
         .add("credentials", verification.credentials().stream().map(each -> new Fields().add("user", each.user())
-            .add("firstVersion", each.firstVersion()).add("lastVersion", each.lastVersion()).add("state", each.state().wire())).toList());
+            .add("firstVersion", each.firstVersion()).add("lastVersion", each.lastVersion())
+            .add("state", each.state().wire())).toList());
   }
 
   static String target(RotationRule rule) {

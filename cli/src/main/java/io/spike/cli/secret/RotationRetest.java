@@ -20,9 +20,10 @@ public final class RotationRetest extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return RotationWaiter.addTo(Command.named("test", "<path>", "Have the controller log in with the published credential now.",
-        "Unlike its own tests, this also tries a password that was rejected before.",
-        "Exits with 10 if the login fails or a derived key cannot be updated."));
+    return RotationWaiter
+        .addTo(Command.named("test", "<path>", "Have the controller log in with the published credential now.",
+            "Unlike its own tests, this also tries a password that was rejected before.",
+            "Exits with 10 if the login fails or a derived key cannot be updated."));
   }
 
   @Override
@@ -45,9 +46,10 @@ public final class RotationRetest extends ClusterVerb {
       console.out().println(RotationGet.lastTest(tested.rule(), found));
       if (!found.derivedError().isEmpty())
         console.notice(found.derivedError());
-      return Objects.requireNonNull(found.login()).outcome() == LoginResult.Outcome.ACCEPTED && found.derivedError().isEmpty()
-          ? ExitCode.OK
-          : ExitCode.CHANGES;
+      return Objects.requireNonNull(found.login()).outcome() == LoginResult.Outcome.ACCEPTED
+          && found.derivedError().isEmpty()
+              ? ExitCode.OK
+              : ExitCode.CHANGES;
     };
   }
 }

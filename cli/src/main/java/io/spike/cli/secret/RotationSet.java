@@ -58,8 +58,13 @@ public final class RotationSet extends ClusterVerb {
         .with(Flag.value("DURATION",
             "how long a scheduled rotation waits for holders of the previous version (default: 1d, or --every if shorter)",
             MAX_WAIT))
-        .with(Flag.value("WINDOW", "when a routine rotation may start: '[DAYS] HH:MM-HH:MM [ZONE]', by default in UTC; '' for any time", WINDOW).allowingEmpty())
-        .with(Flag.value("[PATH#]KEY=TEMPLATE", "a key, here or in another secret of the tenant, that follows each rotation; repeatable", DERIVE).repeatable())
+        .with(Flag.value("WINDOW",
+            "when a routine rotation may start: '[DAYS] HH:MM-HH:MM [ZONE]', by default in UTC; '' for any time",
+            WINDOW).allowingEmpty())
+        .with(Flag
+            .value("[PATH#]KEY=TEMPLATE",
+                "a key, here or in another secret of the tenant, that follows each rotation; repeatable", DERIVE)
+            .repeatable())
         .with(Flag.value("[PATH#]KEY", "stop updating a derived key; repeatable", REMOVE_DERIVED).repeatable())
         .with(forceFlag());
   }
@@ -85,9 +90,11 @@ public final class RotationSet extends ClusterVerb {
           throw CommandException.usage(path + " has no key '" + key + "'; name the keys to rotate with " + KEY
               + ". It has: " + String.join(", ", keys) + ".");
       }
-      RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed)).orElseThrow().rule();
+      RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed))
+          .orElseThrow().rule();
       if (!stored.derivedKeys().containsAll(added) || (stored.window() == null && !parsed.value(WINDOW, "").isEmpty()))
-        throw new CommandException(ExitCode.UNAVAILABLE, "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
+        throw new CommandException(ExitCode.UNAVAILABLE,
+            "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
       console.out().println("OK");
       if (rule.target().isEmpty()
           && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
@@ -111,32 +118,38 @@ public final class RotationSet extends ClusterVerb {
     };
   }
 
-  private static RotationRule withFlags(RotationRule base, ParsedArguments parsed, List<DerivedKey> added) throws CommandException {
+  private static RotationRule withFlags(RotationRule base, ParsedArguments parsed, List<DerivedKey> added)
+      throws CommandException {
     long every = seconds(parsed, EVERY, base.everySeconds());
     long maxWait = parsed.has(EVERY) && every > 0 ? Math.min(base.maxWaitSeconds(), every) : base.maxWaitSeconds();
     RotationRule rule = new RotationRule(parsed.value(TARGET, base.target()),
         parsed.has(KEY) ? parsed.values(KEY) : base.keys(), parsed.value(USER_KEY, base.userKey()),
-        parsed.has(LENGTH) ? parsed.number(LENGTH) : base.length(), every, seconds(parsed, MAX_WAIT, maxWait), parsed.has(WINDOW) ? parsed.value(WINDOW, "") : null, added);
+        parsed.has(LENGTH) ? parsed.number(LENGTH) : base.length(), every, seconds(parsed, MAX_WAIT, maxWait),
+        parsed.has(WINDOW) ? parsed.value(WINDOW, "") : null, added);
     String invalid = rule.validationError();
     if (invalid != null)
       throw CommandException.usage(invalid + ".");
     return rule;
   }
 
-  private static List<DerivedKey> derivedKeys(ParsedArguments parsed, String flag, String rulePath) throws CommandException {
+  private static List<DerivedKey> derivedKeys(ParsedArguments parsed, String flag, String rulePath)
+      throws CommandException {
     String root = DerivedKey.tenantRoot(rulePath);
     List<DerivedKey> keys = new ArrayList<>();
     for (String text : parsed.values(flag)) {
       String[] parts = text.split("=", 2);
       if (flag.equals(DERIVE) != (parts.length == 2))
-        throw CommandException.usage(DERIVE + " takes [PATH#]KEY=TEMPLATE, and " + REMOVE_DERIVED + " takes [PATH#]KEY.");
+        throw CommandException
+            .usage(DERIVE + " takes [PATH#]KEY=TEMPLATE, and " + REMOVE_DERIVED + " takes [PATH#]KEY.");
       int hash = parts[0].indexOf('#');
       if (hash < 0 && parts[0].contains("/"))
         throw CommandException.usage("separate the path from the key with '#', as in " + rulePath + "#url.");
       String path = hash < 0 ? rulePath : SecretArguments.path(parts[0].substring(0, hash));
       if (!DerivedKey.tenantRoot(path).equals(root))
-        throw CommandException.usage(path + " is not in the tenant of " + rulePath + "; a derived key needs the full path of a secret there.");
-      keys.add(new DerivedKey(path.equals(rulePath) ? "" : path.substring(root.length()), parts[0].substring(hash + 1), parts.length == 2 ? parts[1] : ""));
+        throw CommandException.usage(
+            path + " is not in the tenant of " + rulePath + "; a derived key needs the full path of a secret there.");
+      keys.add(new DerivedKey(path.equals(rulePath) ? "" : path.substring(root.length()), parts[0].substring(hash + 1),
+          parts.length == 2 ? parts[1] : ""));
     }
     return keys;
   }

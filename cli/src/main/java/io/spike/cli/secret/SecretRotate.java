@@ -31,10 +31,12 @@ public final class SecretRotate extends ClusterVerb {
         .named("rotate", "<path>", "Rotate a secret now, by its rotation rule.",
             "Needs a rule from 'spike secret rotation set', and a running 'spike rotator'.",
             "Exits with 2 if the rotation fails or takes too long; the controller keeps trying.",
-"Exits with 10 if a revocation leaves a credential that may work, or a derived key out of date.",
+            "Exits with 10 if a revocation leaves a credential that may work, or a derived key out of date.",
             "\nExample:\n  spike secret rotate tenants/acme/db --revoke")
         .with(Flag.toggle("also revoke all earlier credentials and end their connections, as after a leak", REVOKE))
-        .with(Flag.toggle("rotate outside the maintenance window, or while someone still holds the credential that this invalidates", FORCE)));
+        .with(Flag.toggle(
+            "rotate outside the maintenance window, or while someone still holds the credential that this invalidates",
+            FORCE)));
   }
 
   @Override
@@ -50,7 +52,8 @@ public final class SecretRotate extends ClusterVerb {
       Rotation rotation = RotationGet.require(client, path);
       if (!parsed.has(REVOKE) && !parsed.has(FORCE))
         requireNoHolders(client, rotation);
-      RotateSecretRequest request = new RotateSecretRequest(path, parsed.has(REVOKE), parsed.has(FORCE) && rotation.rule().window() != null);
+      RotateSecretRequest request = new RotateSecretRequest(path, parsed.has(REVOKE),
+          parsed.has(FORCE) && rotation.rule().window() != null);
       int exitCode = waiter.await(client, List.of(client.rotations().rotate(request)), console);
       if (exitCode == ExitCode.OK)
         console.out().println("OK");

@@ -56,7 +56,8 @@ public final class AuditFeature {
                 new DenialExplainer(trail, rules),
                 new PolicySimulation(trail, rules))));
     MetadataReader metadata = node.newMetadataReader();
-    routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata), new DerivedKeyGrants(reader, rules, metadata),
+    routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata),
+        new DerivedKeyGrants(reader, rules, metadata),
         new UnmanagedCopyReport(store, reader, metadata, ValuesJson::forEachScalar)));
     return routes;
   }

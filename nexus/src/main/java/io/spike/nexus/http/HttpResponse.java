@@ -48,7 +48,8 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
 
   /** Returns a copy with a message for a header, which has only printable ASCII. */
   public HttpResponse withWarning(String warning) {
-    return new HttpResponse(status, contentType, body, streamed, position, reason, error, warning.replaceAll("[^ -~]", "?"), failure);
+    return new HttpResponse(status, contentType, body, streamed, position, reason, error,
+        warning.replaceAll("[^ -~]", "?"), failure);
   }
 
   /** Returns a copy whose audit record and headers report {@code failure}. */

@@ -97,7 +97,8 @@ public final class ManualItems {
       if (!state.equals(item.getValue())) {
         report(run, name, state.isEmpty() ? "only in the source" : "different in the source");
       } else if (Kind.SECRET_IDS.matches(name)) {
-        run.warn("the source's " + name + " do not work here; check that each client has a new one, and repeat the revocation of any that you registered on both sides");
+        run.warn("the source's " + name
+            + " do not work here; check that each client has a new one, and repeat the revocation of any that you registered on both sides");
       } else if (Kind.BLOCK.matches(name)) {
         run.warn(
             "a block covers a person's other addresses only if this cluster has seen them; it does not know the source's logins");
@@ -109,7 +110,8 @@ public final class ManualItems {
       if (!Kind.SECRET_IDS.matches(name)) {
         report(run, name, "only in this cluster");
       } else if (!local.getOrDefault(name, () -> "").call().isEmpty()) {
-        run.warn("only this cluster has " + name + "; if the source revoked one that you registered on both sides, revoke it here too");
+        run.warn("only this cluster has " + name
+            + "; if the source revoked one that you registered on both sides, revoke it here too");
       }
     }
     run.tenant.map(issuers::definitions).orElse(List.of()).stream()

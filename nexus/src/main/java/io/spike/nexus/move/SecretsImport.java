@@ -97,7 +97,8 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
             localMaxVersions(RecordKind.TENANT_DEFAULTS.name())),
         isValidValuesJson);
     MetadataFields local = MetadataFields.decode(find(RecordKind.SECRET_METADATA.name(secret.path())).content());
-    boolean isSameSecret = versions.compareExisting(gainsReaders(local, exported), exported.removed(), hasLifetime(local, exported));
+    boolean isSameSecret = versions.compareExisting(gainsReaders(local, exported), exported.removed(),
+        hasLifetime(local, exported));
     if (isSameSecret && versions.continuesUnrelatedSecret()) {
       versions.reportUnrelatedSecret();
       return;

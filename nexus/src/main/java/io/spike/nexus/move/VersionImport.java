@@ -194,7 +194,8 @@ final class VersionImport {
         ? Math.max(0, (long) missing.size() + extent.count() - nextMaxVersions())
         : 0;
     for (Secret.Version version : missing) {
-      if (dropped-- <= 0 || version.number() <= removed || version.number() > numbers.getFirst() || extent.after() != 0) {
+      if (dropped-- <= 0 || version.number() <= removed || version.number() > numbers.getFirst()
+          || extent.after() != 0) {
         alignState(version, State.GONE);
       } else if (version.hasValue()) {
         run.warn("versions that the version limit drops stay readable as of an earlier time until they are pruned; "
@@ -210,12 +211,15 @@ final class VersionImport {
     }
     List<Header> readable = run.entriesBackFrom(localVersions.getFirst().sequence()).skip(1)
         .filter(entry -> entry.event() instanceof SecretEvent.VersionAdded).map(Entry::header)
-        .filter(header -> header.version() <= removed && run.store.log().hasPayload(header.sequence(), PayloadType.VALUE)
-            && isFromSource(header.sequence()))
+        .filter(
+            header -> header.version() <= removed && run.store.log().hasPayload(header.sequence(), PayloadType.VALUE)
+                && isFromSource(header.sequence()))
         .toList();
     if (!readable.isEmpty()) {
-      hasPendingDestruction |= !run.destroy("secret " + run.fullPath(exported.path()) + ", dropped versions up to " + removed,
-          "destroy them", () -> write(new SecretCommand.DestroyVersions(readable.reversed().stream().map(Header::version).toList())));
+      hasPendingDestruction |= !run.destroy(
+          "secret " + run.fullPath(exported.path()) + ", dropped versions up to " + removed,
+          "destroy them",
+          () -> write(new SecretCommand.DestroyVersions(readable.reversed().stream().map(Header::version).toList())));
     }
   }
 

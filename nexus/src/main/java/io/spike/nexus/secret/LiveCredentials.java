@@ -29,7 +29,8 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
       return Math.min(stored.examinedVersion(), newest);
     }
     long published = stored.publishedVersion();
-    return Math.min(newest, Math.max(firstVersion(), published == 0 || stored.oldestValidVersion() == 0 ? published : stored.oldestValidVersion()) - 1);
+    return Math.min(newest, Math.max(firstVersion(),
+        published == 0 || stored.oldestValidVersion() == 0 ? published : stored.oldestValidVersion()) - 1);
   }
 
   /** The version that was current when the rule was set, or an earlier one. */
@@ -55,7 +56,8 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
   public boolean mayBeKnownAt(long time) {
     if (!hasTarget()) {
       return secret.currentVersion()
-          .filter(current -> current.number() != stored.publishedVersion() || current.stored().created() <= time).isPresent();
+          .filter(current -> current.number() != stored.publishedVersion() || current.stored().created() <= time)
+          .isPresent();
     }
     return secret.selectedVersionNumber(VersionSelection.NEWEST) > examinedVersion()
         || notRevoked().anyMatch(each -> existedAt(each, time));
@@ -73,8 +75,9 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
 
   /** Whether such a credential can no longer be compared, because its values were destroyed or pruned. */
   public boolean hasRemovedValue() {
-    return notRevoked().anyMatch(each -> each.generatedAt() == null && (each.merged() || secret.versions(VersionSelection.CURRENT).stream()
-        .noneMatch(version -> each.covers(version.number()) && !version.isDestroyed())));
+    return notRevoked().anyMatch(
+        each -> each.generatedAt() == null && (each.merged() || secret.versions(VersionSelection.CURRENT).stream()
+            .noneMatch(version -> each.covers(version.number()) && !version.isDestroyed())));
   }
 
   private Stream<PublishedCredential> previous() {
@@ -99,17 +102,22 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
   /** The first version from which credentials other than the current one may log in; 0 if there are none. */
   public long oldestValidVersion() {
     return isTracked()
-        ? previous().mapToLong(PublishedCredential::firstVersion).min().orElse(stored.isRunning() ? stored.oldestValidVersion() : 0)
+        ? previous().mapToLong(PublishedCredential::firstVersion).min()
+            .orElse(stored.isRunning() ? stored.oldestValidVersion() : 0)
         : stored.oldestValidVersion();
   }
 
   /** The earlier credentials that may log in although the last rotation was for a leak. */
   List<PublishedCredential> survivedRevocation() {
-    return previous().filter(each -> stored.revokedAt() == stored.rotatedAt() && each.lastVersion() < stored.publishedVersion()).toList();
+    return previous()
+        .filter(each -> stored.revokedAt() == stored.rotatedAt() && each.lastVersion() < stored.publishedVersion())
+        .toList();
   }
 
   /** Whether a controller has seen or published a credential that may still log in. */
   boolean hasKnownLogin() {
-    return isTracked() ? notRevoked().anyMatch(PublishedCredential::mayLogIn) : hasTarget() && stored.publishedVersion() != 0;
+    return isTracked()
+        ? notRevoked().anyMatch(PublishedCredential::mayLogIn)
+        : hasTarget() && stored.publishedVersion() != 0;
   }
 }

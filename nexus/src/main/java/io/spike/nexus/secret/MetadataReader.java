@@ -135,7 +135,8 @@ public final class MetadataReader {
             @Override
             public boolean isImported(Secret.Version version, long entry) {
               // No other writer of metadata gives a reason.
-              return store.secrets().isImported(version) && store.history().descriptor(entry).filter(descriptor -> !descriptor.reason().isEmpty()).isPresent();
+              return store.secrets().isImported(version)
+                  && store.history().descriptor(entry).filter(descriptor -> !descriptor.reason().isEmpty()).isPresent();
             }
 
             @Override
@@ -147,7 +148,8 @@ public final class MetadataReader {
             public Optional<StoredLoginTest> loginTest(String path) {
               return past != null || store.state().requireCluster().featureLevel() < FeatureLevel.ROTATION_TESTS
                   ? Optional.empty()
-                  : Optional.of(store.metadata().read(tenant, RecordKind.ROTATION_TEST, path).value().orElse(StoredLoginTest.NONE));
+                  : Optional.of(store.metadata().read(tenant, RecordKind.ROTATION_TEST, path).value()
+                      .orElse(StoredLoginTest.NONE));
             }
           });
     }

@@ -58,7 +58,8 @@ public final class RotationRecords {
 
   /** Lets this node catch up first. */
   SecretState find(Call call, String path) throws Exception {
-    try (SecretDescription found = secrets.describe(call, TenantPath.parse(path), VersionSelection.CURRENT, 0).value()) {
+    try (
+        SecretDescription found = secrets.describe(call, TenantPath.parse(path), VersionSelection.CURRENT, 0).value()) {
       return found.secret();
     }
   }
@@ -67,7 +68,8 @@ public final class RotationRecords {
     return secrets.latest(TenantPath.parse(path));
   }
 
-  Result<RotationResponse> changeRule(Call call, String path, Record request, Transition<StoredRotation> transition) throws Exception {
+  Result<RotationResponse> changeRule(Call call, String path, Record request, Transition<StoredRotation> transition)
+      throws Exception {
     return update(call, path, request, fields -> fields.withRotation(transition.apply(requireRule(fields))));
   }
 
@@ -82,7 +84,8 @@ public final class RotationRecords {
     return status(path, updater.update(RecordUpdater.Cause.sideEffect(call), () -> {
       StoredRecord<StoredLoginTest> old = store.metadata().read(tenant, RecordKind.ROTATION_TEST, at.path());
       SecretState secret = latest(path);
-      StoredLoginTest next = transition.apply(old.value().orElse(StoredLoginTest.NONE).under(requireRule(secret.metadata()), secret.origin().restoreSequence()));
+      StoredLoginTest next = transition.apply(old.value().orElse(StoredLoginTest.NONE)
+          .under(requireRule(secret.metadata()), secret.origin().restoreSequence()));
       return new RecordUpdater.Plan<>(next, List.of(old.replace(next, "", EntryLifetime.UNTIL_REPLACED)),
           RecordUpdater.authorizedBy(call, tenant));
     }).position());

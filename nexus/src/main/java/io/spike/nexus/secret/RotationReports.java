@@ -35,10 +35,12 @@ public final class RotationReports {
     Rotation seen = secret.rotation(report.path());
     // First, so that whoever waits for the rotation sees its test. Every controller logs in before it publishes.
     if (report.event() == RotationReportRequest.Event.FINISH && seen != null && seen.verification() != null
-        && !seen.id().isEmpty() && seen.id().equals(report.id()) && (found != null || seen.rule().derivedKeys().isEmpty())) {
+        && !seen.id().isEmpty() && seen.id().equals(report.id())
+        && (found != null || seen.rule().derivedKeys().isEmpty())) {
       RotationObservation tested = found != null
           ? found
-          : RotationObservation.of(new LoginResult(LoginResult.Outcome.ACCEPTED, report.version(), ""), RotationObservation.DEFAULT_INTERVAL);
+          : RotationObservation.of(new LoginResult(LoginResult.Outcome.ACCEPTED, report.version(), ""),
+              RotationObservation.DEFAULT_INTERVAL);
       records.changeTest(call, report.path(), old -> old.finished(call.principal().toString(), tested, now));
     }
     return records.changeRule(call, report.path(), report, old -> {
@@ -82,7 +84,8 @@ public final class RotationReports {
     requireCurrent(!seen.isRunning() && secret.related().loginTest(TenantPath.parse(path).path()).orElseThrow()
         .under(seen, secret.origin().restoreSequence()).isInProgress(report.id()));
     // Metadata is permanent, so it is written only for news.
-    if (Optional.ofNullable(secret.rotation(path)).map(Rotation::verification).filter(status -> !status.readOnly()).isPresent()
+    if (Optional.ofNullable(secret.rotation(path)).map(Rotation::verification).filter(status -> !status.readOnly())
+        .isPresent()
         && !secret.metadata().withRotation(seen.observed(found)).equals(secret.metadata())) {
       records.changeRule(call, path, report, old -> {
         requireCurrent(!old.isRunning() && old.rotatedAt() == seen.rotatedAt() && old.changedAt() == seen.changedAt());
@@ -109,7 +112,8 @@ public final class RotationReports {
     }
     if (found != null) {
       records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
-      if (found.examinedVersion() < 0 || found.examinedVersion() > secret.selectedVersionNumber(VersionSelection.NEWEST)) {
+      if (found.examinedVersion() < 0
+          || found.examinedVersion() > secret.selectedVersionNumber(VersionSelection.NEWEST)) {
         throw Failure.badRequest("examinedVersion must be a version of the secret, or 0");
       }
     }

@@ -69,9 +69,10 @@ public final class RotationService {
     List<StoredDerivedKey> derivedKeys = change.applyTo(old);
     if (records.recordsTests()) {
       // A rule that never changed a target has revoked nothing, so its versions count under the corrected rule.
-      boolean startsAnew = isNewCredential && (fields.rotation().isEmpty() || change.request().force()
+      boolean startsOver = isNewCredential && (fields.rotation().isEmpty() || change.request().force()
           || (!old.rule().target().isEmpty() && old.publishedVersion() != 0));
-      next = next.changed(secret.time(), startsAnew ? secret.currentVersionNumber() : new LiveCredentials(old, secret).firstVersion(), derivedKeys);
+      next = next.changed(secret.time(),
+          startsOver ? secret.currentVersionNumber() : new LiveCredentials(old, secret).firstVersion(), derivedKeys);
     }
     String invalid = next.rule().validationError();
     if (invalid != null) {
@@ -87,7 +88,8 @@ public final class RotationService {
   /** Without its rule, a pending credential would never be published, and a previous one would work unnoticed. */
   private void requireSettled(MetadataFields fields, SetRotationRequest request) throws Failure {
     StoredRotation old = fields.rotation().orElse(null);
-    if (old != null && !request.force() && new LiveCredentials(old, records.latest(request.path())).oldestValidVersion() != 0) {
+    if (old != null && !request.force()
+        && new LiveCredentials(old, records.latest(request.path())).oldestValidVersion() != 0) {
       throw Failure.badRequest((old.isRunning() ? "a rotation is in progress" : "the previous credential still works")
           + "; run 'spike secret rotate --revoke' first, or have an administrator use --force");
     }
@@ -116,7 +118,8 @@ public final class RotationService {
       throw Failure.badRequest("the rule has no target and no derived key, so there is nothing to test");
     }
     if (stored.isRunning()) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "a rotation is in progress, and ends with a test; see 'spike secret rotation get'");
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "a rotation is in progress, and ends with a test; see 'spike secret rotation get'");
     }
     records.changeTest(call, request.path(), old -> old.requested(secret.time()));
     // Controllers watch the metadata.

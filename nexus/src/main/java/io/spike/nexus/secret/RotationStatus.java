@@ -61,30 +61,36 @@ final class RotationStatus {
 
   private RotationVerification verification(StoredLoginTest test) {
     List<SecretState> derived = rule.derivedPaths().stream().map(secret.related()::secret).toList();
-    LoginResult login = test.resultFor(secret.currentVersionNumber(), derived.stream().map(SecretState::currentVersionNumber).toList())
+    LoginResult login = test
+        .resultFor(secret.currentVersionNumber(), derived.stream().map(SecretState::currentVersionNumber).toList())
         .orElse(null);
     long restoreTime = secret.origin().restoreTime();
     long lastChange = LongStream.concat(derived.stream().mapToLong(SecretState::updatedTime),
-        LongStream.of(secret.updatedTime(), stored.activatedAt(), stored.changedAt(), test.requestedAt(), restoreTime)).max().orElseThrow();
+        LongStream.of(secret.updatedTime(), stored.activatedAt(), stored.changedAt(), test.requestedAt(), restoreTime))
+        .max().orElseThrow();
     long newest = secret.selectedVersionNumber(VersionSelection.NEWEST);
     // A repeated import would refuse a secret that the controller has changed. Its older versions have dead passwords.
-    boolean isImported = secret.version(VersionSelection.NEWEST, 0).filter(version -> secret.related().isImported(version.stored(), secret.metadataSequence())).isPresent();
+    boolean isImported = secret.version(VersionSelection.NEWEST, 0)
+        .filter(version -> secret.related().isImported(version.stored(), secret.metadataSequence())).isPresent();
     boolean isPartlyImported = isImported && newest < Math.max(stored.examinedVersion(), stored.publishedVersion());
     boolean isReadOnly = isImported || block != RotationBlock.NONE;
     // A version that was written and deleted again leaves the result valid, but still has to be examined.
     boolean hasUnexamined = login != null && login.outcome() == LoginResult.Outcome.ACCEPTED && !isReadOnly
         && credentials.isTracked() && newest > stored.examinedVersion();
     long due = login == null || hasUnexamined ? Math.min(lastChange, now) : test.nextTest();
-    boolean mayTest = due != 0 && !isPartlyImported && isLive() && !stored.isRunning() && block != RotationBlock.REHEARSAL;
+    boolean mayTest = due != 0 && !isPartlyImported && isLive() && !stored.isRunning()
+        && block != RotationBlock.REHEARSAL;
     return new RotationVerification(login, time(login == null ? 0 : test.time()),
         time(mayTest ? due : 0), test.requestedAt() != 0,
-        login == null ? "" : test.derivedError(), credentials.examinedVersion(), stored.credentials(), stored.warnings(),
-        !rule.target().isEmpty() && Math.max(stored.createdAt(), stored.revokedAt()) < restoreTime, isReadOnly) ;
+        login == null ? "" : test.derivedError(), credentials.examinedVersion(), stored.credentials(),
+        stored.warnings(),
+        !rule.target().isEmpty() && Math.max(stored.createdAt(), stored.revokedAt()) < restoreTime, isReadOnly);
   }
 
   private Summary summarize(@Nullable RotationVerification verification) {
     if (block != RotationBlock.NONE) {
-      return new Summary(isLive() && block == RotationBlock.RESTORE ? Rotation.State.OVERDUE : Rotation.State.PAUSED, block.message);
+      return new Summary(isLive() && block == RotationBlock.RESTORE ? Rotation.State.OVERDUE : Rotation.State.PAUSED,
+          block.message);
     }
     if (!isLive()) {
       return credentials.hasKnownLogin()
@@ -110,7 +116,8 @@ final class RotationStatus {
     if (stored.dueAt() == 0 || stored.dueAt() > now) {
       return Rotation.State.OK;
     }
-    long latest = stored.dueAt() + (secret.hasUnsettledRotation() ? TimeUnit.SECONDS.toNanos(rule.maxWaitSeconds()) : 0);
+    long latest = stored.dueAt()
+        + (secret.hasUnsettledRotation() ? TimeUnit.SECONDS.toNanos(rule.maxWaitSeconds()) : 0);
     return now > stored.nextOpen(latest) + GRACE ? Rotation.State.OVERDUE : Rotation.State.DUE;
   }
 
@@ -128,7 +135,8 @@ final class RotationStatus {
     }
     List<String> survivors = credentials.survivedRevocation().stream().map(PublishedCredential::label).toList();
     if (!survivors.isEmpty()) {
-      return Optional.of(new Summary(Rotation.State.FAILED, "the revocation did not cover " + String.join(", ", survivors)
+      return Optional.of(new Summary(Rotation.State.FAILED, "the revocation did not cover "
+          + String.join(", ", survivors)
           + "; see the warnings of 'spike secret rotation get', and check that the controller is newer than 0.2.0"));
     }
     Instant next = verification.nextTest();

@@ -154,10 +154,10 @@ public final class SecretNames {
 
         @Override
         public boolean accept(String path, SecretState secret) {
-        Rotation rotation = secret.rotation(path);
-        return rotation != null && call.permissions().allows(Operation.SECRET_METADATA, path, view.state())
-            && found.add(rotation);
-}
+          Rotation rotation = secret.rotation(path);
+          return rotation != null && call.permissions().allows(Operation.SECRET_METADATA, path, view.state())
+              && found.add(rotation);
+        }
       });
       return new ListRotationsResponse(found, page.next,
           SearchResultCollector.skippedTenants(call, view.state(), store, prefix), null);

@@ -25,7 +25,8 @@ class RotationStatusTest {
   private static final StoredRotation RULE = StoredRotation
       .of(new RotationRule("db", List.of("password"), "user", 32, 36_000, 7200), HOUR);
 
-  private static final Secret ONE_VERSION = new Secret(1, 1, 1, 1, 10, 1, 1, 1, 60, List.of(new Secret.Version(1, 1, 1, 0, 0)));
+  private static final Secret ONE_VERSION = new Secret(1, 1, 1, 1, 10, 1, 1, 1, 60,
+      List.of(new Secret.Version(1, 1, 1, 0, 0)));
 
   private static List<String> statesAt(StoredRotation stored, long... hours) {
     return LongStream.of(hours)
@@ -57,8 +58,10 @@ class RotationStatusTest {
   }
 
   private static Rotation describe(StoredRotation stored, long sequence, Origin origin) {
-    return new RotationStatus("a", stored, new SecretState(ONE_VERSION, sequence, MetadataFields.NONE.withRotation(stored), 0,
-        MetadataFields.NONE, 30 * HOUR, origin, FixedRecords.NONE)).describe();
+    return new RotationStatus("a", stored,
+        new SecretState(ONE_VERSION, sequence, MetadataFields.NONE.withRotation(stored), 0,
+            MetadataFields.NONE, 30 * HOUR, origin, FixedRecords.NONE))
+        .describe();
   }
 
   private static Rotation describe(StoredRotation stored, long now, FixedRecords related) {
@@ -84,16 +87,20 @@ class RotationStatusTest {
 
   @Test
   void revocationWithoutObservationFailsTrackedRule() {
-    StoredRotation tracked = RULE.observed(new RotationObservation(new LoginResult(LoginResult.Outcome.ACCEPTED, 1, ""), 60, 2,
-        List.of(new PublishedCredential("a", 2, 2, PublishedCredential.State.WORKING, false, null)), List.of(), "", List.of()));
+    StoredRotation tracked = RULE
+        .observed(new RotationObservation(new LoginResult(LoginResult.Outcome.ACCEPTED, 1, ""), 60, 2,
+            List.of(new PublishedCredential("a", 2, 2, PublishedCredential.State.WORKING, false, null)), List.of(), "",
+            List.of()));
     assertThat(describe(tracked.requested(HOUR, true).started(HOUR, Duration.ZERO).finished(HOUR, 3, false), HOUR,
         tested(LoginResult.Outcome.ACCEPTED, 1)).error()).contains("did not cover version 2");
   }
 
   @Test
   void scheduledRotationStartsOnlyInWindowAndLeakAtOnce() {
-    StoredRotation nightly = RULE.withRule(new RotationRule("db", List.of("password"), "user", 32, 36_000, 0, "02:00-04:00", List.of()));
-    assertThat(LongStream.range(0, 52).filter(hour -> nightly.canStart(hour * HOUR))).containsExactly(26L, 27L, 50L, 51L);
+    StoredRotation nightly = RULE
+        .withRule(new RotationRule("db", List.of("password"), "user", 32, 36_000, 0, "02:00-04:00", List.of()));
+    assertThat(LongStream.range(0, 52).filter(hour -> nightly.canStart(hour * HOUR))).containsExactly(26L, 27L, 50L,
+        51L);
     assertThat(statesAt(nightly, 10, 25, 27)).containsExactly("ok", "due", "overdue");
     assertThat(nightly.requested(5 * HOUR, true).canStart(5 * HOUR)).isTrue();
   }

@@ -77,7 +77,8 @@ final class TemporaryEntryRemover {
     long pollInterval = observedAge / 4;
     for (Header header : listed.getSequencesList().stream().flatMap(sequence -> header(sequence).stream()).toList()) {
       long age = Math.min(observedAge, now - header.logTime());
-      long remaining = EntryLifetime.removableFrom(header, isReplaced(header) && !limitsToken(header)) - header.logTime() - age;
+      long remaining = EntryLifetime.removableFrom(header, isReplaced(header) && !limitsToken(header))
+          - header.logTime() - age;
       if (remaining > 0) {
         waits.add(EntryLifetime.expires(header) ? remaining : Math.min(remaining, pollInterval));
       } else if (removed.contains(header.previousSequence())

@@ -58,7 +58,8 @@ public final class StoredLoginTest {
     long wait = Math.min(TimeUnit.SECONDS.toNanos(found.intervalSeconds()),
         isHealthy ? Long.MAX_VALUE : BACKOFF.delay(message.getFailures()).toNanos());
     return new StoredLoginTest(cleared().setTester(tester).setTime(now).setVersion(login.version())
-        .setOutcome(RotationTest.Outcome.valueOf(login.outcome().name())).setError(StoredRotation.shorten(login.error()))
+        .setOutcome(RotationTest.Outcome.valueOf(login.outcome().name()))
+        .setError(StoredRotation.shorten(login.error()))
         .addAllDerivedVersions(found.derivedVersions()).setDerivedError(StoredRotation.shorten(found.derivedError()))
         .setFailures(isHealthy ? 0 : message.getFailures() + 1)
         .setNextTest(login.outcome() == LoginResult.Outcome.REJECTED ? 0 : now + wait));
@@ -68,7 +69,8 @@ public final class StoredLoginTest {
   public Optional<LoginResult> resultFor(long version, List<Long> derivedVersions) {
     return message.getTime() != 0 && message.getVersion() == version
         && (message.getDerivedVersionsCount() == 0 || message.getDerivedVersionsList().equals(derivedVersions))
-            ? Optional.of(new LoginResult(LoginResult.Outcome.valueOf(message.getOutcome().name()), version, message.getError()))
+            ? Optional.of(
+                new LoginResult(LoginResult.Outcome.valueOf(message.getOutcome().name()), version, message.getError()))
             : Optional.empty();
   }
 

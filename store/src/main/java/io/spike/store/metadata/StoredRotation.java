@@ -35,7 +35,8 @@ public final class StoredRotation {
 
   public RotationRule rule() {
     return new RotationRule(message.getTarget(), message.getKeysList(), message.getUserKey(), message.getLength(),
-        message.getEverySeconds(), message.getMaxWaitSeconds(), message.getWindow().isEmpty() ? null : message.getWindow(),
+        message.getEverySeconds(), message.getMaxWaitSeconds(),
+        message.getWindow().isEmpty() ? null : message.getWindow(),
         derivedKeys().stream().filter(StoredDerivedKey::isActive).map(StoredDerivedKey::key).toList());
   }
 
@@ -87,7 +88,8 @@ public final class StoredRotation {
     if (found.examinedVersion() == 0) {
       return this;
     }
-    SecretTerms.Rotation.Builder next = message.toBuilder().setExaminedVersion(found.examinedVersion()).clearCredentials();
+    SecretTerms.Rotation.Builder next = message.toBuilder().setExaminedVersion(found.examinedVersion())
+        .clearCredentials();
     for (PublishedCredential each : found.credentials()) {
       next.addCredentials(SecretTerms.Credential.newBuilder().setUser(each.user()).setFirstVersion(each.firstVersion())
           .setLastVersion(each.lastVersion()).setState(SecretTerms.Credential.State.valueOf(each.state().name()))
@@ -122,13 +124,15 @@ public final class StoredRotation {
   public StoredRotation withRule(RotationRule rule) {
     return new StoredRotation(withoutFailure().setTarget(rule.target()).clearKeys().addAllKeys(rule.keys())
         .setUserKey(rule.userKey()).setLength((int) rule.length()).setEverySeconds(rule.everySeconds())
-        .setMaxWaitSeconds(rule.maxWaitSeconds()).setWindow(Objects.requireNonNullElse(rule.window(), message.getWindow())));
+        .setMaxWaitSeconds(rule.maxWaitSeconds())
+        .setWindow(Objects.requireNonNullElse(rule.window(), message.getWindow())));
   }
 
   /** Forgets the rotation in progress and the earlier credentials, for a rule with another target or other keys. */
   public StoredRotation abandoned() {
     return new StoredRotation(
-        message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion().clearExaminedVersion().clearCredentials().clearWarnings());
+        message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion()
+            .clearExaminedVersion().clearCredentials().clearWarnings());
   }
 
   /** Ends a backoff, so that the requester gets a new result. */
@@ -162,17 +166,18 @@ public final class StoredRotation {
   }
 
   public StoredRotation finished(long now, long version, boolean keepsPrevious) {
-    boolean endsRevocation = isRevocationRequested() && message.getLastRevocationRequest() <= message.getStartedRequest();
+    boolean endsRevocation = isRevocationRequested()
+        && message.getLastRevocationRequest() <= message.getStartedRequest();
     return new StoredRotation(withoutFailure().clearStarted().clearLeasedUntil().setRotated(now).setVersion(version)
-        .setCompletedRequest(message.getStartedRequest()).setRevoked(endsRevocation && examinedVersion() != 0 ? now : revokedAt()).setRequested(now)
+        .setCompletedRequest(message.getStartedRequest())
+        .setRevoked(endsRevocation && examinedVersion() != 0 ? now : revokedAt()).setRequested(now)
         .setOldestValidVersion(keepsPrevious ? firstVersionOfCurrentCredential() : 0));
   }
 
   public StoredRotation finished(long now, long version, boolean keepsPrevious, RotationObservation found) {
     StoredRotation next = observed(found).finished(now, version, keepsPrevious);
     return new StoredRotation(next.message.toBuilder().clearWarnings()
-        .addAllWarnings(found.warnings().stream().limit(MAX_WARNINGS).map(StoredRotation::shorten).toList())
-        );
+        .addAllWarnings(found.warnings().stream().limit(MAX_WARNINGS).map(StoredRotation::shorten).toList()));
   }
 
   /** A rotation in progress stays so, because its pending value may already be the one that works. */

@@ -36,7 +36,8 @@ public final class RotationRoutes {
             .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.RESUME_ROTATION, rotations::resume).authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
-        SpikeRoute.route(RotationEndpoints.TEST_ROTATION, rotations::requestTest).authorizedOn(ReadMetadataRequest::path)
+        SpikeRoute.route(RotationEndpoints.TEST_ROTATION, rotations::requestTest)
+            .authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.REPORT_ROTATION, reports::rotation).authorizedOn(RotationReportRequest::path)
             .validatedBy(report -> reportError(report.path(), report.leaseSeconds(), report.observation())),
@@ -50,17 +51,22 @@ public final class RotationRoutes {
             .authorizedOn(ReservedPaths.SECRETS).auditedAs(ListRotationsRequest::prefix));
   }
 
-  public static List<SpikeRoute<?>> of(RotationHolderReport holders, DerivedKeyGrants grants, UnmanagedCopyReport copies) {
+  public static List<SpikeRoute<?>> of(RotationHolderReport holders, DerivedKeyGrants grants,
+      UnmanagedCopyReport copies) {
     return List.of(
         SpikeRoute.route(RotationEndpoints.ROTATION_HOLDERS, (call, request) -> holders.find(call, request.path()))
-            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())),
+            .authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.DERIVED_KEY_GRANTS, (call, request) -> grants.find(call, request.path()))
-            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())),
+            .authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.ROTATION_COPIES, (call, request) -> copies.find(call, request.path()))
-            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())));
+            .authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())));
   }
 
-  private static @Nullable String reportError(String path, long leaseSeconds, @Nullable RotationObservation observation) {
+  private static @Nullable String reportError(String path, long leaseSeconds,
+      @Nullable RotationObservation observation) {
     if (leaseSeconds < 0 || leaseSeconds > MAX_LEASE_SECONDS) {
       return "leaseSeconds must be 0 to " + MAX_LEASE_SECONDS;
     }

@@ -23,9 +23,11 @@ public record DerivedKeyGrants(LogReader reader, AccessRules rules, MetadataRead
         throw call.permissions().explainedDenial("this also needs the permission to read the secret's metadata");
       }
       TenantPath at = TenantPath.parse(path);
-      SecretState secret = metadata.latest().secretWithoutVersions(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound), at.path());
+      SecretState secret = metadata.latest()
+          .secretWithoutVersions(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound), at.path());
       AccessEvaluator access = rules.evaluator(call, view);
-      return new DerivedKeyGrantsResponse(secret.metadata().rotation().stream().flatMap(rule -> rule.derivedKeys().stream())
+      return new DerivedKeyGrantsResponse(secret.metadata().rotation().stream()
+          .flatMap(rule -> rule.derivedKeys().stream())
           .filter(stored -> stored.isActive() && !stored.key().path().isEmpty() && isOwner(secret, path, stored.key())
               && isAuthorAllowed(access, stored, path))
           .map(stored -> new DerivedKeyGrantsResponse.DerivedKeyGrant(stored.key(), stored.version())).toList(), null);
@@ -40,8 +42,10 @@ public record DerivedKeyGrants(LogReader reader, AccessRules rules, MetadataRead
   private boolean isAuthorAllowed(AccessEvaluator access, StoredDerivedKey stored, String path) {
     return KnownIdentities.parseId(stored.author())
         .map(id -> rules.callers().ofRecord(id, stored.login(), rules.store().state().sequence()))
-        .filter(author -> author.canAuthenticate() && access.decide(author.principal(), AccessRequest.read(path)).isGranted()
-            && access.decide(author.principal(), AccessRequest.of(Operation.SECRET_METADATA_UPDATE, stored.key().fullPath(path))).isGranted())
+        .filter(author -> author.canAuthenticate()
+            && access.decide(author.principal(), AccessRequest.read(path)).isGranted()
+            && access.decide(author.principal(),
+                AccessRequest.of(Operation.SECRET_METADATA_UPDATE, stored.key().fullPath(path))).isGranted())
         .isPresent();
   }
 }

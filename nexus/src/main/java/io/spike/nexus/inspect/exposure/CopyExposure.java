@@ -99,7 +99,8 @@ final class CopyExposure {
       }
       for (SecretLookup.Derivation derived : exposure.liveDerivations(known)) {
         currentOf(derived.sourcePath()).ifPresent(source -> byVersion.getOrDefault(number, List.of()).stream()
-            .filter(use -> counts.test(use, source.path())).forEach(use -> add(use, source, rotatedKeys(derived.credentials()), false)));
+            .filter(use -> counts.test(use, source.path()))
+            .forEach(use -> add(use, source, rotatedKeys(derived.credentials()), false)));
       }
       // Checked again, because it may have been destroyed meanwhile. A live secret is itself listed as assumed.
       if (reportsRemoval && !secret.isLive() && !hasValue(known)) {
@@ -127,10 +128,12 @@ final class CopyExposure {
     currentOf(path).ifPresent(current -> copiesOf(current).stream().filter(copy -> !copy.version().path().equals(path))
         .forEach(
             copy -> usesOf(copy.version()).filter(counts).forEach(use -> add(use, current, copy.ownKeys(), false))));
-    currentOf(path).ifPresent(current -> secrets.credentials(path).ifPresent(credentials -> credentials.stored().derivedKeys().stream()
+    currentOf(path).ifPresent(current -> secrets.credentials(path).ifPresent(credentials -> credentials.stored()
+        .derivedKeys().stream()
         .map(stored -> stored.key().fullPath(path)).distinct().flatMap(this::usedVersions)
         .filter(version -> exposure.liveDerivations(version).stream().anyMatch(each -> each.sourcePath().equals(path)))
-        .flatMap(this::usesOf).filter(counts).toList().forEach(use -> add(use, current, rotatedKeys(credentials), false))));
+        .flatMap(this::usesOf).filter(counts).toList()
+        .forEach(use -> add(use, current, rotatedKeys(credentials), false))));
   }
 
   private static Set<String> rotatedKeys(LiveCredentials credentials) {
@@ -138,7 +141,8 @@ final class CopyExposure {
   }
 
   private Stream<VersionAt> usedVersions(String path) {
-    Set<Long> numbers = uses.computeIfAbsent(path, usesOfPath).stream().map(use -> use.newestRecord().access().version())
+    Set<Long> numbers = uses.computeIfAbsent(path, usesOfPath).stream()
+        .map(use -> use.newestRecord().access().version())
         .collect(Collectors.toSet());
     return secrets.find(path).stream().flatMap(secret -> VersionEntries.of(secret, numbers, store.log()::requireEntry)
         .entrySet().stream().map(each -> new VersionAt(path, secret, each.getKey(), each.getValue())));

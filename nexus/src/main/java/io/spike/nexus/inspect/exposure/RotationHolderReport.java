@@ -91,10 +91,12 @@ public final class RotationHolderReport {
       SecretState derived = credentials.secret().related().secret(path);
       Secret stored = derived.stored();
       if (stored != null) {
-        byPath.put(new TenantPath(source.tenant(), path).fullPath(), version -> version != derived.currentVersionNumber()
-            && VersionEntries.of(stored, Set.of(version), rules.store().log()::requireEntry).values().stream()
-                .anyMatch(entry -> credentials.wasPreviousCurrentAt(stored.version(version).map(Secret.Version::created)
-                    .orElseGet(() -> rules.store().log().latestTimeOf(entry)))));
+        byPath.put(new TenantPath(source.tenant(), path).fullPath(),
+            version -> version != derived.currentVersionNumber()
+                && VersionEntries.of(stored, Set.of(version), rules.store().log()::requireEntry).values().stream()
+                    .anyMatch(
+                        entry -> credentials.wasPreviousCurrentAt(stored.version(version).map(Secret.Version::created)
+                            .orElseGet(() -> rules.store().log().latestTimeOf(entry)))));
       }
     }
     return byPath;

@@ -58,7 +58,8 @@ final class ValueExposureCheck {
 
   /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
-    Optional<Secret> secret = secrets.find(path).filter(each -> isServed(each) || secrets.credentials(path).isPresent() || !secrets.derivationsIn(path).isEmpty());
+    Optional<Secret> secret = secrets.find(path).filter(
+        each -> isServed(each) || secrets.credentials(path).isPresent() || !secrets.derivationsIn(path).isEmpty());
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
@@ -74,7 +75,8 @@ final class ValueExposureCheck {
    * Otherwise regular rotations, which prune old versions, would leave a secret in debt forever.
    */
   boolean isReplacedByRotation(SecretLookup.VersionAt removed) {
-    Secret.Version current = secrets.current(removed.secret()).filter(each -> each.number() > removed.number()).orElse(null);
+    Secret.Version current = secrets.current(removed.secret()).filter(each -> each.number() > removed.number())
+        .orElse(null);
     if (current == null) {
       return false;
     }
@@ -98,8 +100,12 @@ final class ValueExposureCheck {
 
   /** The derived keys through which a version may reveal another secret's credential that has not been revoked. */
   List<SecretLookup.Derivation> liveDerivations(SecretLookup.VersionAt version) {
-    return secrets.derivationsIn(version.path()).stream().filter(each -> each.stored().key().isSecret(each.credentials().stored().rule())).filter(each -> mayHaveLiveCredential(each, timeOf(version))
-        && digests(version.sequence()).map(values -> values.byKey.containsKey(each.stored().key().key())).orElse(true)).toList();
+    return secrets.derivationsIn(version.path()).stream()
+        .filter(each -> each.stored().key().isSecret(each.credentials().stored().rule()))
+        .filter(each -> mayHaveLiveCredential(each, timeOf(version))
+            && digests(version.sequence()).map(values -> values.byKey.containsKey(each.stored().key().key()))
+                .orElse(true))
+        .toList();
   }
 
   /** Decided by time, so that it holds after the derived version was destroyed. */
@@ -118,7 +124,8 @@ final class ValueExposureCheck {
     return secret.version(source.stored().publishedVersion()).filter(version -> version.created() > time)
         .flatMap(version -> digests(version.sequence()))
         .flatMap(published -> secret.live(0).flatMap(version -> digests(version.sequence()))
-            .filter(current -> current.keysWithAny(published.all()).containsAll(rule.keys()))).isPresent();
+            .filter(current -> current.keysWithAny(published.all()).containsAll(rule.keys())))
+        .isPresent();
   }
 
   /** An imported version keeps its time only while it is listed. That of its entry is later, which errs toward debt. */
@@ -184,8 +191,10 @@ final class ValueExposureCheck {
         return credentials.mayRepeat(version);
       }
       RotationRule rule = credentials.stored().rule();
-      List<String> keys = Stream.concat(rule.keys().stream(), rule.derivedKeysIn("").stream().filter(derived -> derived.isSecret(rule)).map(DerivedKey::key)).toList();
-      return secret.versions().stream().filter(other -> other.number() != secret.current() && credentials.mayStillWork(other.number()))
+      List<String> keys = Stream.concat(rule.keys().stream(),
+          rule.derivedKeysIn("").stream().filter(derived -> derived.isSecret(rule)).map(DerivedKey::key)).toList();
+      return secret.versions().stream()
+          .filter(other -> other.number() != secret.current() && credentials.mayStillWork(other.number()))
           .flatMap(other -> digests.computeIfAbsent(other.sequence(), ValueExposureCheck.this::digests).stream())
           .anyMatch(other -> !Collections.disjoint(other.keysWithAny(known.all()), keys));
     }
