@@ -49,7 +49,9 @@ class ManagedKeysIT {
 
     Shell.Result declined = decline(nexus, command);
     assertThat(declined.err()).contains(WARNING, "password");
-    assertThat(declined.out()).contains("canceled");
+    // Deleting a folder has a prompt of its own.
+    assertThat(template.contains(" -r ") ? declined.out() : declined.err())
+        .contains(template.contains(" -r ") ? "canceled" : "Nothing was changed");
     assertThat(nexus.admin.readMetadata(at + "db").currentVersion()).isEqualTo(2);
 
     assertThat(decline(nexus, command + " --yes").err()).contains(WARNING);

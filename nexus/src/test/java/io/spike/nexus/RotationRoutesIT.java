@@ -85,6 +85,22 @@ class RotationRoutesIT {
   }
 
   @Test
+  void incompleteRevocationKeepsTheRule(TestCluster cluster) throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "rotation-incomplete");
+    AuditCaller pilot = tenant.pilot();
+    tenant.put("db", "{'password':'refused but connected'}");
+    pilot.ok(SET, at(tenant) + RULE);
+    call(pilot, RotationEndpoints.ROTATE_SECRET, at(tenant) + "'revoke':true}");
+    String id = call(pilot, RotationEndpoints.REPORT_ROTATION, at(tenant) + "'event':'start','version':1}").id();
+    tenant.put("db", "{'password':'after the incomplete revocation'}");
+    pilot.ok(REPORT, at(tenant) + "'event':'finish','id':'" + id
+        + "','version':2,'observation':{'login':{'outcome':'accepted','version':2},"
+        + "'intervalSeconds':60,'examinedVersion':2,'credentials':[{'firstVersion':1,'lastVersion':1,'state':'rejected'}]}}");
+
+    assertThat(pilot.post(SET, at(tenant) + "'force':false}").header("X-Spike-Message")).contains("--force");
+  }
+
+  @Test
   void leaseAndOutdatedReportsConflict(TestCluster cluster) throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "rotation-lease");
     AuditCaller pilot = tenant.pilot();

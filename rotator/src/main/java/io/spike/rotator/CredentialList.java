@@ -54,7 +54,8 @@ final class CredentialList {
     }
     addNewVersions();
     LoginResult last = stored == null ? null : stored.login();
-    if (last != null && last.version() == versions.currentNumber() && last.outcome() == LoginResult.Outcome.REJECTED) {
+    if (last != null && last.version() == versions.currentNumber() && last.outcome() == LoginResult.Outcome.REJECTED
+        && !DatabaseLogins.failedOnlyAtTestUrl(last.error())) {
       mark(versions.current(), State.REJECTED);
     }
   }

@@ -177,7 +177,7 @@ final class DatabaseAdmin implements AutoCloseable {
           warnings.add(
               "cannot end the clients of " + user + " at the pooler in testUrl, which could restore the old password;"
                   + " add the administrator to PgBouncer's admin_users and revoke again, or close them there, "
-                  + "delete the rule and set it again");
+                  + "delete the rule with --force and set it again");
         }
       });
       boolean mayHavePooledClient = config.hasProxy() && (!endConnections || !warnings.isEmpty());

@@ -11,6 +11,7 @@ import java.util.List;
  */
 record DatabaseLogins(TargetConfig.OfDatabase config) {
 
+  private static final String AT_TEST_URL = "through testUrl: ";
   private static final Login ACCEPTED = new Login(Login.Outcome.ACCEPTED, "");
 
   /** Accepted only if a query works on every route. Stops at the first failure. */
@@ -22,6 +23,11 @@ record DatabaseLogins(TargetConfig.OfDatabase config) {
       }
     }
     return ACCEPTED;
+  }
+
+  /** Whether the database itself accepted the credential for which {@link #tryPublished} gave this error. */
+  static boolean failedOnlyAtTestUrl(String error) {
+    return error.startsWith(AT_TEST_URL);
   }
 
   /** Omits {@code testUrl}, where a pooler would learn the password and use it for its older clients. */
@@ -54,7 +60,7 @@ record DatabaseLogins(TargetConfig.OfDatabase config) {
         }
         return ACCEPTED;
       } catch (SQLException e) {
-        error = (route.equals(config.directRoute()) ? "" : "through testUrl: ") + Database.describe(e, password);
+        error = (route.equals(config.directRoute()) ? "" : AT_TEST_URL) + Database.describe(e, password);
         if (database.isWrongPassword(e)) {
           return new Login(Login.Outcome.REJECTED, error);
         }

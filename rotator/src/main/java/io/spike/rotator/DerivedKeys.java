@@ -156,12 +156,12 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
     if (!(accounts instanceof DatabaseAccounts database) || database.users().size() < 2) {
       return "";
     }
-    boolean hasUserKey = rule.derivedKeys().stream().anyMatch(key -> !key.path().isEmpty() && !key.isSecret(rule));
     return rule.derivedKeys().stream().filter(key -> !key.sourceKeys().contains(rule.userKey()))
-        .filter(key -> (!key.path().isEmpty() && !hasUserKey)
+        .filter(key -> (!key.path().isEmpty()
+            && rule.derivedKeysIn(key.path()).stream().allMatch(other -> other.isSecret(rule)))
             || database.users().stream().map(database::loginName).anyMatch(key.render(_ -> " ")::contains))
         .findFirst().map(key -> "the derived key " + key.key() + " does not follow the user, which alternates; put {{"
-            + rule.userKey() + "|url}} into its template, or derive the user's key too")
+            + rule.userKey() + "|url}} into its template, or derive the user's key in the same secret")
         .orElse("");
   }
 

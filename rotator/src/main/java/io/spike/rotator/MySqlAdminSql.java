@@ -173,8 +173,10 @@ final class MySqlAdminSql implements AdminSql {
   @Override
   public boolean discardOtherPasswords(String user) throws SQLException {
     if (isMariaDb) {
-      // SET PASSWORD changes only the first of several methods.
-      return readUser("select 1 from mysql.global_priv where json_length(priv, '$.auth_or') > 1 and", user).isEmpty();
+      // SET PASSWORD changes only the first of several methods, which a user can have from version 10.4.
+      return (session.getMetaData().getDatabaseMajorVersion() * 100
+          + session.getMetaData().getDatabaseMinorVersion() < 1004)
+          || readUser("select 1 from mysql.global_priv where json_length(priv, '$.auth_or') > 1 and", user).isEmpty();
     }
     change(cannotAlter, "alter user " + quote(user) + " discard old password");
     return true;

@@ -114,8 +114,9 @@ record PostgreSqlAccess(Connection session) {
       return List.of();
     }
     return List.of(Database.isTrue(session, "select true from pg_roles where rolname = ?", role)
-        ? new Problem(user + " may not take its role " + role,
-            "GRANT " + quote(role) + " TO " + quote(user) + inheritOption())
+        ? new Problem(user + " may not take its role " + role
+            + "; anyone with its password can set that, so only if it is intended, run: GRANT " + quote(role) + " TO "
+            + quote(user) + inheritOption())
         : new Problem("the role " + role + " of " + user + " does not exist",
             alterInDatabase(user) + " SET role = 'none'"));
   }

@@ -136,9 +136,9 @@ final class Rotator {
 
     private void applyAndPublish(Values next) throws RotationException {
       Values current = versions.current();
-      target.apply(current, next);
-      done(Step.APPLIED);
       try {
+        target.apply(current, next);
+        done(Step.APPLIED);
         target.test(current, next);
         done(Step.TESTED);
         versions.publish(derived.withOwn(next));

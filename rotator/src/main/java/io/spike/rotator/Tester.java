@@ -92,7 +92,9 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
       Login login = accounts.tryCurrent(versions);
       if (login.outcome() != Login.Outcome.UNREACHABLE) {
         credentials.mark(versions.current(),
-            login.outcome() == Login.Outcome.ACCEPTED ? State.WORKING : State.REJECTED);
+            login.outcome() == Login.Outcome.ACCEPTED || DatabaseLogins.failedOnlyAtTestUrl(login.error())
+                ? State.WORKING
+                : State.REJECTED);
       }
       return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
     } catch (RotationException e) {

@@ -174,11 +174,14 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
   }
 
   @Test
-  void roleThatUsersMayNotTakeIsRepaired() throws Exception {
+  void roleThatUsersMayNotTakeIsNeverGrantedUnasked() throws Exception {
     runRecipe("lost");
     runAs("lost_a", "create table kept(id int)");
     execute("revoke lost from lost_a, lost_b");
-    repair("lost");
+    assertThat(check("lost", 10)).allMatch(line -> line.startsWith("--"))
+        .anyMatch(line -> line.contains("GRANT lost TO lost_a"));
+    execute("grant lost to lost_a, lost_b");
+    check("lost", 0);
     runAs("lost_a", "select from kept");
   }
 

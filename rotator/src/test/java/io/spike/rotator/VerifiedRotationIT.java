@@ -12,6 +12,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.SetRotationRequest;
 import io.spike.client.SpikeClient;
+import io.spike.identity.dev.HeldPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -302,6 +303,10 @@ class VerifiedRotationIT extends DatabaseFixture {
     derive(spike.admin, path, "fixed", new DerivedKey("env", "USER", "{{username|raw}}"));
     assertThat(spike.rotate(path, false).error()).isEmpty();
     assertThat(spike.read("tenants/fixed/env").get("USER")).isEqualTo("fixed_b");
+
+    spike.put("tenants/fixed/other", Map.of("USER", "fixed_b"));
+    derive(spike.admin, path, "fixed", new DerivedKey("other", "PASSWORD", "{{password|raw}}"));
+    assertThat(spike.settle(path).error()).contains("{{username|url}}");
   }
 
   @Test
@@ -316,6 +321,20 @@ class VerifiedRotationIT extends DatabaseFixture {
     assertThat(debt()).contains(path);
     spike.rotate(path, true);
     assertThat(debt()).doesNotContain(path);
+  }
+
+  @Test
+  void passwordThatOnlyTestUrlRejectsStillWorksAndIsRestored(@TempDir Path home) throws Exception {
+    String path = create("routed", "routed");
+    try (HeldPorts ports = new HeldPorts(); TestDatabase route = TestDatabase.postgreSql(home, ports.next())) {
+      spike.defineTarget("routed", "{kind: postgresql, url: '%s', testUrl: '%s', admin: %s, secrets: {%s: [routed]}}"
+          .formatted(database.url, route.url, ADMIN, path));
+      assertThat(states(spike.settle(path))).containsExactly(State.WORKING);
+
+      assertThat(spike.rotate(path, false).error()).contains("testUrl");
+      assertThat(database.accepts(spike.read(path))).isTrue();
+    }
+    spike.admin.rotations().set(new SetRotationRequest(path, null, true));
   }
 
   @Test

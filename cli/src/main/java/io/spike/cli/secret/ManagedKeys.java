@@ -9,6 +9,7 @@ import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -37,27 +38,29 @@ public final class ManagedKeys {
             + "; changing that by hand revokes no credential, and applications may fail to log in");
   }
 
-  /** Whether to proceed. Prints the warnings only for a prompt or a dry run, since the server repeats them. */
-  public static boolean confirm(ParsedArguments parsed, Console console, List<String> warnings)
-      throws CommandException {
+  /** Throws if the person declines. Prints the warnings only for a prompt or a dry run, since the server repeats them. */
+  public static void confirm(ParsedArguments parsed, Console console, List<String> warnings) throws CommandException {
     boolean isDryRun = parsed.has(FolderOperations.DRY_RUN);
     if (warnings.isEmpty() || !(isDryRun || Confirmation.canPrompt(parsed, console)))
-      return true;
+      return;
     warnings.forEach(console::notice);
-    return isDryRun || Confirmation.confirm(parsed, console, "Continue?");
+    // A script that runs in a terminal may discard the output, and goes on after a success.
+    if (!isDryRun && !Confirmation.confirm(parsed, console.withOutputOnStderr(), "Continue?"))
+      throw new CommandException(ExitCode.CONFLICT, "Nothing was changed. Use --yes to skip the prompt.");
   }
 
   /**
-   * Whether to proceed with a change to one secret. Reads no value, which would make the caller one of its holders.
+   * The same for a change to one secret. Reads no value, which would make the caller one of its holders.
    *
    * @param isAffected whether the change can affect a key
    */
-  static boolean confirm(ParsedArguments parsed, Console console, SpikeClient client, String path,
+  static void confirm(ParsedArguments parsed, Console console, SpikeClient client, String path,
       BiPredicate<ReadMetadataResponse, String> isAffected) throws CommandException {
-    return !Confirmation.canPrompt(parsed, console) || confirm(parsed, console, findMetadata(client, path)
-        .flatMap(
-            metadata -> warning(path, of(metadata).stream().filter(key -> isAffected.test(metadata, key)).toList()))
-        .stream().toList());
+    if (Confirmation.canPrompt(parsed, console))
+      confirm(parsed, console, findMetadata(client, path)
+          .flatMap(
+              metadata -> warning(path, of(metadata).stream().filter(key -> isAffected.test(metadata, key)).toList()))
+          .stream().toList());
   }
 
   private static Optional<ReadMetadataResponse> findMetadata(SpikeClient client, String path) throws CommandException {

@@ -140,10 +140,9 @@ public final class SecretCopy extends ClusterVerb {
     if (plans.stream().anyMatch(SecretCopyPlan::omitsNonSecretKeys))
       console.notice(
           "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");
-    if (!ManagedKeys.confirm(parsed, console, plans.stream().filter(plan -> !plan.identical())
+    ManagedKeys.confirm(parsed, console, plans.stream().filter(plan -> !plan.identical())
         .flatMap(plan -> ManagedKeys.warning(plan.destination(), ManagedKeys.of(plan.destinationMetadata())).stream())
-        .toList()))
-      return ExitCode.OK;
+        .toList());
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     for (int done = 0; done < plans.size(); done++) {
       SecretCopyPlan plan = plans.get(done);

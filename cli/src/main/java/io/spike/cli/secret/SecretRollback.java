@@ -40,8 +40,7 @@ public final class SecretRollback extends ClusterVerb {
           + "; 'spike secret metadata get' lists the versions.");
     OptionalLong cas = SecretArguments.cas(parsed);
     return client -> {
-      if (!ManagedKeys.confirm(parsed, console, client, path, (_, _) -> true))
-        return ExitCode.OK;
+      ManagedKeys.confirm(parsed, console, client, path, (_, _) -> true);
       long current = cas.isPresent() ? cas.getAsLong() : client.readMetadata(path).currentVersion();
       try (TypedSecret earlier = TypedSecret.read(client, path, version)) {
         WriteSecretAnswer written = earlier.writeTo(client, path, current);

@@ -101,8 +101,7 @@ public final class SecretVersions extends ClusterVerb {
     RemoveVersionsRequest request = new RemoveVersionsRequest(path, SecretArguments.versions(parsed), all,
         SecretArguments.cas(parsed));
     return client -> {
-      if (!ManagedKeys.confirm(parsed, console, client, path, (metadata, _) -> changesCurrent(request, metadata)))
-        return ExitCode.OK;
+      ManagedKeys.confirm(parsed, console, client, path, (metadata, _) -> changesCurrent(request, metadata));
       boolean checksExposure = ExposureWarnings.mayCheck(client);
       long previous = checksExposure ? currentVersion(client, path) : 0;
       Optional<String> deletedValues = previous != 0 && removes(request, previous)

@@ -120,9 +120,10 @@ public final class SecretWrite extends ClusterVerb {
   /** A put also changes the keys that it omits. */
   private Call confirmFirst(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed,
       Call write) {
-    return client -> ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key))
-        ? write.run(client)
-        : ExitCode.OK;
+    return client -> {
+      ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
+      return write.run(client);
+    };
   }
 
   private static Call writeJson(WriteJsonRequest request, Console console) {

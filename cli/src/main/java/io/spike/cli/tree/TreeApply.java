@@ -71,9 +71,8 @@ public final class TreeApply extends ClusterVerb {
       List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())
         console.notice("the file lists no secrets");
-      if (!ManagedKeys.confirm(parsed, console,
-          plan.stream().flatMap(change -> ManagedKeys.warning(change.path(), change.managedKeys()).stream()).toList()))
-        return ExitCode.OK;
+      ManagedKeys.confirm(parsed, console,
+          plan.stream().flatMap(change -> ManagedKeys.warning(change.path(), change.managedKeys()).stream()).toList());
       if (!parsed.has(DRY_RUN))
         return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, console) : ExitCode.OK;
       plan.forEach(change -> console.out().println(change.describe(true)));

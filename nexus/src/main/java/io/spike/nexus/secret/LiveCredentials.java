@@ -107,6 +107,13 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
         : stored.oldestValidVersion();
   }
 
+  /** Whether dropping the rule would hide a replaced credential that works, or that a revocation could not finish with. */
+  boolean needsRule() {
+    return oldestValidVersion() != 0
+        || (stored.revokedAt() == stored.rotatedAt()
+            && notRevoked().anyMatch(each -> each.lastVersion() < stored.publishedVersion()));
+  }
+
   /** The earlier credentials that may log in although the last rotation was for a leak. */
   List<PublishedCredential> survivedRevocation() {
     return previous()

@@ -89,7 +89,7 @@ public final class RotationService {
   private void requireSettled(MetadataFields fields, SetRotationRequest request) throws Failure {
     StoredRotation old = fields.rotation().orElse(null);
     if (old != null && !request.force()
-        && new LiveCredentials(old, records.latest(request.path())).oldestValidVersion() != 0) {
+        && new LiveCredentials(old, records.latest(request.path())).needsRule()) {
       throw Failure.badRequest((old.isRunning() ? "a rotation is in progress" : "the previous credential still works")
           + "; run 'spike secret rotate --revoke' first, or have an administrator use --force");
     }
