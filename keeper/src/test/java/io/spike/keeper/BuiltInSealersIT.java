@@ -36,6 +36,9 @@ class BuiltInSealersIT {
 
   private static final Path SOFTHSM = Path.of("/usr/lib/softhsm/libsofthsm2.so");
   private static final Path JAVA_BIN = Path.of(System.getProperty("java.home"), "bin");
+  // Digits alone also occur in the log's timestamps and durations, which the test searches for the PINs.
+  private static final String PIN = "pin-246813";
+  private static final String WRONG_PIN = "pin-999999";
 
   @TempDir
   Path directory;
@@ -70,14 +73,14 @@ class BuiltInSealersIT {
     Prerequisites.require(Files.exists(SOFTHSM), "SoftHSM");
     environment.put("SOFTHSM2_CONF", Files.writeString(directory.resolve("softhsm.conf"),
         "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")) + "\n").toString());
-    run("softhsm2-util", "--init-token", "--free", "--label", "spike", "--pin", "246813", "--so-pin", "135792");
+    run("softhsm2-util", "--init-token", "--free", "--label", "spike", "--pin", PIN, "--so-pin", "135792");
     Path config = Files.writeString(directory.resolve("pkcs11.cfg"),
         "name=test\nlibrary=" + SOFTHSM + "\nslotListIndex=0\nattributes(*,CKO_SECRET_KEY,*)={\nCKA_SENSITIVE=true\n"
             + "CKA_EXTRACTABLE=false\n}\n");
     run(JAVA_BIN.resolve("keytool").toString(), "-genseckey", "-alias", "shards", "-keyalg", "AES", "-keysize", "256",
         "-keystore", "NONE", "-storetype", "PKCS11", "-addprovider", "SunPKCS11", "-providerarg", config.toString(),
-        "-storepass", "246813");
-    return Files.writeString(directory.resolve("pin"), "246813\n");
+        "-storepass", PIN);
+    return Files.writeString(directory.resolve("pin"), PIN + "\n");
   }
 
   @Test
@@ -95,12 +98,12 @@ class BuiltInSealersIT {
     String sealer = "pkcs11:object=shards?module-path=" + SOFTHSM + "&pin-source=" + pin;
     saveShard(sealer);
 
-    Files.writeString(pin, "999999");
+    Files.writeString(pin, WRONG_PIN);
     restartKeeper(sealer);
     assertThat(awaitStorage(ShardStorage.UNREADABLE).problem()).contains("rejected the PIN");
-    Files.writeString(pin, "246813\r\n");
+    Files.writeString(pin, PIN + "\r\n");
     assertShardIsLoaded();
-    assertThat(Files.readString(directory.resolve("log"))).doesNotContain("246813", "999999");
+    assertThat(Files.readString(directory.resolve("log"))).doesNotContain(PIN, WRONG_PIN);
   }
 
   @Test
