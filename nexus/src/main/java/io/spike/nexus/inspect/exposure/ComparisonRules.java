@@ -24,6 +24,7 @@ final class ComparisonRules {
   private final Authorizer authorizer;
   private final AccessEvaluator access;
   private final Principal caller;
+  private final SecretLookup secrets;
   private final Map<Origin, List<Zone>> zones = new HashMap<>();
 
   /** Versions among which a match reveals no value to the caller or to a writer. */
@@ -41,11 +42,19 @@ final class ComparisonRules {
   /** One identity wrote them, in open tenants (0) or in one closed tenant. */
   private record ByWriter(String id, int closedTenant) implements Zone {}
 
-  ComparisonRules(EventStore store, Authorizer authorizer, AccessEvaluator access, Principal caller) {
+  ComparisonRules(EventStore store, Authorizer authorizer, AccessEvaluator access, Principal caller,
+      SecretLookup secrets) {
     this.store = store;
     this.authorizer = authorizer;
     this.access = access;
     this.caller = caller;
+    this.secrets = secrets;
+  }
+
+  /** An administrator can undelete a secret and extend its validity, so neither limits what it may read. */
+  boolean mayRead(String path) {
+    return access.decide(caller, AccessRequest.read(path)).isGranted()
+        && (caller.isAdministrator() || secrets.isReadableBy(caller, path));
   }
 
   List<Zone> zonesOf(Origin origin) {

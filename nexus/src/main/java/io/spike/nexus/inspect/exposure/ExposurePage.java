@@ -90,13 +90,11 @@ final class ExposurePage {
         .until(AuditTrail.nanos(request.until()));
     this.exports = new ExportedSecretFinder(store, indexReader, range.since(), range.until());
     this.policyFinder = new AllowingPolicyFinder(store);
-    this.secrets = new SecretLookup(store, sources.metadata, request);
-    this.exposure = new ValueExposureCheck(store, sources.values, secrets);
-    this.copies = new CopyExposure(store, secrets, exposure, new MoveFinder(store, indexReader, tenant),
-        gaps -> new CopyFinder(store, sources.valueIndexes.get(tenant, isFirst),
-            new ComparisonRules(store, sources.rules.authorizer(), access, call.principal()), secrets, gaps,
-            request.path().isEmpty()),
-        this::usesInRange);
+    ValueComparison comparison = new ValueComparison(sources, call.principal(), access, ComparisonOptions.of(request),
+        new MoveFinder(store, indexReader, tenant), () -> sources.valueIndexes.get(tenant, isFirst), this::usesInRange);
+    this.secrets = comparison.secrets;
+    this.exposure = comparison.exposure;
+    this.copies = new CopyExposure(store, comparison);
   }
 
   /** The page's uses that match the request's path, actor and login, together with {@code exported}. */

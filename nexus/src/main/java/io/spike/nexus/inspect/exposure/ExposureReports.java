@@ -6,8 +6,14 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.store.EventStore;
+import io.spike.store.index.IndexReader;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the reports on who knows which secret, which share one route. A caller confined to a tenant sees only that
@@ -49,4 +55,21 @@ public final class ExposureReports {
     });
   }
 
+  /**
+   * Starts a scan of values for a background thread. Decrypts nothing until the result is used.
+   *
+   * @param tenant the only tenant to search, null for all; the caller must be allowed to see it
+   * @param disregardsMarks accepts the full path of a secret whose non-secret marks do not count, and the root of a
+   *     tenant ({@code tenants/NAME/} or empty) whose tenant-wide marks do not
+   */
+  public ExposedValues values(Call call, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
+      Predicate<String> disregardsMarks) {
+    EventStore store = sources.rules().store();
+    ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
+    return new ExposedValues(store, sources.values(),
+        new ValueComparison(sources, call.principal(), sources.rules().evaluator(call, view),
+            ComparisonOptions.ofScan(disregardsMarks), new MoveFinder(store, indexReader, tenant),
+            () -> sources.valueIndexes().await(tenant),
+            path -> Stream.concat(indexReader.usesOf(path).stream(), exports.of(path, _ -> true).stream()).toList()));
+  }
 }

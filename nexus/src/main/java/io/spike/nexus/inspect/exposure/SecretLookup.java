@@ -1,12 +1,13 @@
 package io.spike.nexus.inspect.exposure;
 
-import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.secret.LiveCredentials;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretState;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.StoredDerivedKey;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -21,7 +22,7 @@ final class SecretLookup {
 
   private final EventStore store;
   private final MetadataReader.Snapshot metadata;
-  private final SecretUsesRequest request;
+  private final ComparisonOptions options;
 
   /** A version of the secret at a full path, and the entry that wrote it. */
   record VersionAt(String path, Secret secret, long number, long sequence) {}
@@ -29,10 +30,10 @@ final class SecretLookup {
   /** A derived key, with the full path and the credentials of the secret that has its rule. */
   record Derivation(String sourcePath, LiveCredentials credentials, StoredDerivedKey stored) {}
 
-  SecretLookup(EventStore store, MetadataReader metadata, SecretUsesRequest request) {
+  SecretLookup(EventStore store, MetadataReader metadata, ComparisonOptions options) {
     this.store = store;
     this.metadata = metadata.latest();
-    this.request = request;
+    this.options = options;
   }
 
   /** Also finds a deleted secret. Empty while its tenant's keys are unavailable. */
@@ -42,9 +43,37 @@ final class SecretLookup {
 
   /** The version that the query treats as current. */
   Optional<Secret.Version> current(Secret secret) {
-    return request.asCurrent() == 0
+    return options.asCurrent() == 0
         ? secret.live(0)
-        : secret.version(request.asCurrent()).filter(Secret.Version::hasValue);
+        : secret.version(options.asCurrent()).filter(Secret.Version::hasValue);
+  }
+
+  Optional<VersionAt> currentOf(String path) {
+    return find(path).flatMap(
+        secret -> current(secret).map(version -> new VersionAt(path, secret, version.number(), version.sequence())));
+  }
+
+  /** Whether it is the current version, or counts as such. */
+  boolean isServed(VersionAt version) {
+    return current(version.secret()).filter(current -> current.number() == version.number()).isPresent()
+        || mayStillWork(version.path(), version.number());
+  }
+
+  /** Those of the same secret, newest first. */
+  List<VersionAt> servedVersions(VersionAt any) {
+    return any.secret().versions().reversed().stream()
+        .map(version -> new VersionAt(any.path(), any.secret(), version.number(), version.sequence()))
+        .filter(this::isServed).toList();
+  }
+
+  boolean hasValue(VersionAt version) {
+    return store.log().hasPayload(version.sequence(), PayloadType.VALUE);
+  }
+
+  /** Whether the secret's own attributes allow the read; roles and policies must allow it too. */
+  boolean isReadableBy(Principal caller, String path) {
+    TenantPath at = TenantPath.parse(path);
+    return tenantOf(at).filter(tenant -> metadata.secret(tenant, at.path()).isReadableBy(caller)).isPresent();
   }
 
   /** Whether a rule's target may still accept this version's credential, so that it counts as current. */
@@ -86,8 +115,8 @@ final class SecretLookup {
 
   /** The keys whose values do not count: those that the request names, and those that the secret stores. */
   Set<String> ignoredKeys(String path) {
-    Set<String> keys = new HashSet<>(request.ignoreKeys());
-    if (!request.allKeys()) {
+    Set<String> keys = new HashSet<>(options.ignoredKeys());
+    if (!options.disregardsMarks().test(path)) {
       TenantPath at = TenantPath.parse(path);
       tenantOf(at)
           .ifPresent(

@@ -58,8 +58,7 @@ final class ValueExposureCheck {
 
   /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
-    Optional<Secret> secret = secrets.find(path).filter(
-        each -> isServed(each) || secrets.credentials(path).isPresent() || !secrets.derivationsIn(path).isEmpty());
+    Optional<Secret> secret = secrets.find(path).filter(each -> mayBeInUse(path, each));
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
@@ -68,6 +67,27 @@ final class ValueExposureCheck {
           .forEach((version, entry) -> found.put(version, liveVersions.find(version, entry)));
     }
     return found;
+  }
+
+  VersionExposure check(SecretLookup.VersionAt known) {
+    return mayBeInUse(known.path(), known.secret())
+        ? new LiveVersions(known.path(), known.secret()).find(known.number(), known.sequence())
+        : GONE;
+  }
+
+  private boolean mayBeInUse(String path, Secret secret) {
+    return isServed(secret) || secrets.credentials(path).isPresent() || !secrets.derivationsIn(path).isEmpty();
+  }
+
+  /** The keys under which a version has values of another secret's version. */
+  List<String> keysWithValuesOf(SecretLookup.VersionAt source, SecretLookup.VersionAt holder) {
+    Set<ByteBuffer> known = digests(source.sequence()).map(values -> {
+      values.byKey.keySet().removeAll(secrets.ignoredKeys(source.path()));
+      return values.all();
+    }).orElse(Set.of());
+    Set<String> ignored = secrets.ignoredKeys(holder.path());
+    return digests(holder.sequence()).stream().flatMap(values -> values.keysWithAny(known).stream())
+        .filter(key -> !ignored.contains(key)).toList();
   }
 
   /**

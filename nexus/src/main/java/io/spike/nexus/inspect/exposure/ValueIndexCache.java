@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,19 @@ final class ValueIndexCache {
         ? Set.of(tenant)
         : store.state().tenants().keySet().stream().filter(store.keys()::isTenantLoaded).collect(Collectors.toSet());
     return slots.computeIfAbsent(Optional.ofNullable(tenant), _ -> new Slot()).get(tenants, isFirstPage);
+  }
+
+  /** Like {@link #get}, but waits until the index is built or the thread is interrupted. */
+  ValueIndex await(@Nullable Integer tenant) {
+    for (boolean isFirstAttempt = true;; isFirstAttempt = false) {
+      try {
+        return get(tenant, isFirstAttempt);
+      } catch (PendingException _) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new CancellationException("interrupted while waiting for the index of values");
+        }
+      }
+    }
   }
 
   /** Concurrent queries and retries wait for one build. */

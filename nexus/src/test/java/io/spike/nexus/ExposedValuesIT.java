@@ -1,0 +1,162 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.exposure.ExposedValues;
+import io.spike.nexus.inspect.exposure.ExposedValues.Copy;
+import io.spike.nexus.inspect.exposure.ExposedValues.State;
+import io.spike.nexus.inspect.exposure.ExposedValues.Status;
+import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.GroupDirectory;
+import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.store.EventStore;
+import io.spike.store.index.AuditIndex;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(SharedCluster.class)
+@Tag("slow")
+class ExposedValuesIT {
+
+  private final TestCluster cluster;
+  private final NexusNode node;
+  private final EventStore store;
+  private final AuditIndex index;
+  private final String password = UUID.randomUUID().toString();
+  private final String leaked = "{'password':'" + password + "'}";
+
+  ExposedValuesIT(TestCluster cluster, @TempDir Path directory) throws Exception {
+    this.cluster = cluster;
+    this.node = cluster.node(0);
+    this.store = node.store();
+    this.index = store.auditIndex(directory);
+  }
+
+  @AfterEach
+  void closeIndex() {
+    index.close();
+  }
+
+  private ExposedValues scanAsPilot(ExposureTenant tenant) throws Exception {
+    return scan(tenant, AuditCaller.SCOPED + tenant.name(), _ -> false);
+  }
+
+  private ExposedValues scan(ExposureTenant tenant, String caller, Predicate<String> disregardsMarks) throws Exception {
+    LogReader reader = new LogReader(store, node.raft()::confirmRead, Instant::now);
+    MetadataReader metadata = new MetadataReader(store, Instant::now);
+    IssuerRegistry issuers = new IssuerRegistry(store, cluster.roles, Instant::now);
+    GroupDirectory groups = new GroupDirectory(store, new LogWriter(store, node.raft()::submit, Instant::now), issuers);
+    AccessRules rules = new AccessRules(store,
+        new Authorizer(cluster.roles, store.policies()::findAllowingPolicy, store.tenants()::number),
+        new KnownCallers(issuers, groups, cluster.roles, Instant::now), new SecretBindingLookup(store, metadata));
+    ExposureReports reports = new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata,
+        ValuesJson::forEachScalar);
+    Call call = new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(caller, Operation.AUDIT_QUERY, "");
+    return reader.read(call, view -> {
+      if (index.position() < view.state().sequence()) {
+        index.apply(store.log().readEntries(index.position() + 1, view.state().sequence(), Integer.MAX_VALUE));
+      }
+      return reports.values(call, view, index.newReader(), number(tenant), disregardsMarks);
+    }).value();
+  }
+
+  private int number(ExposureTenant tenant) {
+    return store.tenants().number(tenant.name()).orElseThrow();
+  }
+
+  /** Returns the entry of the new version. */
+  private long put(ExposureTenant tenant, String secret, String values) throws Exception {
+    tenant.put(secret, values);
+    tenant.read(tenant.pilot(), secret);
+    return store.secrets().find(number(tenant), secret).flatMap(found -> found.live(0)).orElseThrow().sequence();
+  }
+
+  @Test
+  void statusFollowsValueUntilItIsReplaced() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-status");
+    long entry = put(tenant, "db", leaked);
+    assertThat(scanAsPilot(tenant).statusOf(entry)).isEqualTo(new Status(State.SERVED, 1, List.of()));
+
+    put(tenant, "db", "{'renamed':'" + password + "'}");
+    assertThat(scanAsPilot(tenant).statusOf(entry)).isEqualTo(new Status(State.SERVED, 2, List.of("renamed")));
+
+    put(tenant, "db", "{'password':'rotated'}");
+    assertThat(scanAsPilot(tenant).statusOf(entry).state()).isEqualTo(State.REPLACED);
+
+    tenant.destroy("db");
+    assertThat(scanAsPilot(tenant).statusOf(entry).state()).isEqualTo(State.UNKNOWN);
+    assertThat(scanAsPilot(tenant).sensitiveKeys(entry)).isEmpty();
+  }
+
+  @Test
+  void copyIsServedUntilItIsReplaced() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-copy");
+    long source = put(tenant, "db", leaked);
+    long copy = put(tenant, "copy", leaked);
+    ExposedValues values = scanAsPilot(tenant);
+    assertThat(values.copiesOf(source)).containsExactly(new Copy(tenant.path("copy"), copy, false));
+    assertThat(values.statusOfCopy(source, copy)).isEqualTo(new Status(State.SERVED, 1, List.of("password")));
+    assertThat(values.gaps()).isEmpty();
+
+    tenant.destroy("db");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.SERVED);
+    put(tenant, "copy", "{'password':'rotated'}");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+  }
+
+  @Test
+  void destinationOfMoveIsAssumedCopy() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-move");
+    long source = put(tenant, "old", leaked);
+    tenant.move("old", "new", leaked);
+    tenant.destroy("old");
+    ExposedValues values = scanAsPilot(tenant);
+    assertThat(values.copiesOf(source)).singleElement()
+        .matches(copy -> copy.isAssumed() && copy.path().equals(tenant.path("new")));
+    assertThat(values.gaps()).isEmpty();
+  }
+
+  @Test
+  void marksCountUnlessDisregarded() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-marks");
+    long entry = put(tenant, "db", "{'password':'" + password + "','salt':'k3Jx9QmZ2pLw'}");
+    assertThat(tenant.mark(tenant.pilot(), "db", "salt", false)).isEqualTo(200);
+    assertThat(scanAsPilot(tenant).sensitiveKeys(entry)).contains(Set.of("password"));
+    assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
+        .contains(Set.of("password", "salt"));
+
+    List<String> credentials = new ArrayList<>();
+    scanAsPilot(tenant).forEachCredential(entry, credentials::add);
+    assertThat(credentials).contains(password, "k3Jx9QmZ2pLw");
+  }
+
+  @Test
+  void auditorMayNotRead() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-auditor");
+    put(tenant, "db", leaked);
+    assertThat(scanAsPilot(tenant).mayRead(tenant.path("db"))).isTrue();
+    assertThat(scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false).mayRead(tenant.path("db")))
+        .isFalse();
+  }
+}
