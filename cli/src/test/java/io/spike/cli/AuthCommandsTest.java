@@ -214,6 +214,24 @@ class AuthCommandsTest {
   }
 
   @Test
+  void revokeTokensNamesWhatStillWorks() {
+    nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 200,
+        "{'revokedUntil':'2026-01-01T00:00:00Z','otherSubjects':['old']}");
+    assertThat(shell.run("auth revoke-tokens tenants/a/sso:x:y").out()).contains("'tenants/a/sso:old'",
+        "can log in again", "spike auth block tenants/a/sso:x:y");
+    assertThat(nexus.requests.getLast()).endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}");
+    assertThat(shell.run("auth revoke-tokens spiffe://spike.ist/people/ann@example.org").out())
+        .contains("can log in again", "name their login");
+    assertThat(nexus.requests.getLast()).endsWith("{'spiffeId':'spiffe://spike.ist/people/ann_40example.org'}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sso:*", "*:ann", "ann", "spiffe://spike.ist/a/*", "spiffe:/spike.ist/a"})
+  void revokeTokensRejectsPatternsAndInvalidIds(String who) {
+    assertThat(shell.run("auth revoke-tokens " + who).exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
   void blockWarnsAboutLoginWithoutRecords() {
     nexus.respond(AuthEndpoints.BLOCK_LOGIN.target(), 200, "{}").respond(Routes.AUDIT_USES, 200,
         "{'copies':true,'login':'tenants/a/sso:x:y','gaps':[{'reason':'identity_unknown','message':'check its spelling'}]}");

@@ -4,6 +4,7 @@ import static io.spike.nexus.LifecycleTenant.CREATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.store.metadata.RecordKind;
@@ -114,6 +115,15 @@ final class LifecycleCases {
         assertThat(t.holderOf("revoked").client().get(Routes.WHOAMI).status()).isNotEqualTo(200);
         return t.holderOf(CREATOR).client().get(Routes.WHOAMI).status() == 200;
       }, Suspended.IN_EFFECT, "", "tokens");
+      case RecordKind.IdCutoff _ -> new Expectation(t -> {
+        t.keep("SVID's", t.vault(new AuditCaller(t.cluster(), APP), "POST auth/cert/login", ""), "auth",
+            "client_token");
+        t.pilot().ok(AuthEndpoints.REVOKE_TOKENS.target(), "{'spiffeId':'" + APP + "'}");
+      }, t -> isRevoked(t, "SVID's"), Suspended.IN_EFFECT, "", "");
+      case RecordKind.LoginCutoff _ -> new Expectation(t -> {
+        t.keep("Dan's", t.logIn("pilot", "dan", "dan@x", 0), "token");
+        t.pilot().ok(AuthEndpoints.REVOKE_TOKENS.target(), "{'tenant':'life','issuer':'sso','subject':'dan@x'}");
+      }, t -> isRevoked(t, "Dan's"), Suspended.IN_EFFECT, "", "");
       case RecordKind.SecretIds _ -> new Expectation(t -> {
         t.write("sys/auth/approle", "{'type':'approle'}");
         t.write("auth/approle/role/web", "{'role_id':'web'}");
@@ -151,6 +161,12 @@ final class LifecycleCases {
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
     };
+  }
+
+  /** The token must never work again. The result shows whether the tenant's logins do. */
+  private static boolean isRevoked(LifecycleTenant t, String token) throws Exception {
+    assertThat(t.holderOf(token).client().get(Routes.WHOAMI).status()).isNotEqualTo(200);
+    return t.logIn("pilot", "dan", "dan@x", 0).status() == 200;
   }
 
   /** A restore keeps the record, but asks for a new test. */

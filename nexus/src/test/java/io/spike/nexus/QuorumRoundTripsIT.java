@@ -86,6 +86,7 @@ class QuorumRoundTripsIT {
   @Test
   void tokenRequestsNeedOneReadIndexRoundTrip() throws Exception {
     String token = login();
+    assertRounds(1, 200, "POST", "auth/cert/login", "");
     assertRounds(1, 200, "GET", "auth/token/lookup-self", "", token);
     assertRounds(1, 200, "POST", "auth/token/create", "", token);
     assertRounds(1, 200, "POST", "auth/token/renew-self", "", token);

@@ -18,6 +18,8 @@ import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.PutIssuerRequest;
+import io.spike.api.RevokeTokensRequest;
+import io.spike.api.RevokeTokensResponse;
 import io.spike.api.Routes;
 import io.spike.api.SecretIdsRequest;
 import io.spike.api.SecretIdsResponse;
@@ -93,6 +95,13 @@ public final class AuthEndpoints {
   /** Like {@link #UNBLOCK}, but discards the response's details. */
   public static final Endpoint<BlockLoginRequest, EmptyAnswer> UNBLOCK_LOGIN = Endpoint
       .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("unblock");
+
+  /**
+   * Revoke all tokens of a login, or those that an SVID obtained, including batch tokens and tokens created from them.
+   * The identity can log in again. A retry also revokes the tokens that were issued meanwhile.
+   */
+  public static final Endpoint<RevokeTokensRequest, RevokeTokensResponse> REVOKE_TOKENS = Endpoint
+      .write(Routes.TOKENS, RevokeTokensRequest.class, RevokeTokensResponse.class, "token revoke").withAction("revoke");
 
   /** Exchange an AppRole role ID and secret ID for a token. Needs no other credential. A retry counts as another use. */
   public static final Endpoint<AppRoleLoginRequest, LoginAnswer> APP_ROLE_LOGIN = Endpoint

@@ -20,7 +20,7 @@ final class SecretIdRevoke extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return IssuerFlags.addTenantTo(Command.named("revoke", "<issuer> <role> <accessor>", "Revoke a secret ID.",
-        "Its tokens stay valid. After a leak, run 'spike auth block ISSUER:ROLE', which revokes them too."));
+        "Its tokens stay valid. After a leak, also run 'spike auth revoke-tokens ISSUER:ROLE'."));
   }
 
   @Override
@@ -30,8 +30,9 @@ final class SecretIdRevoke extends ClusterVerb {
       String tenant = IssuerFlags.tenantOrOwn(parsed, client);
       SecretIdCalls.call(client, AuthEndpoints.REVOKE_SECRET_ID,
           new SecretIdsRequest(tenant, names.getFirst(), names.get(1), names.get(2)));
-      console.out().println("Secret ID revoked. Its tokens stay valid; to revoke all tokens and secret IDs of the role,"
-          + " run 'spike auth block " + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + names.getFirst() + ":"
+      console.out().println("Secret ID revoked. Its tokens stay valid; to revoke all tokens of the role,"
+          + " run 'spike auth revoke-tokens " + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + names.getFirst()
+          + ":"
           + names.get(1) + "'.");
       return ExitCode.OK;
     };

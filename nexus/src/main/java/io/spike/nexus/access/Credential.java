@@ -50,9 +50,9 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
     /** Why the credential is no longer valid in this node's current state; empty if it is. */
     Optional<String> invalidReason() throws TenantClosedException;
 
-    /** The record that a revocation changes, as this node has it; empty if the credential cannot be revoked. */
-    default Optional<Revision> revision() {
-      return Optional.empty();
+    /** The records that a revocation changes, as this node has them; none if the credential cannot be revoked. */
+    default List<Revision> revisions() throws TenantClosedException {
+      return List.of();
     }
   }
 

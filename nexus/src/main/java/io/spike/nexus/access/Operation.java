@@ -193,6 +193,8 @@ public enum Operation {
   SECRET_ID_REVOKE("secret-id revoke", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Renew or revoke a token that the caller holds. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
+  /** Revoke all tokens of a SPIFFE ID or a login. */
+  TOKEN_REVOKE("token revoke", role(Role.SUPERUSER), PILOT),
   /** Read what an API offers, and the caller's own capabilities. */
   CAPABILITIES_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Watch for changes; each change is authorized separately. */
@@ -312,7 +314,7 @@ public enum Operation {
   public boolean isNeededToRevoke() {
     return switch (this) {
       case POLICY_PUT, POLICY_GET, POLICY_DELETE, POLICY_HISTORY, POLICY_LIST, POLICY_EXPLAIN, ISSUER_PUT, ISSUER_GET,
-          ISSUER_LIST, ISSUER_DELETE, SECRET_ID_LIST, SECRET_ID_REVOKE ->
+          ISSUER_LIST, ISSUER_DELETE, SECRET_ID_LIST, SECRET_ID_REVOKE, TOKEN_REVOKE ->
         true;
       default -> false;
     };

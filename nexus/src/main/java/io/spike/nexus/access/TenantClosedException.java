@@ -12,7 +12,7 @@ public final class TenantClosedException extends Exception {
 
   private final Tenant.State state;
 
-  TenantClosedException(Tenant.State state) {
+  public TenantClosedException(Tenant.State state) {
     super("the tenant is " + state, null, false, false);
     this.state = state;
   }

@@ -20,6 +20,7 @@ import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
+import io.spike.store.metadata.TokenCutoff;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
@@ -168,6 +169,8 @@ public final class Logins {
   /** Issues the token; {@code type} applies if the role sets none. */
   public Tokens.IssuedToken issue(Call call, VerifiedLogin login, Token.Type type) throws Exception {
     issuers.requireNewTokenAllowed(login.credential());
+    // Before the secret ID is checked again, so that no login slips between its revocation and that of the tokens.
+    TokenCutoff cutoff = tokens.currentCutoff(login.credential());
     if (login.identity() != null) {
       record(call, login.identity());
     }
@@ -178,7 +181,7 @@ public final class Logins {
     Tokens.Lifetime lifetime = new Tokens.Lifetime(
         role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),
         TimeUnit.SECONDS.toNanos(role.ttlSeconds()), TimeUnit.SECONDS.toNanos(role.maxTtlSeconds()));
-    return tokens.issue(login.credential(), lifetime, Token.UNLIMITED);
+    return tokens.issue(login.credential(), lifetime, Token.UNLIMITED, cutoff);
   }
 
   private void record(Call call, TrustedIssuer.Identity identity) throws Exception {

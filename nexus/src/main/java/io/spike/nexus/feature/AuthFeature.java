@@ -5,6 +5,7 @@ import io.spike.nexus.api.spike.IssuerRoutes;
 import io.spike.nexus.api.spike.SecretIdRoutes;
 import io.spike.nexus.api.spike.SessionRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.api.spike.TokenRoutes;
 import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
@@ -19,6 +20,7 @@ import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.token.TokenRevocations;
 import io.spike.nexus.token.Tokens;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class AuthFeature {
   private final Issuers issuers;
   private final SecretIds secretIds;
   private final Tokens tokens;
+  private final TokenRevocations revocations;
   private final JwtSvids svids;
   private final Logins logins;
   private final KnownCallers callers;
@@ -46,6 +49,8 @@ public final class AuthFeature {
     issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
         new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL), node.clock());
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
+    revocations = new TokenRevocations(node.store(), node.reader(), node.writer(), registry, node.config().roles(),
+        node.clock());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
     callers = new KnownCallers(registry, groups, node.config().roles(), node.clock());
@@ -61,7 +66,8 @@ public final class AuthFeature {
   public List<SpikeRoute<?>> routes() {
     return lite
         ? List.of()
-        : Stream.of(IssuerRoutes.of(issuers), SecretIdRoutes.of(secretIds), SessionRoutes.of(logins, tokens, codeFlow))
+        : Stream.of(IssuerRoutes.of(issuers), SecretIdRoutes.of(secretIds), TokenRoutes.of(revocations),
+            SessionRoutes.of(logins, tokens, codeFlow))
             .flatMap(List::stream)
             .toList();
   }

@@ -144,7 +144,7 @@ public final class AccountDirectory {
   }
 
   /** The other subjects of the accounts that have used this one. */
-  List<String> otherSubjects(Issuer issuer, String subject) {
+  public List<String> otherSubjects(Issuer issuer, String subject) {
     return !hasAccounts(issuer)
         ? List.of()
         : accountsOf(issuer, subject).names.stream().flatMap(account -> subjectsOf(issuer, account).names.stream())

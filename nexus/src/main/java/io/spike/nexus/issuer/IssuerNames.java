@@ -14,7 +14,8 @@ public final class IssuerNames {
   static final String NAME_RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
 
   private static final int MAX_CLAIMED_BYTES = 255;
-  static final String CLAIMED_NAME_RULE = "1 to " + MAX_CLAIMED_BYTES + " bytes of text without control characters";
+  public static final String CLAIMED_NAME_RULE = "1 to " + MAX_CLAIMED_BYTES
+      + " bytes of text without control characters";
   private static final String SEGMENT = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
   private static final Pattern ROLE = Pattern.compile(SEGMENT);
   private static final Pattern ISSUER = Pattern.compile(SEGMENT + "(/" + SEGMENT + "){0,2}");

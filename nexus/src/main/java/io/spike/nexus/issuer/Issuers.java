@@ -197,8 +197,7 @@ public final class Issuers {
     if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
       throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
     }
-    if (isBlocked && current.definition().isAppRole()
-        && current.findRole(role -> role.name().equalsIgnoreCase(login.subject())).isEmpty()) {
+    if (isBlocked && !current.canHaveSubject(login.subject())) {
       throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
           + " ID, run 'spike auth secret-id revoke'");
     }

@@ -236,14 +236,14 @@ public final class SecretIds {
    * @return false if the secret ID has become invalid since it was verified
    */
   public boolean consumeUse(Call call, Accepted login) throws Exception {
-    if (login.details.usesLeft() == 0) {
-      return true;
-    }
     Credential caller = call.principal().credential();
     String issuer = Objects.requireNonNull(caller.login()).issuer();
     AppRole role = findRole(caller.tenant(), issuer, login.role.name()).orElse(null);
     if (role == null) {
       return false;
+    }
+    if (login.details.usesLeft() == 0) {
+      return table.find(role, login.hash).isPresent();
     }
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(role.tenant())));
     return table.change(call, role, login.hash, "used secret ID " + login.details.accessor(),

@@ -114,6 +114,11 @@ public final class TrustedIssuer {
         .map(IssuerRoleBinding::role).findFirst();
   }
 
+  /** False if no login can have this subject. That of an AppRole login is its role. */
+  public boolean canHaveSubject(String subject) {
+    return !definition.isAppRole() || findRole(role -> role.name().equalsIgnoreCase(subject)).isPresent();
+  }
+
   Optional<IssuerRoleBinding> findRole(Predicate<IssuerRole> test) {
     return bindings.stream().filter(binding -> test.test(binding.role())).findFirst();
   }

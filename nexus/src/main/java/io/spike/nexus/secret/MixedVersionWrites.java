@@ -3,6 +3,7 @@ package io.spike.nexus.secret;
 import static io.spike.nexus.secret.VersionSelection.CURRENT;
 
 import io.spike.api.Reason;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.WriteExecutor.Request;
@@ -48,7 +49,7 @@ final class MixedVersionWrites {
 
   /** The log cannot check yet that a token was not revoked, or that an expected version was not removed. */
   boolean requiresCatchUp(Request request) {
-    return isActive() && (request.call().principal().credential().validity().revision().isPresent()
+    return isActive() && (request.call().principal().credential().method() == Credential.Method.TOKEN
         || (request.write() instanceof PutWrite put && put.cas().orElse(0) != 0));
   }
 

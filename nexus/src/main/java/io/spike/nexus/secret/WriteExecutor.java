@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
@@ -171,7 +172,8 @@ final class WriteExecutor {
         view -> new LogWriter.Authorized(request.tenant(), call.permissions().authorize(view)));
   }
 
-  private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan) {
+  private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan)
+      throws TenantClosedException {
     int tenant = request.tenant();
     List<Revision> revisions = new ArrayList<>();
     revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, RecordKind.TENANT_DEFAULTS.name(),
@@ -184,7 +186,7 @@ final class WriteExecutor {
           secret.stored() == null ? 0 : secret.stored().lastSequence()));
     }
     // Read before the writer validates the token, so that a revocation that this node has not seen refuses the proposal.
-    request.call().principal().credential().validity().revision().ifPresent(revisions::add);
+    revisions.addAll(request.call().principal().credential().validity().revisions());
     List<Mutation> mutations = new ArrayList<>(plan.mutations());
     Mutation first = mutations.getFirst();
     mutations.set(0,

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.metadata.TokenCutoff;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -19,16 +20,19 @@ import org.jspecify.annotations.Nullable;
  * @param maxExpiresAt the limit for renewals
  * @param renewable whether a renewal could ever extend it beyond its original expiry
  * @param login set if the identity comes from a trusted issuer
+ * @param cutoff that of its login, or else of its ID, when it or its first ancestor was issued
  */
 public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable,
     Type type,
-    Credential.@Nullable Login login) {
+    Credential.@Nullable Login login, TokenCutoff cutoff) {
 
   /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** Added to the format number if there is a login, so that a node that knows no issuers rejects the token. */
   private static final int LOGIN_FLAG = 0x10;
+  /** Likewise if there is a cutoff. None exists before all nodes can read it. */
+  private static final int CUTOFF_FLAG = 0x20;
   private static final int NONCE_BYTES = 8;
 
   /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
@@ -37,7 +41,7 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
     SERVICE(1),
     /** The same, but every renewal is for the TTL that it was created with. */
     PERIODIC(2),
-    /** Can be neither renewed nor revoked, so the log never holds anything about it. */
+    /** Can be neither renewed nor revoked on its own, so the log never holds anything about it. */
     BATCH(3);
 
     private final byte format;
@@ -54,23 +58,26 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
 
   /** A token that has not been renewed. */
   Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type,
-      Credential.@Nullable Login login) {
-    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login);
+      Credential.@Nullable Login login, TokenCutoff cutoff) {
+    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login, cutoff);
   }
 
   Token withExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login);
+    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login, cutoff);
   }
 
   Token withMaxExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login);
+    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login, cutoff);
   }
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
-    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG))).putLong(issuedAt).putLong(expiresAt)
-        .putLong(maxExpiresAt)
-        .put(Crypto.random(NONCE_BYTES));
+    boolean hasCutoff = !cutoff.equals(TokenCutoff.NONE);
+    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG) | (hasCutoff ? CUTOFF_FLAG : 0))).putLong(issuedAt)
+        .putLong(expiresAt).putLong(maxExpiresAt).put(Crypto.random(NONCE_BYTES));
+    if (hasCutoff) {
+      out.putLong(cutoff.time());
+    }
     writeText(out, tenant);
     if (login != null) {
       writeText(out, login.issuer());
@@ -100,17 +107,18 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
       byte format = in.get();
-      Type type = Type.of(format & ~LOGIN_FLAG);
+      Type type = Type.of(format & ~(LOGIN_FLAG | CUTOFF_FLAG));
       long issuedAt = in.getLong();
       long expiresAt = in.getLong();
       long maxExpiresAt = in.getLong();
       in.position(in.position() + NONCE_BYTES);
+      TokenCutoff cutoff = (format & CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong());
       String tenant = readText(in);
       Credential.Login login = (format & LOGIN_FLAG) == 0
           ? null
           : new Credential.Login(readText(in), in.getLong(), readText(in));
       return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type,
-          login);
+          login, cutoff);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

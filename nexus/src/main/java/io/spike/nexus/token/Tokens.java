@@ -2,7 +2,9 @@ package io.spike.nexus.token;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -15,17 +17,21 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
+import io.spike.store.metadata.TokenCutoff;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Revision;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
@@ -37,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Issues, validates, renews and revokes Vault-style bearer tokens on every node. A token is authenticated by a key that
  * all nodes share, so a login writes nothing, and the log holds a token's hash only once it is renewed or revoked.
- * Thread-safe.
+ * {@link TokenRevocations} revokes all tokens of an identity. Thread-safe.
  */
 public final class Tokens {
 
@@ -46,6 +52,7 @@ public final class Tokens {
 
   private static final String PREFIX = "s.";
   private static final String EXPIRED_REASON = "the token has expired";
+  private static final Duration SVID_LOGIN_WAIT = Duration.ofSeconds(1);
   private static final int MAC_BYTES = 16;
   private static final int SYSTEM = 0;
   static final int MAX_LENGTH = 4096;
@@ -94,12 +101,54 @@ public final class Tokens {
   public record Lifetime(Token.Type type, long ttl, long maxTtl) {}
 
   /**
+   * Issues a token to a caller that presented an SVID. Such a login needs no quorum, but a node that has missed the latest
+   * cutoff would issue a token that is already revoked, so it briefly tries to catch up.
+   */
+  public IssuedToken issueToSvid(Credential caller, Lifetime requested) throws Exception {
+    if (store.state().requireCluster().featureLevel() >= FeatureLevel.TOKEN_CUTOFFS) {
+      try {
+        reader.catchUp(Instant.now().plus(SVID_LOGIN_WAIT));
+      } catch (UnavailableException _) {
+        // At worst, the client has to log in again.
+      }
+    }
+    return issue(caller, requested, Token.UNLIMITED);
+  }
+
+  /** Issues a token under the cutoff that this node has for {@code caller}. */
+  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) throws TenantClosedException {
+    return issue(caller, requested, maxExpiresAt, currentCutoff(caller));
+  }
+
+  /** The cutoff for a new token of {@code caller}, in this node's state. */
+  public TokenCutoff currentCutoff(Credential caller) throws TenantClosedException {
+    return StoredCutoff.read(store, caller.id(), caller.tenant(), caller.login()).value();
+  }
+
+  /**
+   * When the tokens of this ID that have no login were last revoked, by the revoking node's clock and in this node's
+   * state. Empty also once compaction has removed the cutoff, a day after the last of those tokens expired.
+   */
+  public Optional<Instant> revokedUntil(SpiffeId id) {
+    return StoredCutoff.read(store, id).time();
+  }
+
+  /** The same for all tokens of a login, whose cutoff is permanent. Empty also if its tenant is sealed or erased. */
+  public Optional<Instant> revokedUntil(IssuerScopedName login) {
+    try {
+      return StoredCutoff.read(store, login).time();
+    } catch (TenantClosedException _) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #MAX_TTL} at most,
    * unless it is a periodic token straight from a login through an issuer, whose removal would revoke it.
    *
    * @param maxExpiresAt a further limit for renewals, in nanoseconds since 1970
    */
-  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) {
+  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt, TokenCutoff cutoff) {
     long now = Clocks.nanos(clock);
     boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
         && (caller.method() == Credential.Method.ISSUER_JWT || caller.method() == Credential.Method.SECRET_ID);
@@ -108,7 +157,7 @@ public final class Tokens {
     long expiresAt = Math.min(now + grantedTtl(requested.ttl()), end);
     Token token = new Token(caller.id(), caller.tenant(), now, expiresAt,
         requested.type() == Token.Type.BATCH ? expiresAt : end,
-        requested.type(), caller.login());
+        requested.type(), caller.login(), cutoff);
     byte[] claims = token.encode();
     byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
     System.arraycopy(store.metadata().tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
@@ -124,17 +173,18 @@ public final class Tokens {
   public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested)
       throws Exception {
     if (parent.isEmpty()) {
-      return Optional.of(issue(caller, requested, Token.UNLIMITED));
+      return Optional.of(issueToSvid(caller, requested));
     }
     Optional<ValidToken> valid = findValid(parent.get());
     if (valid.isEmpty()) {
       return Optional.empty();
     }
     issuers.requireNewTokenAllowed(caller);
+    // The parent's cutoff, so that a revocation since the check above ends the child too.
     return Optional
         .of(issue(caller,
             new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
-            requireTimeLeft(valid.get().token)));
+            requireTimeLeft(valid.get().token), valid.get().token.cutoff()));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
@@ -169,9 +219,14 @@ public final class Tokens {
     }
     catchUp();
     Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
-    return hasPassed(current.expiresAt())
+    Optional<RoleLimits> limits = hasPassed(current.expiresAt()) ? Optional.empty() : limits(current);
+    return limits.isEmpty() || readCutoff(current).value().revokes(current.cutoff())
         ? Optional.empty()
-        : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
+        : Optional.of(new ValidToken(current.withMaxExpiresAt(limits.get().maxExpiry(current)), limits.get()));
+  }
+
+  private StoredCutoff readCutoff(Token token) throws TenantClosedException {
+    return StoredCutoff.read(store, token.id(), token.tenant(), token.login());
   }
 
   /** Empty if the token's role no longer exists, or its login was blocked. */
@@ -201,8 +256,12 @@ public final class Tokens {
     private final Token token;
     private final String hash;
     private volatile @Nullable Lookup cachedLookup;
+    private volatile @Nullable CutoffLookup cachedCutoff;
 
     private record Lookup(LogState state, long sequence, Optional<Long> expiresAt) {}
+
+    /** Separate, because it fails in a sealed tenant, where an expired token is still reported as such. */
+    private record CutoffLookup(LogState state, StoredCutoff cutoff) {}
 
     TokenValidity(Token token, String hash) {
       this.token = token;
@@ -211,13 +270,28 @@ public final class Tokens {
 
     @Override
     public Optional<String> invalidReason() throws TenantClosedException {
-      return Tokens.this.invalidReason(token, lookUp().expiresAt);
+      Optional<String> reason = Tokens.this.invalidReason(token, lookUp().expiresAt);
+      return reason.isEmpty() && lookUpCutoff().value().revokes(token.cutoff())
+          ? Optional.of("the token was revoked with all tokens of its identity")
+          : reason;
     }
 
     @Override
-    public Optional<Revision> revision() {
-      return Optional
-          .of(store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash), lookUp().sequence));
+    public List<Revision> revisions() throws TenantClosedException {
+      return List.of(
+          store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash), lookUp().sequence),
+          lookUpCutoff().revision(store));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
+    private StoredCutoff lookUpCutoff() throws TenantClosedException {
+      LogState state = store.state();
+      CutoffLookup lookup = cachedCutoff;
+      if (lookup == null || lookup.state != state) {
+        lookup = new CutoffLookup(state, readCutoff(token));
+        cachedCutoff = lookup;
+      }
+      return lookup.cutoff;
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
@@ -290,7 +364,7 @@ public final class Tokens {
     Optional<Token> token = parse(text);
     return token.isEmpty()
         ? EXPIRED_REASON
-        : invalidReason(token.get(), storedExpiry(hash(text))).orElse(EXPIRED_REASON);
+        : new TokenValidity(token.get(), hash(text)).invalidReason().orElse(EXPIRED_REASON);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */

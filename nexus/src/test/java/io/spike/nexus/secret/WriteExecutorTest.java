@@ -27,6 +27,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.token.Token;
+import io.spike.nexus.token.TokenRevocations;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
@@ -84,6 +85,7 @@ class WriteExecutorTest {
   private Authorizer authorizer;
   private SecretService secrets;
   private Tokens tokens;
+  private TokenRevocations revocations;
   private long raftIndex;
   private int submissions;
   private Step beforeNextApply = () -> {};
@@ -117,6 +119,8 @@ class WriteExecutorTest {
         new MetadataReader(store, Instant::now), Instant::now, ValuesJson::differingNames, 10, _ -> Optional.empty());
     tokens = new Tokens(store, reader, writer, new IssuerRegistry(store, roles, Instant::now), Instant::now,
         Duration.ofHours(1));
+    revocations = new TokenRevocations(store, reader, writer, new IssuerRegistry(store, roles, Instant::now), roles,
+        Instant::now);
   }
 
   @AfterEach
@@ -289,6 +293,22 @@ class WriteExecutorTest {
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
     onNextContact(() -> tokens.revoke(call(PATH), token));
+    assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
+        .hasMessageContaining("revoked");
+    assertThat(versions()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.TOKEN_CUTOFFS - 1, FeatureLevel.TOKEN_CUTOFFS})
+  void putOnLaggingNodeRejectsTokenBeforeNewCutoff(int level) throws Exception {
+    raiseLevelTo(level);
+    String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.BATCH, 0, 0),
+        Token.UNLIMITED).text();
+    Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
+    onNextContact(() -> {
+      raiseLevelTo(FeatureLevel.TOKEN_CUTOFFS);
+      revocations.revoke(call(PATH), SUPERUSER);
+    });
     assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();

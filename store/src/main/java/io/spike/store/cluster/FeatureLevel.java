@@ -40,6 +40,8 @@ public final class FeatureLevel {
   public static final int REVOCATIONS = 6;
   /** From this level on, logins record the account behind an address, and blocks cover it. */
   public static final int LOGIN_ACCOUNTS = 6;
+  /** From this level on, all nodes reject the tokens from before an identity's cutoff, and read tokens that name one. */
+  public static final int TOKEN_CUTOFFS = 6;
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
   /** From this level on, all nodes serve and export transit keys. */

@@ -53,9 +53,13 @@ public record CompactionContext(AuditLog auditLog, Supplier<UnsealedState> unsea
 
   /** Whether an entry renews or revokes a token. One that cannot be decrypted does not count, and so stays. */
   boolean isTokenRecord(Entry entry) {
+    return isSystemRecord(entry, RecordKind.TOKEN);
+  }
+
+  boolean isSystemRecord(Entry entry, RecordKind<?> kind) {
     try {
       return entry.header().kind() == EntryKind.NOTE_WRITTEN && entry.header().tenant() == 0 && auditLog.load(entry)
-          .decryptDescriptor().filter(descriptor -> RecordKind.TOKEN.keyOf(descriptor.path()).isPresent()).isPresent();
+          .decryptDescriptor().filter(descriptor -> kind.keyOf(descriptor.path()).isPresent()).isPresent();
     } catch (DecryptionException _) {
       return false;
     }

@@ -5,6 +5,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.MetadataHead;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proto.TemporaryEntries;
 import io.spike.store.segment.CompactionStep;
 import java.time.Duration;
@@ -108,9 +109,11 @@ final class TemporaryEntryRemover {
     return log.entry(sequence).map(Entry::header);
   }
 
-  /** A renewal can shorten a token's life, which must hold after a restore to its position. */
+  /** A renewal or a cutoff can shorten a token's life, which must hold after a restore to its position. */
   private boolean limitsToken(Header header) {
-    return EntryLifetime.expires(header) && log.entry(header.sequence()).filter(context::isTokenRecord).isPresent();
+    return EntryLifetime.expires(header) && log.entry(header.sequence())
+        .filter(entry -> context.isTokenRecord(entry) || context.isSystemRecord(entry, RecordKind.ID_CUTOFF))
+        .isPresent();
   }
 
   private boolean isReplaced(Header header) {

@@ -7,7 +7,6 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.proto.LoginLinkList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The metadata records that link an issuer's accounts (their {@code sub}) with the subjects that they have used, in both
@@ -22,10 +21,15 @@ public record LoginLinks(String issuer, String provider, String subjectClaim) {
     return key(account);
   }
 
-  /** Ignores case as {@link String#equalsIgnoreCase} does. */
   public String subjectKey(String subject) {
-    return key(subject.codePoints().map(c -> Character.toLowerCase(Character.toUpperCase(c)))
-        .mapToObj(Character::toString).collect(Collectors.joining()));
+    return key(foldCase(subject));
+  }
+
+  /** The same for all subjects that {@link String#equalsIgnoreCase} takes for equal. */
+  static String foldCase(String subject) {
+    StringBuilder folded = new StringBuilder(subject.length());
+    subject.codePoints().forEach(c -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(c))));
+    return folded.toString();
   }
 
   private String key(String name) {

@@ -31,6 +31,8 @@ public abstract sealed class RecordKind<T> {
   public static final TransitKeys TRANSIT_KEY = new TransitKeys();
   public static final TransitKeyNames TRANSIT_KEY_NAMES = new TransitKeyNames();
   public static final Token TOKEN = new Token();
+  public static final IdCutoff ID_CUTOFF = new IdCutoff();
+  public static final LoginCutoff LOGIN_CUTOFF = new LoginCutoff();
   public static final SecretIds SECRET_IDS = new SecretIds();
   public static final SecretIdCreator SECRET_ID_CREATOR = new SecretIdCreator();
   public static final Groups GROUPS = new Groups();
@@ -41,7 +43,8 @@ public abstract sealed class RecordKind<T> {
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
-      TRANSIT_KEY_NAMES, TOKEN, SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
+      TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF,
+      SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
       ROTATION_TEST, PRUNING);
 
   /** The limits that a record counts toward. */
@@ -149,6 +152,24 @@ public abstract sealed class RecordKind<T> {
       super("token", "token/", 3, TOKEN_CHANGE, Quota.SYSTEM_TENANT, Retention.TEMPORARY,
           Export.OMITTED, CreatorLeaves.ENDS_WITH_BLOCK,
           TokenExpiry::decode, TokenExpiry::encode);
+    }
+  }
+
+  /** Revokes the tokens that an SVID obtained, by its SPIFFE ID. Those tokens also work while their tenant is sealed. */
+  public static final class IdCutoff extends RecordKind<TokenCutoff> {
+    private IdCutoff() {
+      super("ID cutoff", "id-cutoffs/", FeatureLevel.TOKEN_CUTOFFS, TOKEN_CHANGE, Quota.SYSTEM_TENANT,
+          Retention.TEMPORARY, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          TokenCutoff::decode, TokenCutoff::encode);
+    }
+  }
+
+  /** Revokes the tokens of a login, by {@link TokenCutoff#loginKey}. Permanent, because a periodic token has no end. */
+  public static final class LoginCutoff extends RecordKind<TokenCutoff> {
+    private LoginCutoff() {
+      super("login cutoff", "login-cutoffs/", FeatureLevel.TOKEN_CUTOFFS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          TokenCutoff::decode, TokenCutoff::encode);
     }
   }
 
@@ -285,7 +306,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordRemovalTest {
 
@@ -132,11 +134,12 @@ class RecordRemovalTest {
     assertThat(c.fixture.apply(proposal).getFirst()).isInstanceOf(Outcome.Refused.class);
   }
 
-  /** Without a renewal that shortened it, a restore to that position would give the token its first expiry. */
-  @Test
-  void replacedRenewalStaysUntilTokenExpires() throws Exception {
-    long renewal = c.writeRecord(0, TOKEN, c.lasting(Duration.ofHours(1)), EMPTY);
-    c.writeRecord(0, TOKEN, c.lasting(Duration.ofHours(1)), EMPTY);
+  /** Without a renewal that shortened it, or a cutoff, a restore to that position would give the token its first expiry. */
+  @ParameterizedTest
+  @ValueSource(strings = {"token/a", "id-cutoffs/a"})
+  void replacedLimitStaysUntilTokenExpires(String name) throws Exception {
+    long renewal = c.writeRecord(0, name, c.lasting(Duration.ofHours(1)), EMPTY);
+    c.writeRecord(0, name, c.lasting(Duration.ofHours(1)), EMPTY);
     pack();
     pass(Duration.ofHours(1));
     assertThat(isStored(renewal)).isTrue();

@@ -34,6 +34,7 @@ class RecordKindTest {
     new MetadataCommand.WriteMetadata(1, new EntryLifetime(2, 3)).writeTo(command);
     String text = "a".repeat(16);
     Stream<byte[]> formats = Stream.of(command.build().toByteArray(),
+        new TokenCutoff(9).encode(),
         new SecretIdCreation(Instant.ofEpochMilli(5)).encode(),
         new PruningProgress(7, Map.of(), true).encode(),
         IssuerDifference.encodeSmallest((text + "b}").getBytes(UTF_8), 1, (text + "c}").getBytes(UTF_8)));

@@ -100,9 +100,9 @@ final class LoginRoutes {
     }
   }
 
-  private HttpResponse login(Call call, Login login) throws Failure {
+  private HttpResponse login(Call call, Login login) throws Exception {
     return authResponse(call, login.request(),
-        tokens.issue(login.credential(), TokenParameters.loginLifetime(login.request()), Token.UNLIMITED));
+        tokens.issueToSvid(login.credential(), TokenParameters.loginLifetime(login.request())));
   }
 
   static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued) {

@@ -1,0 +1,83 @@
+package io.spike.cli.auth;
+
+import io.spike.api.EscapedIds;
+import io.spike.api.RevokeTokensRequest;
+import io.spike.api.RevokeTokensResponse;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.ShellWord;
+import io.spike.identity.SpiffeId;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The {@code spike auth revoke-tokens} command. */
+final class RevokeTokens extends ClusterVerb {
+
+  private static final String SCHEME = "spiffe:/";
+  private static final Pattern LOGIN = Pattern.compile("(?:tenants/([^/:]+)/)?([^:*]+):([^*]+)");
+
+  RevokeTokens() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Command.named("revoke-tokens", "<who>", "Revoke all tokens of a login or an SVID, without blocking it.",
+        """
+            Name a login as ISSUER:SUBJECT or tenants/TENANT/ISSUER:SUBJECT; case is ignored. A SPIFFE ID selects only the
+            tokens that an SVID obtained. Batch tokens and tokens created from others are included. The identity can log in again.
+
+            Examples:
+              spike auth revoke-tokens approle:web
+              spike auth revoke-tokens spiffe://example.org/workload/web""");
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String who = parsed.arguments(1, 1).getFirst();
+    return who.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+        ? revokeById(who, console)
+        : revokeByLogin(who, console);
+  }
+
+  private static Call revokeById(String who, Console console) throws CommandException {
+    String id;
+    try {
+      id = SpiffeId.parse(EscapedIds.fromReadable(who)).toString();
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
+    }
+    return client -> {
+      client.call(AuthEndpoints.REVOKE_TOKENS, new RevokeTokensRequest(id, "", "", ""));
+      console.out().println("All tokens that an SVID obtained for '" + id + "' are revoked.");
+      console.out().println("The SVID still works and can log in again; to stop that, remove its entry in SPIRE.");
+      console.out().println("Tokens that an issuer gave this ID stay valid; to revoke those, name their login.");
+      return ExitCode.OK;
+    };
+  }
+
+  private static Call revokeByLogin(String login, Console console) throws CommandException {
+    Matcher names = LOGIN.matcher(login);
+    if (!names.matches())
+      throw CommandException.usage("name a SPIFFE ID, or a login as ISSUER:SUBJECT without wildcards; find it with"
+          + " 'spike audit query --group-by login'.");
+    RevokeTokensRequest request = new RevokeTokensRequest("", Objects.requireNonNullElse(names.group(1), ""),
+        names.group(2), names.group(3));
+    return client -> {
+      RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, request);
+      console.out().println("All tokens of login '" + login + "' are revoked.");
+      for (String subject : response.otherSubjects())
+        console.out().println("The same account has used '" + login.substring(0, names.start(3)) + subject
+            + "', whose tokens are revoked too.");
+      console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
+          + ShellWord.of(login) + "'.");
+      return ExitCode.OK;
+    };
+  }
+}

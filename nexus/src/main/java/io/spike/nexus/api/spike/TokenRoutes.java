@@ -1,0 +1,53 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.route;
+
+import io.spike.api.RevokeTokensRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.token.TokenRevocations;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP route for revoking all tokens of an identity. */
+public final class TokenRoutes {
+
+  private TokenRoutes() {}
+
+  public static List<SpikeRoute<?>> of(TokenRevocations revocations) {
+    return List.of(route(AuthEndpoints.REVOKE_TOKENS,
+        (call, request) -> request.spiffeId().isEmpty()
+            ? revocations.revoke(call, new IssuerScopedName(request.tenant(), request.issuer(), request.subject()))
+            : revocations.revoke(call, SpiffeId.parse(request.spiffeId())))
+        .authorizedOn(request -> parseId(request).map(revocations::resource)
+            .orElseGet(() -> IssuerNames.resource(request.tenant(), request.issuer())))
+        .validatedBy(TokenRoutes::validationError));
+  }
+
+  private static Optional<SpiffeId> parseId(RevokeTokensRequest request) {
+    try {
+      return Optional.of(SpiffeId.parse(request.spiffeId()));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static @Nullable String validationError(RevokeTokensRequest request) {
+    boolean hasLogin = !(request.tenant() + request.issuer() + request.subject()).isEmpty();
+    if (hasLogin != request.spiffeId().isEmpty()) {
+      return "set either spiffeId, or issuer and subject";
+    }
+    if (!hasLogin) {
+      return parseId(request).isPresent() ? null : "spiffeId is not a valid SPIFFE ID";
+    }
+    if (!IssuerNames.isValidIssuerName(request.issuer())) {
+      return "invalid issuer name; see 'spike auth issuer list'";
+    }
+    return IssuerNames.isValidClaimedName(request.subject())
+        ? IssuerRoutes.validationError(request.tenant())
+        : "the subject must be " + IssuerNames.CLAIMED_NAME_RULE;
+  }
+}
