@@ -2,10 +2,15 @@ package io.spike.store;
 
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.CipherKeys;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.Ed25519;
+import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.LogStore;
+import java.nio.ByteBuffer;
 
 /**
  * Gives access to the keys that this node holds. Thread-safe; except for {@link #isRootKey}, throws
@@ -31,6 +36,17 @@ public final class StoredKeys {
   /** The root key while unsealed; still owned by the store. */
   public SecretBytes rootKey() {
     return sealManager.requireUnsealed().keys().root().key();
+  }
+
+  /** The log key's signature of an incident's report; 64 bytes. */
+  public byte[] signIncidentReport(byte[] page) {
+    byte[] label = Labels.INCIDENT_REPORT.bytes();
+    byte[] hash = Crypto.sha256(page);
+    try (SecretBytes key = sealManager.requireUnsealed().keys().logKey()) {
+      return Ed25519.sign(key, ByteBuffer.allocate(label.length + hash.length).put(label).put(hash).array());
+    } catch (DecryptionException e) {
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
+    }
   }
 
   /** The cipher keys of an existing tenant; still owned by the store. */

@@ -12,6 +12,7 @@ import io.spike.store.metadata.MetadataHead;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.projection.UnsealedState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -113,6 +114,15 @@ public final class StoredMetadata {
     return value.isEmpty() && sequence(tenant, kind.name(key), upTo) != sequence
         ? read(tenant, kind, key, upTo)
         : new StoredRecord<>(kind, key, sequence, value);
+  }
+
+  /** The entries of a permanent record after the one at {@code after}, oldest first. */
+  public List<Long> entries(int tenant, String name, long after) {
+    List<Long> entries = new ArrayList<>();
+    for (long at = sequence(tenant, name); at > after; at = log.requireEntry(at).header().previousSequence()) {
+      entries.add(at);
+    }
+    return entries.reversed();
   }
 
   /** The entry after {@code after} in which this request wrote the named record, unless it has been removed. */

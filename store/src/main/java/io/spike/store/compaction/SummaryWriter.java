@@ -1,5 +1,6 @@
 package io.spike.store.compaction;
 
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.index.IndexedRecord;
@@ -33,7 +34,12 @@ record SummaryWriter(CompactionContext context, Step step) {
 
   private void update(List<IndexedRecord> records,
       BiFunction<Optional<SecretUseSummary>, SecretUseSummary, Optional<SecretUseSummary>> combine) {
+    // A leader of an earlier release would skip these rows when it erases a tenant or rotates its key.
+    boolean keepsOtherUses = context.log().state().requireCluster().featureLevel() >= FeatureLevel.INCIDENTS;
     SummaryTable.summarize(records).forEach((name, change) -> {
+      if (name.table() == SummaryTable.OTHER_USES && !keepsOtherUses) {
+        return;
+      }
       TenantKeys keys = step.keys(name.tenant());
       byte[] key = name.key(keys);
       combine.apply(context.catalog().row(key).map(SummaryRow::decode)

@@ -40,6 +40,8 @@ public enum Labels {
   TENANT_PART("spike/v1/tenant-part"),
   /** Signature prefix: the list of a tenant's log entries; not part of the log. */
   HISTORY("spike/v1/history"),
+  /** Signature prefix: the hash of an incident's report; not part of the log. */
+  INCIDENT_REPORT("spike/v1/incident-report"),
   /** HMAC, audit key: one key for each section, block key and summary row. */
   ENVELOPE("spike/v1/envelope"),
   /** HMAC, name key: the keys of summary rows. */

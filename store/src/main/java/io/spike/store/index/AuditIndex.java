@@ -56,7 +56,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Maximum rows per write; one entry may hold thousands of records. */
   private static final int MAX_ROWS = 50_000;
   /** Increment when the row format changes; an index of another format is rebuilt. */
-  private static final int FORMAT = 9;
+  private static final int FORMAT = 10;
   /** Enough entries to write without waiting for more. */
   private static final int BATCH_SIZE = 500;
   /** How long to wait for more entries, in milliseconds. */

@@ -128,6 +128,10 @@ final class IndexBatch {
     if (!access.presenter().isEmpty()) {
       indexes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.presenter())));
     }
+    if (!access.login().isEmpty()) {
+      indexes.add(new SecondaryIndex(SecondaryIndex.SUBJECT,
+          names.blind(SecondaryIndex.SUBJECT, IndexedRecord.subjectOf(access.login()))));
+    }
     indexes.add(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, access.path())));
     if (!SharedRequestRows.holds(record)) {
       indexes.add(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()));

@@ -1,11 +1,13 @@
 package io.spike.store.index;
 
+import io.spike.api.Position;
 import io.spike.store.history.AuditLog;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.rocks.IndexDatabase;
 import io.spike.store.segment.StorageState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -205,6 +207,31 @@ public final class IndexReader {
         .map(next -> new IndexedRecord.Position(IN_SUMMARY, next.path(), next.tenant())).orElse(null);
   }
 
+  /**
+   * Passes on at least every change and every use by these SPIFFE IDs and {@linkplain IndexedRecord#subjectOf subjects},
+   * even if its records are removed. The caller selects among them, and may get one twice.
+   *
+   * @param tenant the only tenant to search; null for all
+   */
+  public void forEachActivity(@Nullable Integer tenant, Collection<String> ids, Collection<String> subjects,
+      Consumer<SecretUseSummary> visitor) {
+    AuditFilter filter = AuditFilter.ALL.inTenant(tenant);
+    Consumer<IndexedRecord> each = record -> visitor.accept(SecretUseSummary.of(record).getFirst());
+    ids.forEach(id -> index.forEachOfActor(id, filter, each));
+    subjects.forEach(subject -> index.forEachOfSubject(subject, filter, each));
+    Consumer<SecretUseSummary> summarized = use -> {
+      if (!use.byPresenter() && filter.matches(use.newestRecord(), unsealedState.tenants())) {
+        visitor.accept(use);
+      }
+    };
+    summary.forEach(SummaryTable.USES, tenant, summarized);
+    summary.forEach(SummaryTable.OTHER_USES, tenant, summarized);
+    if (tenant != null && tenant != 0) {
+      // The system tenant records the shards that unseal another.
+      summary.forEach(SummaryTable.OTHER_USES, 0, summarized);
+    }
+  }
+
   /** All-time uses of the secret at a path, by identity and version. */
   public List<SecretUseSummary> usesOf(String path) {
     List<SecretUseSummary> indexed = index.usesOf(path, position -> summary.usesOf(path).stream()
@@ -229,6 +256,11 @@ public final class IndexReader {
   public List<String> nodes() {
     return Stream.concat(index.nodes().stream(),
         summary.all(SummaryTable.NODES).stream().map(each -> each.newestRecord().node())).distinct().toList();
+  }
+
+  /** The packed records of a tenant, summed up by identity and issuer. */
+  public List<SecretUseSummary> packedIdentities(int tenant) {
+    return summary.identities(tenant, "");
   }
 
   /**

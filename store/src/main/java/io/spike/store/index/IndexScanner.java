@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.api.Position;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
@@ -71,6 +72,16 @@ final class IndexScanner {
         : scanByRequestId(filter, after, limit, visitor);
   }
 
+  /** Passes {@code visitor} the records of the logins with this {@link IndexedRecord#subjectOf subject}. */
+  void forEachOfSubject(String subject, AuditFilter filter, Consumer<IndexedRecord> visitor) {
+    forEach(new SecondaryIndex(SecondaryIndex.SUBJECT, names.blind(SecondaryIndex.SUBJECT, subject)), filter, visitor);
+  }
+
+  /** Passes {@code visitor} the records that have this actor or presenter. */
+  void forEachOfActor(String id, AuditFilter filter, Consumer<IndexedRecord> visitor) {
+    forEach(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, id)), filter, visitor);
+  }
+
   /** Whether a scan is ordered by position and not by time. */
   boolean scansByPosition(AuditFilter filter) {
     return filter.request().isEmpty() && chooseIndex(filter).isEmpty();
@@ -78,10 +89,14 @@ final class IndexScanner {
 
   /** Passes {@code visitor} the gap records that are not older than {@code since}, newest first. */
   void forEachGap(long since, Consumer<IndexedRecord> visitor) {
+    forEach(SecondaryIndex.GAPS, since(since), visitor);
+  }
+
+  private void forEach(SecondaryIndex secondaryIndex, AuditFilter filter, Consumer<IndexedRecord> visitor) {
     IndexedRecord.Position last = null;
     do {
-      last = scan(Optional.of(SecondaryIndex.GAPS), since(since), last, BATCH_SIZE, gap -> {
-        visitor.accept(gap);
+      last = scan(Optional.of(secondaryIndex), filter, last, BATCH_SIZE, record -> {
+        visitor.accept(record);
         return true;
       });
     } while (last != null);

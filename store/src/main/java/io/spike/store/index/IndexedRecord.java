@@ -4,6 +4,8 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.RecordKind;
 import java.util.Comparator;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * An indexed audit record: an action or a denial.
@@ -35,6 +37,16 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   /** The outcome prefix when a node reported the gap. */
   public static final String LOST = "lost";
 
+  /** The outcome of a batch in which only some items failed. */
+  public static final String PARTLY_SERVED = "batch_partly_served";
+
+  /** Precedes the accessor in the path of an AppRole login. */
+  public static final String ACCESSOR_SEGMENT = "/secret-id-accessor/";
+
+  /** The operations that give a caller a key, plaintext or a credential, and leave only an access record. */
+  public static final Set<String> OTHER_USES = Set.of("login", "transit encrypt", "transit decrypt", "transit rewrap",
+      "transit datakey", "cipher encrypt", "cipher decrypt", "backup save", "tenant shard", "operator restore");
+
   /** The outcome of a denial. */
   public static final String DENIED = "denied";
 
@@ -60,6 +72,26 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   public boolean isSecretUse() {
     return access.outcome().isEmpty() && (isExport() || access.version() > 0 && (isRead()
         || access.operation().equals("secret put") || access.operation().equals("secret import")));
+  }
+
+  /** Whether the request succeeded, or returned some results with an error status. */
+  public boolean isServed() {
+    return access.outcome().isEmpty() || access.outcome().equals(PARTLY_SERVED);
+  }
+
+  /**
+   * Whether the summary keeps it although it is no use of a secret. Logins with a JWT are left out: each CI run may have
+   * its own subject, and a block ends their tokens whenever they were issued.
+   */
+  boolean isOtherUse() {
+    return isServed() && OTHER_USES.contains(access.operation())
+        && (!access.operation().equals("login") || access.login().isEmpty()
+            || access.path().contains(ACCESSOR_SEGMENT));
+  }
+
+  /** The subject of a login in lower case, without its issuer. */
+  public static String subjectOf(String login) {
+    return login.substring(login.indexOf(':') + 1).toLowerCase(Locale.ROOT);
   }
 
   /** Whether the request exported all values of its target tenant. */

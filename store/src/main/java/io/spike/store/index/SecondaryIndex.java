@@ -19,6 +19,8 @@ record SecondaryIndex(byte table, long id) {
   /** By time: all records under 0, and those of or about a tenant under its blinded name. */
   static final byte TIME = 't';
   static final byte ACTOR = 'a';
+  /** The subject of a login, at any issuer. */
+  static final byte SUBJECT = 'l';
   static final byte PATH = 'p';
   /** A folder of paths, with its slash. */
   static final byte FOLDER = 'f';

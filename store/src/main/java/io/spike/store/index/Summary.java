@@ -117,6 +117,15 @@ public final class Summary {
     return next.stream().findFirst();
   }
 
+  /** Visits a whole table in one tenant or, for null, in all. */
+  void forEach(SummaryTable table, @Nullable Integer tenant, Consumer<SecretUseSummary> visitor) {
+    byte[] prefix = tenant == null ? SegmentKeys.summary(table.code()) : SegmentKeys.summary(table.code(), tenant);
+    log.segments().scan(prefix, prefix, (key, row) -> {
+      decode(key, row).ifPresent(visitor);
+      return true;
+    });
+  }
+
   /** A policy of the system tenant allows requests in any tenant, so the whole table is read, once. */
   long lastGrantTime(int owner, String rule) {
     long revision = log.storage().packedUpTo();

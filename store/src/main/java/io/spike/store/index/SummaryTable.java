@@ -16,7 +16,9 @@ public enum SummaryTable {
   /** Reads by path, reader, login and version, and each tenant export. */
   USES('u'), IDENTITIES('i'),
   /** Requests that a policy version allowed. */
-  GRANTS('g'), GAPS('x'), OVERFLOWS('o'), NODES('n');
+  GRANTS('g'), GAPS('x'), OVERFLOWS('o'), NODES('n'),
+  /** Requests of {@link IndexedRecord#OTHER_USES}, by caller and key. Written from feature level 6. */
+  OTHER_USES('a');
 
   private final byte code;
 
@@ -66,6 +68,11 @@ public enum SummaryTable {
         count.accept(GAPS, access.path());
       } else if (access.operation().equals(IndexedRecord.OVERFLOW)) {
         count.accept(OVERFLOWS, join(access.actor(), access.presenter(), access.path(), access.policy()));
+      }
+      if (record.isOtherUse()) {
+        // A login's path has its accessor, which would take a row for each secret ID.
+        count.accept(OTHER_USES, join(access.operation(), access.operation().equals("login") ? "" : access.path(),
+            access.actor(), access.presenter(), access.login()));
       }
       for (SecretUseSummary use : record.isSecretUse() ? uses : List.<SecretUseSummary>of()) {
         // What an export disclosed depends on its position.

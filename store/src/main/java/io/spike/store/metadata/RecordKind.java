@@ -2,7 +2,10 @@ package io.spike.store.metadata;
 
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.incident.IncidentChange;
+import io.spike.store.incident.IncidentCodec;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.proto.GapIdList;
 import io.spike.store.proto.TransitKeyList;
 import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
@@ -40,12 +43,14 @@ public abstract sealed class RecordKind<T> {
   public static final AccountSubjects ACCOUNT_SUBJECTS = new AccountSubjects();
   public static final SubjectAccounts SUBJECT_ACCOUNTS = new SubjectAccounts();
   public static final RotationTest ROTATION_TEST = new RotationTest();
+  public static final Incident INCIDENT = new Incident();
+  public static final AcknowledgedGaps ACKNOWLEDGED_GAPS = new AcknowledgedGaps();
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
       TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
-      ROTATION_TEST, PRUNING);
+      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, PRUNING);
 
   /** The limits that a record counts toward. */
   public enum Quota {
@@ -236,6 +241,24 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
+  /** An incident, by its number in its tenant. Each entry holds only what it changes. */
+  public static final class Incident extends RecordKind<IncidentChange> {
+    private Incident() {
+      super("incident", "incidents/", FeatureLevel.INCIDENTS, TOKEN_CHANGE, Quota.STORED_BYTES, Retention.PERMANENT,
+          Export.OMITTED, CreatorLeaves.GRANTS_NOTHING, IncidentCodec::decode, IncidentCodec::encode);
+    }
+  }
+
+  /** The IDs of the gaps in the rotation debt that an administrator has accepted. Each entry holds only those it adds. */
+  public static final class AcknowledgedGaps extends RecordKind<List<String>> {
+    private AcknowledgedGaps() {
+      super("acknowledged gaps", "acknowledged-gaps", FeatureLevel.INCIDENTS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.STAYS_IN_FORCE,
+          content -> List.copyOf(GapIdList.parseFrom(content).getIdsList()),
+          ids -> GapIdList.newBuilder().addAllIds(ids).build().toByteArray());
+    }
+  }
+
   /** How far leaders have scanned the log for values to prune. */
   public static final class Pruning extends RecordKind<PruningProgress> {
     private Pruning() {
@@ -306,7 +329,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -24,6 +24,11 @@ public record SecretIdCreation(Instant time) {
         + HexFormat.of().formatHex(Crypto.sha256((spiffeId + "\n" + login).getBytes(UTF_8)), 0, 16);
   }
 
+  /** The {@code ISSUER/ROLE} of a {@link #key}. */
+  public static String roleOf(String key) {
+    return key.substring(0, key.lastIndexOf('/'));
+  }
+
   public boolean covers(Instant later) {
     return later.isBefore(time.plus(PERIOD));
   }

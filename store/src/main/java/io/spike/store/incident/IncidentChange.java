@@ -1,0 +1,48 @@
+package io.spike.store.incident;
+
+import java.util.List;
+import java.util.Map;
+
+/** What one entry adds to an incident. Times are nanoseconds since 1970, and 0 stands for none. */
+public sealed interface IncidentChange {
+
+  enum SubjectType {
+    LOGIN, ADDRESS, SPIFFE_ID, PATH
+  }
+
+  /**
+   * The first entry. A path is not stored, so that erasing its tenant erases it.
+   *
+   * @param entry for a path, an entry of a secret whose full path starts with it; 0 if {@code name} has the whole subject
+   * @param pathLength the length of that path
+   */
+  record Opening(SubjectType type, String name, long entry, int pathLength, long since,
+      long until) implements IncidentChange {}
+
+  /**
+   * What a scan found. Its parts apply in this order.
+   *
+   * @param added new items, and additions to known ones
+   * @param reopened the items whose evidence and decision no longer hold
+   */
+  record Findings(List<Finding> added, List<Long> reopened, Map<Long, Evidence> evidence) implements IncidentChange {}
+
+  /**
+   * A person's decision. Its author and reason are in the entry's descriptor.
+   *
+   * @param accepted the items that were still exposed
+   */
+  record Decision(List<Long> confirmed, List<Long> accepted) implements IncidentChange {}
+
+  /** The incident is closed for as long as this is its last entry. */
+  record Closing() implements IncidentChange {}
+
+  /**
+   * Why an item needs no decision.
+   *
+   * @param text contains no name
+   * @param endedAt when the credential permanently stopped working; 0 if the evidence holds only while the state lasts
+   * @param entry the entry that shows it; 0 for none
+   */
+  record Evidence(String text, long time, long endedAt, long entry) {}
+}

@@ -1,0 +1,84 @@
+package io.spike.store.incident;
+
+import io.spike.store.incident.IncidentChange.Closing;
+import io.spike.store.incident.IncidentChange.Decision;
+import io.spike.store.incident.IncidentChange.Evidence;
+import io.spike.store.incident.IncidentChange.Findings;
+import io.spike.store.incident.IncidentChange.Opening;
+import io.spike.store.incident.IncidentChange.SubjectType;
+import io.spike.store.proto.IncidentEntry;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Converts an {@link IncidentChange} to and from the content of its entry. */
+public final class IncidentCodec {
+
+  private IncidentCodec() {}
+
+  public static byte[] encode(IncidentChange change) {
+    IncidentEntry.Builder out = IncidentEntry.newBuilder();
+    switch (change) {
+      case Opening opening -> out.getOpeningBuilder()
+          .setType(IncidentEntry.Opening.SubjectType.valueOf(opening.type().name())).setName(opening.name())
+          .setEntry(opening.entry()).setPathLength(opening.pathLength()).setSince(opening.since())
+          .setUntil(opening.until());
+      case Findings findings -> {
+        IncidentEntry.Findings.Builder found = out.getFindingsBuilder().addAllReopened(findings.reopened());
+        findings.added().forEach(each -> found.addAdded(encode(each)));
+        findings.evidence().forEach((item, each) -> found.addEvidenceBuilder().setItem(item).setText(each.text())
+            .setTime(each.time()).setEnded(each.endedAt()).setEntry(each.entry()));
+      }
+      case Decision decision ->
+        out.getDecisionBuilder().addAllConfirmed(decision.confirmed()).addAllAccepted(decision.accepted());
+      case Closing _ -> out.setClosing(IncidentEntry.Closing.getDefaultInstance());
+    }
+    return out.build().toByteArray();
+  }
+
+  private static IncidentEntry.Finding.Builder encode(Finding finding) {
+    IncidentEntry.Finding.Builder out = IncidentEntry.Finding.newBuilder().setId(finding.id())
+        .setKind(IncidentEntry.Finding.Kind.valueOf(finding.kind().name())).setTenant(finding.tenant())
+        .setName(finding.name()).setRole(finding.role()).addAllEntries(finding.entries())
+        .addAllAccessors(finding.accessors()).addAllOrigins(finding.origins()).addAllOperations(finding.operations())
+        .setFirst(finding.first()).setLast(finding.last()).setCount(finding.count()).setActor(finding.actor());
+    finding.copies().forEach(copy -> out.addCopiesBuilder().setSource(copy.source()).setHolder(copy.holder())
+        .setRestricted(copy.isRestricted()));
+    return out;
+  }
+
+  public static IncidentChange decode(byte[] content) throws IOException {
+    IncidentEntry in = IncidentEntry.parseFrom(content);
+    return switch (in.getChangeCase()) {
+      case OPENING -> {
+        IncidentEntry.Opening opening = in.getOpening();
+        yield new Opening(SubjectType.valueOf(opening.getType().name()), opening.getName(), opening.getEntry(),
+            opening.getPathLength(), opening.getSince(), opening.getUntil());
+      }
+      case FINDINGS -> {
+        Map<Long, Evidence> evidence = new LinkedHashMap<>();
+        in.getFindings().getEvidenceList().forEach(each -> evidence.put(each.getItem(),
+            new Evidence(each.getText(), each.getTime(), each.getEnded(), each.getEntry())));
+        yield new Findings(in.getFindings().getAddedList().stream().map(IncidentCodec::decode).toList(),
+            List.copyOf(in.getFindings().getReopenedList()), evidence);
+      }
+      case DECISION -> new Decision(List.copyOf(in.getDecision().getConfirmedList()),
+          List.copyOf(in.getDecision().getAcceptedList()));
+      case CLOSING -> new Closing();
+      case CHANGE_NOT_SET -> throw new IOException("the entry has no change");
+    };
+  }
+
+  private static Finding decode(IncidentEntry.Finding in) {
+    Finding finding = new Finding(in.getId(), Finding.Kind.valueOf(in.getKind().name()), in.getTenant(), in.getName(),
+        in.getRole()).addUses(in.getFirst(), in.getLast(), in.getCount(), in.getActor());
+    in.getEntriesList().forEach(finding::addEntry);
+    in.getAccessorsList().forEach(finding::addAccessor);
+    in.getOriginsList().forEach(finding::addOrigin);
+    in.getOperationsList().forEach(finding::addOperation);
+    in.getCopiesList()
+        .forEach(copy -> finding.addCopy(new Finding.Copy(copy.getSource(), copy.getHolder(), copy.getRestricted())));
+    return finding;
+  }
+}
