@@ -1,5 +1,7 @@
 package io.spike.api;
 
+import java.util.List;
+
 /**
  * Audit records that could change a result but were unavailable. A result without gaps is complete.
  *
@@ -9,9 +11,19 @@ package io.spike.api;
  *     {@link #VALUES_NOT_COMPARED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
+ * @param ids in the rotation debt, what an administrator can acknowledge; empty if the gap has a remedy
  */
 @Json
-public record AuditGap(String reason, String tenant, String message) {
+public record AuditGap(String reason, String tenant, String message, @OmitEmpty List<String> ids) {
+
+  public AuditGap {
+    ids = List.copyOf(ids);
+  }
+
+  /** A gap that cannot be acknowledged. */
+  public AuditGap(String reason, String tenant, String message) {
+    this(reason, tenant, message, List.of());
+  }
 
   /** The tenant is sealed. */
   public static final String TENANT_SEALED = "tenant_sealed";

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param blockedSubjects the other subjects that the account has used and that are blocked. Each prevents its logins
  * @param warnings how the block could be evaded
+ * @param incident the ID of the incident about a blocked login; empty if it could not be stored, which a warning explains
  * @param err null on success
  */
 @Json
 public record BlockLoginResponse(@OmitEmpty List<String> blockedSubjects, @OmitEmpty List<String> warnings,
-    @Nullable ErrorCode err) {}
+    @OmitEmpty String incident, @Nullable ErrorCode err) {}

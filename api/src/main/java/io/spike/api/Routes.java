@@ -148,6 +148,9 @@ public final class Routes {
   public static final String AUDIT_STORAGE = "/v1/audit/storage";
   /** {@code POST}, extension: unused secrets and policies. */
   public static final String AUDIT_UNUSED = "/v1/audit/unused";
+
+  /** {@code POST}, extension: incidents. For pilots and auditors, within their scope. */
+  public static final String INCIDENTS = "/v1/audit/incidents";
   /** {@code POST}, extension: rotates a key. For superuser pilots. */
   public static final String OPERATOR_ROTATE = "/v1/operator/rotate";
   /** {@code POST}, extension: adds a decryption key to a tenant's cipher. For superuser pilots. */

@@ -12,14 +12,31 @@ import org.jspecify.annotations.Nullable;
  * @param gaps what the result leaves out; empty if it is complete
  * @param login the request's login filter, which an older node ignores and does not repeat
  * @param copies whether values were followed into other secrets, which earlier versions never do
+ * @param openIncidents the IDs of the open incidents: all for the rotation debt, and those about the identity for its uses
+ * @param notes the gaps that an administrator has acknowledged
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies,
+    @OmitEmpty List<String> openIncidents, @OmitEmpty List<String> notes) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
     gaps = List.copyOf(gaps);
+    openIncidents = List.copyOf(openIncidents);
+    notes = List.copyOf(notes);
+  }
+
+  /** A result without incidents. */
+  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
+      boolean copies) {
+    this(uses, next, err, gaps, login, copies, List.of(), List.of());
+  }
+
+  /** Returns a copy with what incidents change. */
+  public SecretUsesAnswer with(List<SecretUse> otherUses, String otherNext, List<AuditGap> otherGaps,
+      List<String> incidents, List<String> otherNotes) {
+    return new SecretUsesAnswer(otherUses, otherNext, err, otherGaps, login, copies, incidents, otherNotes);
   }
 
   /** A result without copies. */

@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.api.BuildVersion;
 import io.spike.cli.audit.AuditCommands;
 import io.spike.cli.audit.ExplainDenial;
+import io.spike.cli.audit.IncidentCommands;
 import io.spike.cli.auth.AuthCommands;
 import io.spike.cli.cipher.CipherCommands;
 import io.spike.cli.command.CommandTable;
@@ -43,6 +44,7 @@ public final class CommandTree {
       .group("auth", () -> AuthCommands.table())
       .group("cipher", () -> CipherCommands.table())
       .group("audit", () -> AuditCommands.table())
+      .group("incident", () -> IncidentCommands.table())
       .group("tenant", () -> TenantCommands.table())
       .group("tenancy", () -> TenancyCommands.table())
       .group("mount", () -> MountCommands.table())
@@ -120,6 +122,8 @@ public final class CommandTree {
           + "\n  spike secret put app/db user=app password=@password.txt" + "\n  spike secret get app/db password";
       case "policy" -> "Manage access policies." + "\n\nExamples:" + "\n  spike policy apply -f policies/ --dry-run"
           + "\n  spike policy get shop-db";
+      case "incident" -> "Track what a leaver or a leak has exposed, until all of it is revoked." + "\n\nExamples:"
+          + "\n  spike incident open ann@example.org --block" + "\n  spike incident get 1";
       case "cipher" -> "Encrypt and decrypt data without storing it." + "\n\nExamples:"
           + "\n  spike cipher encrypt -f plain.bin -o encrypted.bin"
           + "\n  spike cipher decrypt -f encrypted.bin -o plain.bin";

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Printable;
+import io.spike.api.ShellWord;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Renderer;
-import io.spike.cli.output.ShellWord;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -117,6 +117,11 @@ public final class Audit {
 
   /** Fetches and merges all pages of a usage query, newest first. */
   public List<SecretUse> uses(SecretUsesRequest request) {
+    return uses(request, page -> {});
+  }
+
+  /** The same, and passes each page to {@code pages}, for what it says besides its uses. */
+  public List<SecretUse> uses(SecretUsesRequest request, Consumer<SecretUsesAnswer> pages) {
     record UseKey(String path, String actor, String tokenOf, boolean read, boolean exported, long version,
         SecretUse.@Nullable Source source) {}
     Map<UseKey, SecretUse> uses = new LinkedHashMap<>();
@@ -129,6 +134,7 @@ public final class Audit {
         break;
       }
       page.gaps().forEach(gapListener);
+      pages.accept(page);
       if (request.followsCopies() && !page.copies())
         gapListener.accept(new AuditGap(AuditGap.VALUES_NOT_COMPARED, "",
             "the responding node does not follow values into other secrets; upgrade it, or use --no-copies"));

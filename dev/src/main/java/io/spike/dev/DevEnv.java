@@ -1,10 +1,10 @@
 package io.spike.dev;
 
-import io.spike.cli.context.DevFile;
-import io.spike.cli.line.ExitCode;
-import io.spike.cli.output.ShellWord;
+import io.spike.api.ShellWord;
 import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;

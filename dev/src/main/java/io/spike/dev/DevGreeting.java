@@ -1,7 +1,7 @@
 package io.spike.dev;
 
+import io.spike.api.ShellWord;
 import io.spike.cli.context.DevFile;
-import io.spike.cli.output.ShellWord;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 

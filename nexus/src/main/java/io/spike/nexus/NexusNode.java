@@ -58,6 +58,8 @@ import io.spike.nexus.feature.TenantFeature;
 import io.spike.nexus.http.BoringSsl;
 import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
+import io.spike.nexus.incident.IncidentMonitor;
+import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.AllowingPolicyFinder;
 import io.spike.nexus.journal.AccessJournal;
@@ -72,6 +74,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.metrics.StorageMetrics;
+import io.spike.nexus.metrics.TenantCountMetric;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.seal.LeaderKeyTask;
@@ -138,6 +141,7 @@ public final class NexusNode implements AutoCloseable {
   private final Journal journal;
   private final Optional<ScalingTask> scaling;
   private final SpikeApi spikeApi;
+  private final IncidentMonitor incidentMonitor;
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
   private final Optional<PlainServer> healthServer;
@@ -250,7 +254,7 @@ public final class NexusNode implements AutoCloseable {
     RootKeyRestorer restorer = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
     raft.setTaskHandler(
         request -> JournalDrain.isDrainRequest(request)
-            ? drain.handleDrainRequest()
+            ? drain.handleDrainRequest(request)
             : restorer.handlePeerRequest(request));
 
     // Periodic tasks.
@@ -317,9 +321,12 @@ public final class NexusNode implements AutoCloseable {
     TenantFeature tenants = new TenantFeature(node);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
-    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
+    IncidentServices incidents = components
+        .add(auditing.startIncidents(accessRules, auth, drain::flushAll, admission::hasRoomForNodeWrites));
+    incidentMonitor = incidents.monitor;
+    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(incidents.incidents),
         CipherFeature.routes(node, tenantRotations),
-        auditing.routes(accessRules, tenants),
+        auditing.routes(accessRules, tenants, incidents),
         tenants.routes(secrets, policies, auth, grants, scopeUsage, identity),
         KeyFeature.routes(node, keepers, collector, unsealing, restorer, rotations, tenantRotations, tenants,
             initialStorage,
@@ -342,6 +349,7 @@ public final class NexusNode implements AutoCloseable {
     metrics.registerExpiry(expiry);
     RunningTask expiryScan = expiry.task().start();
     components.<AutoCloseable>add(expiryScan::stop);
+    monitorIncidents(metrics);
     if (!config.backups().target().isEmpty()) {
       metrics.registerBackups(backupTask::health);
     }
@@ -378,6 +386,22 @@ public final class NexusNode implements AutoCloseable {
     // Closed before the port, which waits for all responses to finish.
     components.add(secrets.watches());
     components.add(probes.attach(state, metrics));
+  }
+
+  private void monitorIncidents(Metrics metrics) {
+    RunCondition isLeader = RunCondition.unsealedLeader(store, raft);
+    TenantCountMetric open = new TenantCountMetric("spike_incidents_open", "Number of a tenant's open incidents.",
+        incidentMonitor::scanIncidents, isLeader);
+    metrics.register(open);
+    components.<AutoCloseable>add(open.task(20).start()::stop);
+    // This reads every secret, so it runs only where someone can scrape the result.
+    if (healthServer.isPresent()) {
+      TenantCountMetric debt = new TenantCountMetric("spike_rotation_debt_secrets",
+          "Number of a tenant's secrets in the rotation debt, as an auditor sees it.", incidentMonitor::countDebt,
+          isLeader);
+      metrics.register(debt);
+      components.<AutoCloseable>add(debt.task(100).start()::stop);
+    }
   }
 
   /**
@@ -468,6 +492,11 @@ public final class NexusNode implements AutoCloseable {
   /** For tests of this module. */
   SpikeApi spikeApi() {
     return spikeApi;
+  }
+
+  /** For tests of this module. */
+  IncidentMonitor incidentMonitor() {
+    return incidentMonitor;
   }
 
   /** For tests of this module. */

@@ -77,7 +77,7 @@ class ExposedValuesIT {
       if (index.position() < view.state().sequence()) {
         index.apply(store.log().readEntries(index.position() + 1, view.state().sequence(), Integer.MAX_VALUE));
       }
-      return reports.values(call, view, index.newReader(), number(tenant), disregardsMarks);
+      return reports.values(call.principal(), view, index.newReader(), number(tenant), disregardsMarks);
     }).value();
   }
 
@@ -156,7 +156,8 @@ class ExposedValuesIT {
     ExposureTenant tenant = ExposureTenant.create(cluster, "scan-auditor");
     put(tenant, "db", leaked);
     assertThat(scanAsPilot(tenant).mayRead(tenant.path("db"))).isTrue();
-    assertThat(scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false).mayRead(tenant.path("db")))
+    assertThat(
+        scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false).mayRead(tenant.path("db")))
         .isFalse();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.store.metadata.RecordKind;
@@ -158,6 +159,18 @@ final class LifecycleCases {
         t.logIn("people", "eve", "evelyn@x", 1);
         t.block("evelyn@x");
       }, t -> t.block("evelyn@x").body().contains("eve@x"), Suspended.IN_EFFECT, "issuer", "account");
+      case RecordKind.Incident _ -> new Expectation(
+          t -> t.holderOf(CREATOR).ok(IncidentEndpoints.OPEN_INCIDENT.target(), "{'subject':'tenants/life/db'}"),
+          t -> t.pilot().post(IncidentEndpoints.GET_INCIDENT.target(), "{'id':'1'}").body()
+              .contains("\"name\":\"tenants/life/db\""),
+          Suspended.IN_EFFECT, "incident", "incidents");
+      case RecordKind.AcknowledgedGaps _ -> new Expectation(t -> acknowledgeGap(t.holderOf(CREATOR)), t -> {
+        // An acknowledgment that is already stored writes nothing.
+        String query = "{'tenant':'life','path':'acknowledged-gaps','groupBy':'all'}";
+        String before = t.superuser().post(Routes.AUDIT_QUERY, query).body();
+        return before.contains("\"count\":1") && acknowledgeGap(t.pilot()) == 200
+            && t.superuser().post(Routes.AUDIT_QUERY, query).body().contains("\"count\":1");
+      }, Suspended.IN_EFFECT, "gaps", "");
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
     };
@@ -167,6 +180,11 @@ final class LifecycleCases {
   private static boolean isRevoked(LifecycleTenant t, String token) throws Exception {
     assertThat(t.holderOf(token).client().get(Routes.WHOAMI).status()).isNotEqualTo(200);
     return t.logIn("pilot", "dan", "dan@x", 0).status() == 200;
+  }
+
+  private static int acknowledgeGap(AuditCaller caller) throws Exception {
+    return caller.post(IncidentEndpoints.ACKNOWLEDGE_GAPS.target(),
+        "{'ids':['records_missing:0123456789abcdef'],'reason':'checked'}").status();
   }
 
   /** A restore keeps the record, but asks for a new test. */

@@ -6,6 +6,7 @@ import io.spike.api.EscapedIds;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesRequest;
+import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.TimeRangeFlags;
@@ -55,15 +56,15 @@ public final class AuditExposureReport extends ClusterVerb {
   /** @param audit reports to {@code gaps} */
   private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments,
       TimeRangeFlags timeRange,
-      List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys) {
+      List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys, ReportNotes notes) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(request(path, actor));
+      return audit.uses(request(path, actor), notes);
     }
 
     List<SecretUse> fetchUsesOfLogin(String login) {
       return audit.uses(new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
-          copies, allKeys, 0));
+          copies, allKeys, 0), notes);
     }
 
     SecretUsesRequest request(String path, String actor) {
@@ -104,12 +105,14 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code rotation-debt}. */
   public static AuditExposureReport rotationDebt() {
-    return new AuditExposureReport(() -> DebtRotation.addTo(DebtFilter.addTo(TimeRangeFlags
+    return new AuditExposureReport(() -> GapAcknowledgment.addTo(DebtRotation.addTo(DebtFilter.addTo(TimeRangeFlags
         .addSinceTo(Command.named("rotation-debt", "",
             "List secrets to rotate because an identity that knows them has lost access.",
-            "A secret leaves the list once a new version changes all of the exposed values.",
+            "A secret leaves the list once a new version changes all of the exposed values, which revokes nothing;",
+            "'spike incident' tracks that. The list also has every exposed item of an incident.",
             "On a terminal, --rotate prints its plan and prompts first.",
-            "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))),
+            "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))))
+        .with(Flag.toggle("exit with 10 if there is debt, or an incident is open", IncidentGet.CHECK)),
         0,
         "no secrets need rotation", context -> context.fetchUses("", ""));
   }
@@ -145,6 +148,8 @@ public final class AuditExposureReport extends ClusterVerb {
 
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
     String target = context.arguments.getFirst();
+    context.console.hint("without an incident, this lists only secrets; 'spike incident open " + ShellWord.of(target)
+        + " --dry-run' adds credentials, policies and keys");
     if (isLogin(target))
       return context.fetchUsesOfLogin(target);
     String id = requireSpiffeId(target);
@@ -166,11 +171,11 @@ public final class AuditExposureReport extends ClusterVerb {
     tenantExports.forEach(use -> console.notice(
         "this identity exported " + use.path() + ", most recently at " + use.last().truncatedTo(ChronoUnit.SECONDS)
             + "; rotate every secret there that still has a value from that time"));
-    long secrets = usesToRotate.stream().filter(use -> !tenantExports.contains(use)).map(SecretUse::path).distinct()
+    long secrets = usesToRotate.stream().filter(use -> use.version() != 0).map(SecretUse::path).distinct()
         .count();
     if (secrets > 0) {
       console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
-    } else if (tenantExports.isEmpty()) {
+    } else if (usesToRotate.isEmpty()) {
       console.notice(complete
           ? "no secrets need rotation"
           : "cannot determine whether secrets need rotation: the records are incomplete");
@@ -179,6 +184,8 @@ public final class AuditExposureReport extends ClusterVerb {
   }
 
   private static @Nullable String noteColumn(SecretUse use) {
+    if (!use.incident().isEmpty())
+      return "see 'spike incident get " + use.incident() + "'";
     String reusedValues = describeReusedValues(use);
     if (use.tokenOf().isEmpty())
       return reusedValues;
@@ -236,18 +243,27 @@ public final class AuditExposureReport extends ClusterVerb {
     Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
     BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(
         client.audit().onGap(gaps), gaps,
-        console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS));
+        console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS), new ReportNotes());
     if (isDebt())
-      return debtCall(contexts, DebtFilter.of(parsed), DebtRotation.of(parsed, console), format);
+      return debtCall(contexts, DebtFilter.of(parsed), DebtRotation.of(parsed, console),
+          GapAcknowledgment.of(parsed, console), parsed.has(IncidentGet.CHECK), format);
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
-      return print(console, format, query.run(contexts.apply(client, gaps)), emptyMessage, gaps);
+      QueryContext context = contexts.apply(client, gaps);
+      int exitCode = print(console, format, query.run(context), emptyMessage, gaps);
+      context.notes.print(console);
+      return exitCode;
     };
   }
 
   private Call debtCall(BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts, DebtFilter filter,
-      @Nullable DebtRotation rotation, Format format) {
+      @Nullable DebtRotation rotation, @Nullable GapAcknowledgment acknowledgment, boolean isCheck, Format format) {
     return client -> {
+      if (acknowledgment != null) {
+        QueryContext before = contexts.apply(client, new AuditGapCollector());
+        query.run(before);
+        acknowledgment.run(client, before.gaps);
+      }
       boolean isDone = true;
       if (rotation != null && !rotation.isDryRun()) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
@@ -258,12 +274,19 @@ public final class AuditExposureReport extends ClusterVerb {
       List<SecretUse> debt = filter.select(all, context::fetchUsesOfLogin);
       if (!all.isEmpty())
         filter.reportUnknown(client, all, context.gaps);
-      String empty = all.isEmpty() ? emptyMessage : "no secrets match the filters";
+      String empty = !all.isEmpty()
+          ? "no secrets match the filters"
+          : context.notes.hasOpenIncidents() ? "no current value is known to be exposed" : emptyMessage;
       int exitCode = rotation != null && rotation.isDryRun()
           ? rotation.printPlan(client, debt, format, empty, context.gaps)
           : print(context.console, format, debt, empty, context.gaps);
       if (debt.size() < all.size())
         context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));
+      context.notes.print(context.console);
+      if (!context.gaps.ids().isEmpty())
+        context.console.notice("an administrator can accept a gap that has no remedy with --acknowledge REASON");
+      if (isCheck && (!debt.isEmpty() || context.notes.hasOpenIncidents()))
+        return ExitCode.CHANGES;
       return exitCode == ExitCode.OK && rotation != null && (!debt.isEmpty() || !isDone) ? ExitCode.CHANGES : exitCode;
     };
   }

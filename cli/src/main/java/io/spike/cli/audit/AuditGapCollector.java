@@ -6,8 +6,10 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Format;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -18,9 +20,17 @@ public final class AuditGapCollector implements Consumer<AuditGap> {
 
   private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
 
+  private final Set<String> ids = new LinkedHashSet<>();
+
   @Override
   public void accept(AuditGap gap) {
     gaps.put(List.of(gap.reason(), gap.tenant()), gap);
+    ids.addAll(gap.ids());
+  }
+
+  /** Of all pages, for an acknowledgment. */
+  List<String> ids() {
+    return List.copyOf(ids);
   }
 
   /** Whether the result is complete. */
@@ -32,7 +42,7 @@ public final class AuditGapCollector implements Consumer<AuditGap> {
     return gaps.containsKey(List.of(gap.reason(), gap.tenant()));
   }
 
-  private Collection<AuditGap> all() {
+  Collection<AuditGap> all() {
     return gaps.values();
   }
 

@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditFindings.Found;
+import io.spike.api.IncidentReport;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
@@ -14,6 +15,7 @@ import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.BundleVerifier.Proven;
 import io.spike.client.audit.FindingsVerifier;
 import io.spike.client.audit.HistoryVerifier;
+import io.spike.client.audit.IncidentReportVerifier;
 import io.spike.client.audit.SpanVerifier;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
@@ -40,7 +42,7 @@ public final class AuditVerify implements Verb {
   @Override
   public Command command() {
     return ProofFiles.withWitnessKey(ProofFiles.withLogKey(Command.named("verify", "<bundle>",
-        "Verify a proof from 'audit prove', 'audit query --prove' or 'tenant import --history'.",
+        "Verify a proof from 'audit prove', 'audit query --prove' or 'tenant import --history', or an incident's report.",
         "Works offline with only the log's public key, and prints the verified contents.",
         "Exits with 8 if the proof is invalid or the given witness has not signed it." + "\n\nExample:"
             + "\n  spike audit verify entry.json --log-key @log.key")
@@ -64,7 +66,9 @@ public final class AuditVerify implements Verb {
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
       boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, proof);
-      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, proof)
+      if (ProofFiles.hasFormat(IncidentReport.FORMAT, proof) || ProofFiles.hasFormat("<html", proof)) {
+        print(out, IncidentReportVerifier.verify(proof, key), witness);
+      } else if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, proof)
           || ProofFiles.hasFormat(AuditFindings.FORMAT_3, proof)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(proof, key);
         requireNoRemovals("span", findings.span().closed(), parsed);
@@ -154,6 +158,19 @@ public final class AuditVerify implements Verb {
       printLine(out, "Tenant", "number " + span.tenant() + " only; the proof does not cover other tenants' records");
     printRemoved(out, span.closed());
     span.records().forEach(each -> print(out, each, marks));
+  }
+
+  private static void print(PrintStream out, IncidentReportVerifier.Proven proven, @Nullable Witness witness)
+      throws UnprovenException {
+    String cosignature = verifyCosignature(witness, proven.steps().getFirst().head());
+    printLine(out, "Log", proven.steps().getFirst().log());
+    printLine(out, "Signed", proven.report().created() + ", for position " + proven.report().scanned());
+    printLine(out, "Statement", IncidentPrinter.headline(proven.incident()));
+    for (Proven step : proven.steps()) {
+      printLine(out, "Proved", step.sequence() + "  " + step.record().time() + "  "
+          + (step.login().isEmpty() ? step.record().actor() : step.login()) + "  " + step.record().reason());
+    }
+    printLine(out, "Witness", cosignature);
   }
 
   private static void printRemoved(PrintStream out, long removed) {

@@ -26,13 +26,16 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
   private static final String DRY_RUN = "--dry-run";
 
   static Command addTo(Command command) {
-    return Confirmation.addTo(RotationWaiter.addTo(command
+    return addPlanFlagsTo(command
         .with(Flag.toggle(
             "rotate the secrets whose rule changes an exposed key, revoke their old credentials, and list what is left; "
                 + "exits with 10 if anything is",
-            ROTATE))
-        .with(
-            Flag.toggle("with --rotate, print the plan and change nothing; exits with 10 if there is debt", DRY_RUN))));
+            ROTATE)),
+        "with --rotate, print the plan and change nothing; exits with 10 if there is debt");
+  }
+
+  static Command addPlanFlagsTo(Command command, String dryRunHelp) {
+    return Confirmation.addTo(RotationWaiter.addTo(command.with(Flag.toggle(dryRunHelp, DRY_RUN))));
   }
 
   /** Null without {@code --rotate}. */
@@ -77,7 +80,9 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
   }
 
   private static List<PlannedRotation> plan(SpikeClient client, List<SecretUse> debt) {
-    return debt.stream().collect(Collectors.groupingBy(SecretUse::path, TreeMap::new, Collectors.toList())).entrySet()
+    // The other rows are items of incidents that are no secrets.
+    return debt.stream().filter(use -> use.incident().isEmpty() || use.version() != 0)
+        .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new, Collectors.toList())).entrySet()
         .stream()
         .map(secret -> PlannedRotation.of(client, secret.getKey(), secret.getValue())).toList();
   }

@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.cli.output.ShellWord;
+import io.spike.api.ShellWord;
 import io.spike.identity.SpiffeId;
 import java.util.Objects;
 import java.util.regex.Matcher;

@@ -1,9 +1,9 @@
 package io.spike.cli.command;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.ShellWord;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeException;
 import java.util.OptionalLong;
 

@@ -50,10 +50,15 @@ public final class Confirmation {
     return !console.isInteractive() || prompt(console.withOutputOnStderr(), prompt);
   }
 
-  private static boolean prompt(Console console, String prompt) throws CommandException {
+  /** For an offer, after which the command continues either way. */
+  public static boolean offer(Console console, String prompt) throws CommandException {
     console.out().print(prompt + " (y/N): ");
     console.out().flush();
-    if (readLine(console).strip().equalsIgnoreCase("y"))
+    return readLine(console).strip().equalsIgnoreCase("y");
+  }
+
+  private static boolean prompt(Console console, String prompt) throws CommandException {
+    if (offer(console, prompt))
       return true;
     console.out().println("Operation canceled.");
     return false;

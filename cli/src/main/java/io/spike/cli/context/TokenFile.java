@@ -1,11 +1,11 @@
 package io.spike.cli.context;
 
 import io.spike.api.LoginAnswer;
+import io.spike.api.ShellWord;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.output.Fields;
-import io.spike.cli.output.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
+import io.spike.api.ShellWord;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.LinkedHashMap;

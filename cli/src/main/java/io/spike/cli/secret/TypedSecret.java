@@ -1,13 +1,13 @@
 package io.spike.cli.secret;
 
 import io.spike.api.ReadJsonResponse;
+import io.spike.api.ShellWord;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.spike.cli.tenant;
 
 import io.spike.api.KubernetesNames;
+import io.spike.api.ShellWord;
 import io.spike.api.Validation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
@@ -11,7 +12,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Renderer;
-import io.spike.cli.output.ShellWord;
 import io.spike.identity.SpiffeId;
 import java.io.PrintStream;
 import java.util.List;

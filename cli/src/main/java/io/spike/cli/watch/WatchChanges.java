@@ -2,6 +2,7 @@ package io.spike.cli.watch;
 
 import io.spike.api.Change;
 import io.spike.api.Position;
+import io.spike.api.ShellWord;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.WatchCodecs;
 import io.spike.cli.command.ClusterVerb;
@@ -16,7 +17,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
-import io.spike.cli.output.ShellWord;
 import io.spike.client.Changes.Include;
 import io.spike.client.SpikeException;
 import io.spike.client.SpikeException.Kind;

@@ -69,7 +69,7 @@ public final class BundleVerifier {
     return verify(decoded, key);
   }
 
-  private static Proven verify(AuditBundle bundle, VerifierKey key) throws UnprovenException {
+  static Proven verify(AuditBundle bundle, VerifierKey key) throws UnprovenException {
     if (!bundle.format().equals(AuditBundle.FORMAT)) {
       throw new UnprovenException("the bundle is not in format " + AuditBundle.FORMAT);
     }

@@ -171,6 +171,10 @@ public enum Operation {
   LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, UNRECORDED),
   /** Run an audit query. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
+  /** List incidents, or scan one. */
+  INCIDENT_READ("incident read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
+  /** Open, resolve or close an incident, or acknowledge a gap. */
+  INCIDENT_CHANGE("incident change", role(Role.SUPERUSER), PILOT),
   /** Set the audit log's size limit and archive. */
   AUDIT_STORAGE_SET("storage configured", role(Role.SUPERUSER), NOBODY),
   /** Get a token for an authenticated identity. */

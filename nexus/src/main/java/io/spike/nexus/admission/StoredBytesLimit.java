@@ -55,6 +55,11 @@ final class StoredBytesLimit {
     return () -> excess.bytes.merge(account, bytes, Long::sum);
   }
 
+  boolean isWithinMargin(int tenant) {
+    long limit = of(tenant);
+    return limit == 0 || log.storedBytes(tenant) - limit < margin(Purpose.REVOCATION, limit);
+  }
+
   private static long margin(Purpose purpose, long limit) {
     return purpose == Purpose.ROTATION || purpose == Purpose.REVOKING_ROTATION
         ? UsageLimits.rotationHeadroom(TenantSetting.MAX_STORED_BYTES, limit)

@@ -49,6 +49,11 @@ public final class WriteAdmission implements WriteGate {
     this.shares = new DiskShares(growth);
   }
 
+  /** Whether a node may add entries to a tenant outside a request, which no allowance covers. */
+  public boolean hasRoomForNodeWrites(int tenant) {
+    return tenant == SYSTEM || (limits.isWithinMargin(tenant) && !disk.get().hasReached(DiskSpace.Level.READ_ONLY));
+  }
+
   /** Starts the task that renews allowances. */
   public RunningTask startAging() {
     return PeriodicTask.every("write-allowances", AGING_INTERVAL, () -> age(AGING_INTERVAL)).start();

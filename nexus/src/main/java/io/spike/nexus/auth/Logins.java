@@ -3,6 +3,7 @@ package io.spike.nexus.auth;
 import io.spike.api.ErrorCode;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.identity.Identity;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -20,6 +21,7 @@ import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.metadata.TokenCutoff;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -142,7 +144,7 @@ public final class Logins {
           new Credential(accepted.id(), Credential.Method.SECRET_ID, definition.tenant(),
               new Credential.Login(definition.name(), accepted.role().id(), accepted.role().name())),
           accepted.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
-              + accepted.role().name() + "/secret-id-accessor/" + accepted.details().accessor(),
+              + accepted.role().name() + IndexedRecord.ACCESSOR_SEGMENT + accepted.details().accessor(),
           null, accepted);
       case SecretIds.Rejected rejected -> throw rejection(request, definition, rejected.role(), rejected.isAuthentic(),
           rejected.reason(), rejected.clientMessage());

@@ -3,9 +3,11 @@ package io.spike.nexus.feature;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.AuditRoutes;
 import io.spike.nexus.api.spike.AuditTrailRoutes;
+import io.spike.nexus.api.spike.IncidentRoutes;
 import io.spike.nexus.api.spike.ReportRoutes;
 import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.DenialExplainer;
@@ -27,6 +29,8 @@ import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /** Creates the services and HTTP routes for the event log, proofs, audit queries and reports. */
 public final class AuditFeature {
@@ -39,15 +43,21 @@ public final class AuditFeature {
     trail = new AuditTrail(node.store(), index, node.reader(), node.raft()::members);
   }
 
-  public List<SpikeRoute<?>> routes(AccessRules rules, TenantFeature tenants) {
+  /** See {@link IncidentServices}. The caller closes the result. */
+  public IncidentServices startIncidents(AccessRules rules, AuthFeature auth, Supplier<List<String>> flushJournals,
+      IntPredicate hasRoom) {
+    return new IncidentServices(node, trail,
+        new ExposureReports(trail, rules, node.newMetadataReader(), ValuesJson::forEachScalar), auth.history,
+        auth.tokens(), rules.authorizer(), flushJournals, hasRoom);
+  }
+
+  public List<SpikeRoute<?>> routes(AccessRules rules, TenantFeature tenants, IncidentServices incidents) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
-        AuditTrailRoutes.of(trail,
-            new ExposureReports(trail, rules, node.newMetadataReader(),
-                ValuesJson::forEachScalar),
+        AuditTrailRoutes.of(trail, incidents.debt,
             new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
@@ -55,6 +65,7 @@ public final class AuditFeature {
             .of(new Reports(new ChangeReport(store, reader, trail),
                 new DenialExplainer(trail, rules),
                 new PolicySimulation(trail, rules))));
+    routes.addAll(IncidentRoutes.of(incidents));
     MetadataReader metadata = node.newMetadataReader();
     routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata),
         new DerivedKeyGrants(reader, rules, metadata),

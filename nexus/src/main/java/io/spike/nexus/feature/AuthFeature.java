@@ -10,8 +10,11 @@ import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.incident.Incidents;
+import io.spike.nexus.incident.LoginBlocks;
 import io.spike.nexus.issuer.AccountDirectory;
 import io.spike.nexus.issuer.GroupDirectory;
+import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.IssuerRules;
 import io.spike.nexus.issuer.Issuers;
@@ -41,6 +44,7 @@ public final class AuthFeature {
   private final KnownCallers callers;
   private final AuthenticatorChain chain;
   private final OidcCodeFlow codeFlow;
+  final IssuerHistory history;
   private final boolean lite;
 
   public AuthFeature(NodeContext node, SvidSource identity) {
@@ -59,15 +63,18 @@ public final class AuthFeature {
         secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
+    history = new IssuerHistory(node.store(), node.writer(), registry, node.clock());
     lite = node.config().isLite();
   }
 
   /** Lite mode (cipher API only) has no port for clients without a certificate, and so no login. */
-  public List<SpikeRoute<?>> routes() {
+  public List<SpikeRoute<?>> routes(Incidents incidents) {
     return lite
         ? List.of()
-        : Stream.of(IssuerRoutes.of(issuers), SecretIdRoutes.of(secretIds), TokenRoutes.of(revocations),
-            SessionRoutes.of(logins, tokens, codeFlow))
+        : Stream
+            .of(IssuerRoutes.of(issuers, new LoginBlocks(issuers, history, incidents)), SecretIdRoutes.of(secretIds),
+                TokenRoutes.of(revocations),
+                SessionRoutes.of(logins, tokens, codeFlow))
             .flatMap(List::stream)
             .toList();
   }

@@ -63,7 +63,7 @@ public final class AccountDirectory {
   }
 
   /** Only where {@code sub} is a person: the jobs of many people can share one at a CI service. */
-  private static boolean hasAccounts(Issuer issuer) {
+  static boolean hasAccounts(Issuer issuer) {
     String claim = IssuerNames.subjectClaimName(issuer);
     return PERSONAL_CLAIMS.contains(claim) || (!claim.equals("sub") && !issuer.clientId().isEmpty());
   }

@@ -208,7 +208,7 @@ public final class Issuers {
         .map(subject -> new LoginBlock(subject, isBlocked ? null : clock.instant())).toList();
     if (changes.isEmpty() || !mayWrite) {
       return Plan.unchanged(Optional.of(new BlockLoginResponse(others.stream().filter(current::isBlocked).toList(),
-          isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), null)));
+          isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), "", null)));
     }
     Issuer requested = BlockedLogins.with(old.with(old.roles(), 0), changes);
     if (!isBlocked) {

@@ -8,16 +8,21 @@ import io.spike.nexus.access.Principal;
 import io.spike.store.metadata.GroupMembership;
 import io.spike.store.policy.GroupGrantee;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Rebuilds callers for reports, with the groups and restrictions that their requests would have. Thread-safe. */
 public final class KnownCallers {
 
   /** A token with groups can last a day, and unchanged groups are recorded only once a day. */
   private static final Duration CONFIRMED_FOR = Duration.ofDays(2);
+
+  /** Longer than a vacation. */
+  public static final Duration LONG_ABSENCE = Duration.ofDays(30);
 
   private final IssuerRegistry issuers;
   private final GroupDirectory directory;
@@ -30,8 +35,10 @@ public final class KnownCallers {
    * @param principal with the groups that a request would have
    * @param canAuthenticate false if it used an issuer that has blocked it or can no longer give it this ID
    * @param hasConfirmedGroups whether a recent login has reported its groups
+   * @param longAbsentSince its last login, if that was over {@link #LONG_ABSENCE} ago or is unknown; otherwise null
    */
-  public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups) {}
+  public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups,
+      @Nullable Instant longAbsentSince) {}
 
   public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, Roles trustRoots, InstantSource clock) {
     this.issuers = issuers;
@@ -49,15 +56,17 @@ public final class KnownCallers {
   public RecordedCaller ofRecord(SpiffeId id, String recordedLogin, long upTo) {
     IssuerScopedName login = IssuerScopedName.parse(recordedLogin).orElse(null);
     if (login == null) {
-      return new RecordedCaller(Principal.of(trustRoots, id), true, true);
+      return new RecordedCaller(Principal.of(trustRoots, id), true, true, null);
     }
     Optional<GroupMembership> membership = directory.find(id, login.tenant(), login.issuer(), upTo)
         .filter(found -> directory.isActive(id, login.tenant(), found, upTo));
+    Instant lastLogin = membership.map(GroupMembership::confirmedAt).orElse(Instant.EPOCH);
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
         issuers.findReadable(login.tenant(), login.issuer(), upTo)
             .filter(issuer -> issuer.canYield(id) && !issuer.isBlocked(login.name())).isPresent(),
-        membership.filter(found -> found.confirmedAt().plus(CONFIRMED_FOR).isAfter(clock.instant())).isPresent());
+        lastLogin.plus(CONFIRMED_FOR).isAfter(clock.instant()),
+        lastLogin.plus(LONG_ABSENCE).isAfter(clock.instant()) ? null : lastLogin);
   }
 
   public boolean isBlocked(String recordedLogin) {

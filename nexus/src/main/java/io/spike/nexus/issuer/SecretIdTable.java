@@ -60,14 +60,19 @@ final class SecretIdTable {
 
   /** The valid secret ID with this hash. */
   Optional<StoredSecretId> find(AppRole role, byte[] hash) {
-    return valid(role, read(role, StoredSecretId.bucketOf(hash))).stream().filter(each -> each.hasHash(hash))
+    return bucket(role, StoredSecretId.bucketOf(hash)).stream().filter(each -> each.hasHash(hash))
         .findFirst();
   }
 
   /** All valid secret IDs. */
   Stream<StoredSecretId> all(AppRole role) {
     return IntStream.range(0, StoredSecretId.BUCKETS).boxed()
-        .flatMap(bucket -> valid(role, read(role, bucket)).stream());
+        .flatMap(bucket -> bucket(role, bucket).stream());
+  }
+
+  /** The valid secret IDs of one bucket. */
+  List<StoredSecretId> bucket(AppRole role, int bucket) {
+    return valid(role, read(role, bucket));
   }
 
   private StoredRecord<List<StoredSecretId>> read(AppRole role, int bucket) {

@@ -44,6 +44,9 @@ public final class SecretIds {
   /** Starts the message for a login from outside the address ranges. */
   public static final String WRONG_ADDRESS = "source address ";
 
+  /** Starts the reason in the entry of a creation. */
+  public static final String CREATED = "created secret ID ";
+
   private static final int MAX_PER_BUCKET = 64;
   /** Each generated secret ID falls into a random bucket, which may be full. */
   private static final int MAX_ATTEMPTS = 8;
@@ -114,7 +117,7 @@ public final class SecretIds {
     StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
     LogWriter.WriteAuthorizer authorizer = view -> authorizeCreation(call, role, view);
     table.recordCreator(call, role, authorizer);
-    boolean isCreated = table.change(call, role, stored.hash(), "created secret ID " + details.accessor(), authorizer,
+    boolean isCreated = table.change(call, role, stored.hash(), CREATED + details.accessor(), authorizer,
         (current, bucket) -> current.role().equals(role.role()) && !current.isBlocked() && add(bucket, stored));
     return isCreated
         ? Optional.of(new CreateSecretIdResponse(settings.roleId(), secretId, describe(details), null))

@@ -5,7 +5,12 @@ import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +23,8 @@ public final class JournalDrain {
   private static final Logger LOG = LoggerFactory.getLogger(JournalDrain.class);
   /** Peer tasks start with a type byte; those about key material use the low numbers. */
   private static final byte[] DRAIN_REQUEST = {64};
+  private static final byte[] FLUSH_REQUEST = {65};
+
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   /** Outlasts the removal, and ends by itself if the removal fails. */
   private static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
@@ -57,14 +64,45 @@ public final class JournalDrain {
     }
   }
 
-  public static boolean isDrainRequest(byte[] peerTask) {
-    return Arrays.equals(peerTask, DRAIN_REQUEST);
+  /** Makes all members commit the records that they have now, and returns those that could not. */
+  public List<String> flushAll() {
+    Instant deadline = Instant.now().plus(TIMEOUT);
+    String self = raft.status().self();
+    Map<String, CompletableFuture<byte[]>> peers = new TreeMap<>();
+    raft.members().stream().filter(node -> !node.equals(self))
+        .forEach(node -> peers.put(node, raft.runTask(node, FLUSH_REQUEST.clone(), TIMEOUT)));
+    List<String> failed = new ArrayList<>();
+    for (String node : raft.members()) {
+      try {
+        CompletableFuture<byte[]> peer = peers.get(node);
+        if (peer == null) {
+          task.flushNow(deadline);
+        } else {
+          Await.on(peer, deadline);
+        }
+      } catch (Exception e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        LOG.debug("node {} cannot commit its pending access records", node, e);
+        failed.add(node);
+      }
+    }
+    return failed;
   }
 
-  /** Handles a peer's request to drain this node. */
-  public byte[] handleDrainRequest() {
+  public static boolean isDrainRequest(byte[] peerTask) {
+    return Arrays.equals(peerTask, DRAIN_REQUEST) || Arrays.equals(peerTask, FLUSH_REQUEST);
+  }
+
+  /** Handles a peer's request to drain or flush this node. */
+  public byte[] handleDrainRequest(byte[] peerTask) {
     try {
-      drainThisNode();
+      if (Arrays.equals(peerTask, FLUSH_REQUEST)) {
+        task.flushNow(Instant.now().plus(TIMEOUT));
+      } else {
+        drainThisNode();
+      }
       return new byte[0];
     } catch (Exception e) {
       throw new IllegalStateException("cannot commit the pending access records: " + e.getMessage(), e);

@@ -126,6 +126,14 @@ public final class JournalTask implements AutoCloseable {
     }
   }
 
+  /** Submits all pending records now, except those of tenants without keys. */
+  void flushNow(Instant deadline) throws Exception {
+    if (!store.sealManager().isUnsealed()) {
+      throw new SealedException("this node is sealed");
+    }
+    flush(() -> deadline);
+  }
+
   /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
   void drain(Duration period, Instant deadline) throws Exception {
     drainingUntil = System.nanoTime() + period.toNanos();

@@ -87,6 +87,12 @@ public final class LogReader {
     }
   }
 
+  /** The state with every acknowledged write, for work that no request authorizes. */
+  public ReadView latest(Instant deadline) throws Exception {
+    catchUpNow(deadline);
+    return new ReadView(store, store.state(), null);
+  }
+
   /** Wipes a discarded result, which may hold a secret. */
   private static void discard(@Nullable Object found) throws Exception {
     switch (found) {

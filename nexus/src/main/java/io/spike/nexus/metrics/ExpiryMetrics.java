@@ -52,13 +52,13 @@ public final class ExpiryMetrics implements MultiCollector {
     GaugeSnapshot.Builder expired = GaugeSnapshot.builder().name("spike_secrets_expired")
         .help("Number of a tenant's secrets whose expiration date has passed. Reported by the leader.");
     all.stream().sorted(Comparator.comparingInt(Summary::expiredCount).reversed()).limit(RequestMetrics.MAX_TENANTS)
-        .forEach(summary -> expired.dataPoint(point(summary, summary.expiredCount())));
+        .forEach(summary -> expired.dataPoint(point(summary.tenant(), summary.expiredCount())));
     GaugeSnapshot.Builder next = GaugeSnapshot.builder().name("spike_secret_next_expiration_time_seconds")
         .help("Earliest future expiration date among a tenant's secrets. Reported by the leader.");
     all.stream().filter(summary -> summary.nextExpiration() != null)
         .sorted(Comparator.comparing(ExpiryMetrics::nextExpiration))
         .limit(RequestMetrics.MAX_TENANTS)
-        .forEach(summary -> next.dataPoint(point(summary, (double) nextExpiration(summary).getEpochSecond())));
+        .forEach(summary -> next.dataPoint(point(summary.tenant(), (double) nextExpiration(summary).getEpochSecond())));
     return new MetricSnapshots(expired.build(), next.build());
   }
 
@@ -66,9 +66,9 @@ public final class ExpiryMetrics implements MultiCollector {
     return Objects.requireNonNull(summary.nextExpiration());
   }
 
-  private static GaugeDataPointSnapshot point(Summary summary, double value) {
+  static GaugeDataPointSnapshot point(String tenantName, double value) {
     // Not a valid tenant name, so it cannot clash with one.
-    String tenant = summary.tenant().isEmpty() ? "(system)" : summary.tenant();
+    String tenant = tenantName.isEmpty() ? "(system)" : tenantName;
     return GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", tenant)).value(value).build();
   }
 }

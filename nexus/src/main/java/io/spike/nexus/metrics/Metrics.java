@@ -44,6 +44,10 @@ public final class Metrics {
     registry.register(metrics);
   }
 
+  public void register(TenantCountMetric metric) {
+    registry.register(metric);
+  }
+
   public void registerStorage(StorageMetrics metrics) {
     registry.register(metrics);
   }

@@ -28,7 +28,8 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts, boolean lacksHistory,
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, boolean hasIncidents, MountTable mounts,
+      boolean lacksHistory,
       boolean withoutHistory) {
     List<Loss> losses = new ArrayList<>();
     if (tenant.hasTenantHeldKey()) {
@@ -48,7 +49,7 @@ final class ExportOmissions {
       losses.add(new Loss("older reads and denials", "audit retention or the size limit removed them from the log, so "
           + "verify the history with 'spike audit verify --removed'"));
     }
-    RecordKind.ALL.forEach(kind -> losses.addAll(omissionsOf(kind, hasIssuers, mounts)));
+    RecordKind.ALL.forEach(kind -> losses.addAll(omissionsOf(kind, hasIssuers, hasIncidents, mounts)));
     losses
         .add(new Loss("cipher keys",
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
@@ -64,14 +65,14 @@ final class ExportOmissions {
   }
 
   /** Without a default branch, so that a new kind does not compile until it is exported or declared here. */
-  static List<Loss> omissionsOf(RecordKind<?> kind, boolean hasIssuers, MountTable mounts) {
+  static List<Loss> omissionsOf(RecordKind<?> kind, boolean hasIssuers, boolean hasIncidents, MountTable mounts) {
     Function<String, List<Loss>> ofIssuers = advice -> hasIssuers ? List.of(new Loss(kind.label(), advice)) : List.of();
     return switch (kind) {
       // TenantExport writes these. The destination builds its own list of keys.
       case RecordKind.SecretMetadata _,RecordKind.TenantDefaults _,RecordKind.TransitKeys _,RecordKind.TransitKeyNames _ ->
         List.of();
       // These mean nothing in another cluster.
-      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.Pruning _ ->
+      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.Pruning _ ->
         List.of();
       // ManualItems lets the import compare the next two.
       case RecordKind.Mounts _ -> mounts.folders().entrySet().stream()
@@ -80,6 +81,10 @@ final class ExportOmissions {
                   + (alias.getValue().isEmpty() ? "/" : alias.getValue())))
           .toList();
       case RecordKind.SecretIds _ -> ofIssuers.apply("give each AppRole client a new one from the new cluster");
+      case RecordKind.Incident _ -> hasIncidents
+          ? List.of(new Loss("incidents",
+              "close the open ones, and save their reports with 'spike incident report', before you erase the tenant"))
+          : List.of();
       case RecordKind.Token _ -> List.of(new Loss("tokens", "clients must log in to the new cluster"));
       // No token of this cluster works there.
       case RecordKind.IdCutoff _,RecordKind.LoginCutoff _ -> List.of();

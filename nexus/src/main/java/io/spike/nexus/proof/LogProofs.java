@@ -12,9 +12,12 @@ import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.history.AuditLogReader;
 import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.LogState;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -92,6 +95,18 @@ public final class LogProofs {
       call.audit().setNamesDecrypted();
     }
     return bundle;
+  }
+
+  /** Proves permanent entries that the caller of this method has authorized, in ascending order, under one checkpoint. */
+  public List<AuditBundle> proveAll(List<Long> sequences, Instant deadline) throws Exception {
+    CheckpointState checkpoint = CheckpointWaiter.awaitEntry(store, sequences.getLast(), deadline);
+    AuditLogReader log = store.auditLog().newReader();
+    return sequences.stream().map(each -> prover.prove(log.entry(each).orElseThrow(), log.tree(), checkpoint)).toList();
+  }
+
+  /** The name and hash of the key that signs checkpoints. */
+  public String logKeyId() {
+    return Prover.logKeyId(store);
   }
 
   /**

@@ -53,7 +53,11 @@ public final class MetadataReader {
 
   /** The state at the position that the read requests. */
   Snapshot snapshotFor(Call call, ReadView view) {
-    return view.isPast() ? asOf(store.history().asOf(view.position().sequence()), call.mode().asOf()) : latest();
+    return snapshotFor(view, call.mode().asOf());
+  }
+
+  Snapshot snapshotFor(ReadView view, @Nullable AsOf moment) {
+    return view.isPast() ? asOf(store.history().asOf(view.position().sequence()), moment) : latest();
   }
 
   /**

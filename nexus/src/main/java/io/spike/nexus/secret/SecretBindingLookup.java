@@ -1,11 +1,12 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.AsOf;
 import io.spike.api.SecretAttributes;
-import io.spike.nexus.call.Call;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up a secret's attributes, which may bind it to one workload's SPIFFE ID or to a validity period, for reports about
@@ -28,10 +29,10 @@ public final class SecretBindingLookup {
   }
 
   /** Those at the view's point in time; none if the tenant's keys are unavailable. {@code path} may be invalid. */
-  public Restrictions find(Call call, ReadView view, String path) {
+  public Restrictions find(ReadView view, @Nullable AsOf moment, String path) {
     return TenantPath.find(path)
         .flatMap(tenantPath -> store.tenants().number(tenantPath.tenant()).filter(store.keys()::isTenantLoaded)
-            .map(tenant -> metadata.snapshotFor(call, view).secretWithoutVersions(tenant, tenantPath.path())))
+            .map(tenant -> metadata.snapshotFor(view, moment).secretWithoutVersions(tenant, tenantPath.path())))
         .map(secret -> new Restrictions(secret.attributes(), secret.instant())).orElse(Restrictions.NONE);
   }
 }

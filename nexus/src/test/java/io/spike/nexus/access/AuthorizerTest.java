@@ -59,7 +59,7 @@ class AuthorizerTest {
           OPERATOR_RECOVER,
           OPERATOR_RESTORE,
           MEMBERS_CHANGE, OPERATOR_TRANSFER, UPGRADE_CHECK, UPGRADE_FINALIZE, AUDIT_STORAGE_SET,
-          CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY,
+          CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY, INCIDENT_READ, INCIDENT_CHANGE,
           BACKUP_SAVE, BACKUP_RESTORE, BACKUP_DELETE, HEALTH_READ, SECRET_NAMES, CAPABILITIES_READ, WATCH, LOGIN,
           TOKEN_CHANGE, TOKEN_REVOKE,
           LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
@@ -137,7 +137,7 @@ class AuthorizerTest {
   private static boolean isAudit(Operation operation) {
     return EnumSet.of(Operation.LOG_READ, Operation.ENTRY_PROVE, Operation.AUDIT_QUERY, Operation.TENANT_GET,
         Operation.TENANT_GRANTS, Operation.SCOPE_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST,
-        Operation.MOUNT_LIST)
+        Operation.MOUNT_LIST, Operation.INCIDENT_READ)
         .contains(operation);
   }
 
@@ -156,7 +156,7 @@ class AuthorizerTest {
     if (EnumSet.of(Operation.TENANT_CLOSE, Operation.TENANT_OPEN, Operation.TENANT_SEAL, Operation.TENANT_HOLD_KEY,
         Operation.TENANT_RETURN_KEY, Operation.TENANT_SHARD, Operation.TENANT_RESTORE, Operation.TENANT_EXPORT,
         Operation.SCOPE_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE, Operation.MOUNT_CHANGE,
-        Operation.TOKEN_REVOKE)
+        Operation.TOKEN_REVOKE, Operation.INCIDENT_CHANGE)
         .contains(operation)) {
       return !scope.auditor();
     }

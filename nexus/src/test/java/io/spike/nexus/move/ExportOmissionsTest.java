@@ -11,7 +11,7 @@ class ExportOmissionsTest {
   @Test
   void exactlyOmittedKindsAreDeclared() {
     assertThat(RecordKind.ALL)
-        .allSatisfy(kind -> assertThat(ExportOmissions.omissionsOf(kind, true, MountTable.EMPTY.with("kv/", "")))
+        .allSatisfy(kind -> assertThat(ExportOmissions.omissionsOf(kind, true, true, MountTable.EMPTY.with("kv/", "")))
             .hasSize(kind.export() == RecordKind.Export.OMITTED ? 1 : 0));
   }
 }

@@ -10,9 +10,9 @@ import io.spike.api.WhoCanRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.incident.IncidentDebt;
 import io.spike.nexus.inspect.access.UnusedItemReport;
 import io.spike.nexus.inspect.access.WhoCanReport;
-import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditQueryValidator;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.journal.RecordingMode;
@@ -56,7 +56,7 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, ExposureReports uses, WhoCanReport whoCan,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, IncidentDebt uses, WhoCanReport whoCan,
       UnusedItemReport unused,
       TenantLifecycle tenants,
       RecordRetention retention) {

@@ -11,6 +11,7 @@ import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.incident.LoginBlocks;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.store.tenant.TenantPath;
@@ -22,10 +23,10 @@ public final class IssuerRoutes {
 
   private IssuerRoutes() {}
 
-  public static List<SpikeRoute<?>> of(Issuers issuers) {
+  public static List<SpikeRoute<?>> of(Issuers issuers, LoginBlocks blocks) {
     return List.of(
-        blockRoute(issuers, AuthEndpoints.BLOCK, true),
-        blockRoute(issuers, AuthEndpoints.UNBLOCK, false),
+        blockRoute(AuthEndpoints.BLOCK, blocks::block),
+        blockRoute(AuthEndpoints.UNBLOCK, blocks::unblock),
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
@@ -42,10 +43,9 @@ public final class IssuerRoutes {
                 issuers.delete(call, request.tenant(), request.name())))));
   }
 
-  private static SpikeRoute<BlockLoginRequest> blockRoute(Issuers issuers,
-      Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint, boolean isBlocked) {
-    return route(endpoint,
-        (call, request) -> issuers.setBlocked(call, request, isBlocked))
+  private static SpikeRoute<BlockLoginRequest> blockRoute(Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint,
+      SpikeRoute.Handler<BlockLoginRequest, BlockLoginResponse> handler) {
+    return route(endpoint, handler)
         .authorizedOn(request -> IssuerNames.resource(request.tenant(), request.issuer()))
         .validatedBy(request -> IssuerNames.isValidIssuerName(request.issuer())
             ? validationError(request.tenant())

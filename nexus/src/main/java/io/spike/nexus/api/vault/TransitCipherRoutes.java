@@ -13,6 +13,7 @@ import io.spike.nexus.http.Route;
 import io.spike.nexus.transit.OpenKey;
 import io.spike.nexus.transit.TransitCipher;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -30,7 +31,6 @@ final class TransitCipherRoutes {
   private static final Set<String> ITEM_FIELDS = Set.of("plaintext", "ciphertext", "associated_data", "key_version",
       "context", "nonce", "reference");
   /** The audit outcome of a batch that has an error status although it returned results. */
-  private static final String PARTIAL_FAILURE = "batch_partly_served";
 
   private final TransitCipher cipher;
 
@@ -250,6 +250,6 @@ final class TransitCipherRoutes {
     });
     return status < 400
         ? response
-        : response.withError(allFailed ? ErrorCode.API_BAD_REQUEST.wire() : PARTIAL_FAILURE, summary);
+        : response.withError(allFailed ? ErrorCode.API_BAD_REQUEST.wire() : IndexedRecord.PARTLY_SERVED, summary);
   }
 }

@@ -1,16 +1,17 @@
 package io.spike.nexus.inspect.access;
 
+import io.spike.api.AsOf;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.WorkloadBinding;
-import io.spike.nexus.call.Call;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.secret.SecretBindingLookup.Restrictions;
 import io.spike.store.EventStore;
 import io.spike.store.StoredPolicies;
+import io.spike.store.entry.Entry;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
@@ -72,11 +73,12 @@ public final class AccessEvaluator {
     }
   }
 
-  AccessEvaluator(EventStore store, Authorizer real, SecretBindingLookup bindings, Call call, ReadView view) {
+  AccessEvaluator(EventStore store, Authorizer real, SecretBindingLookup bindings, ReadView view,
+      @Nullable AsOf moment) {
     this.store = store;
     this.view = view;
     this.tenants = new TenantsInView(store, view);
-    this.restrictions = path -> bindings.find(call, view, path);
+    this.restrictions = path -> bindings.find(view, moment, path);
     this.policies = view.isPast() ? this::findInPolicySets : real.policies();
     this.authorizer = (view.isPast() ? real.withTenants(tenants) : real).withPolicies(this::findAllowingPolicy);
   }

@@ -12,7 +12,12 @@ import io.spike.store.index.IndexReader;
 public record AccessRules(EventStore store, Authorizer authorizer, KnownCallers callers, SecretBindingLookup bindings) {
 
   public AccessEvaluator evaluator(Call call, ReadView view) {
-    return new AccessEvaluator(store, authorizer, bindings, call, view);
+    return new AccessEvaluator(store, authorizer, bindings, view, call.mode().asOf());
+  }
+
+  /** For a view of the present. */
+  public AccessEvaluator evaluator(ReadView view) {
+    return new AccessEvaluator(store, authorizer, bindings, view, null);
   }
 
   KnownIdentities identities(Call call, ReadView view, IndexReader indexReader) {

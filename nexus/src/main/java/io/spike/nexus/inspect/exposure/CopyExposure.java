@@ -85,9 +85,11 @@ final class CopyExposure {
 
   /** Adds the uses of other secrets that have a value of this secret's current version. */
   void traceBack(String path, Predicate<SecretUseSummary> counts) {
-    secrets.currentOf(path).ifPresent(current -> locator.copiesOf(current).stream().filter(copy -> !copy.version().path().equals(path))
-        .forEach(
-            copy -> locator.usesOf(copy.version()).filter(counts).forEach(use -> add(use, current, copy.ownKeys(), false))));
+    secrets.currentOf(path)
+        .ifPresent(current -> locator.copiesOf(current).stream().filter(copy -> !copy.version().path().equals(path))
+            .forEach(
+                copy -> locator.usesOf(copy.version()).filter(counts)
+                    .forEach(use -> add(use, current, copy.ownKeys(), false))));
     secrets.currentOf(path).ifPresent(current -> secrets.credentials(path).ifPresent(credentials -> credentials.stored()
         .derivedKeys().stream()
         .map(stored -> stored.key().fullPath(path)).distinct().flatMap(this::usedVersions)

@@ -2,15 +2,21 @@ package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.AuditGap;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
+import io.spike.nexus.inspect.query.AuditGapId;
 import io.spike.store.tenant.TenantPath;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects the reasons why copies of a value may be missing from one page, one example of each. Not thread-safe. */
 final class CopyGaps {
 
   private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
+
+  private final Map<List<String>, Set<String>> ids = new HashMap<>();
 
   void addNotCompared(String tenant) {
     add(AuditGap.VALUES_NOT_COMPARED, tenant,
@@ -22,7 +28,10 @@ final class CopyGaps {
   void addRemoved(VersionAt version) {
     add(AuditGap.VALUES_REMOVED, TenantPath.tenantOfPrefix(version.path()), "exposed values, such as version "
         + version.number() + " of " + version.path()
-        + ", were destroyed or pruned, so copies of them may be missing; rotate any copies, then use a later --since");
+        + ", were destroyed or pruned, so copies of them may be missing; rotate any copies, then resolve them in an"
+        + " incident, or run 'spike audit rotation-debt --acknowledge'");
+    ids.computeIfAbsent(List.of(AuditGap.VALUES_REMOVED, TenantPath.tenantOfPrefix(version.path())),
+        _ -> new LinkedHashSet<>()).add(AuditGapId.ofRemovedValue(version.sequence()));
   }
 
   void addTruncated(String path) {
@@ -36,6 +45,7 @@ final class CopyGaps {
   }
 
   List<AuditGap> list() {
-    return List.copyOf(gaps.values());
+    return gaps.entrySet().stream().map(each -> new AuditGap(each.getValue().reason(), each.getValue().tenant(),
+        each.getValue().message(), List.copyOf(ids.getOrDefault(each.getKey(), Set.of())))).toList();
   }
 }

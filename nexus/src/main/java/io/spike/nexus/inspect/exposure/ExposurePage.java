@@ -8,7 +8,6 @@ import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.nexus.access.Principal;
-import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.inspect.access.AccessEvaluator;
 import io.spike.nexus.inspect.access.AccessRequest;
@@ -67,7 +66,7 @@ final class ExposurePage {
   private final EventStore store;
   private final AuditTrail trail;
   private final KnownCallers callers;
-  private final Call call;
+  private final Principal viewer;
   private final AccessEvaluator access;
   private final @Nullable Integer tenant;
   private final IndexReader indexReader;
@@ -76,21 +75,21 @@ final class ExposurePage {
   private final AllowingPolicyFinder policyFinder;
   private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
 
-  ExposurePage(Sources sources, Call call, ReadView view, SecretUsesRequest request, IndexReader indexReader,
-      boolean isFirst) throws Exception {
+  ExposurePage(Sources sources, Principal viewer, @Nullable Integer tenant, ReadView view, SecretUsesRequest request,
+      IndexReader indexReader, boolean isFirst) {
     this.store = sources.rules.store();
     this.trail = sources.trail;
     this.callers = sources.rules.callers();
-    this.call = call;
+    this.viewer = viewer;
     this.request = request;
     this.indexReader = indexReader;
-    this.tenant = trail.visibleTenant(call, null);
-    this.access = sources.rules.evaluator(call, view);
+    this.tenant = tenant;
+    this.access = sources.rules.evaluator(view);
     this.range = AuditFilter.SUCCESSFUL.inTenant(tenant).since(AuditTrail.nanos(request.since()))
         .until(AuditTrail.nanos(request.until()));
     this.exports = new ExportedSecretFinder(store, indexReader, range.since(), range.until());
     this.policyFinder = new AllowingPolicyFinder(store);
-    ValueComparison comparison = new ValueComparison(sources, call.principal(), access, ComparisonOptions.of(request),
+    ValueComparison comparison = new ValueComparison(sources, viewer, access, ComparisonOptions.of(request),
         new MoveFinder(store, indexReader, tenant), () -> sources.valueIndexes.get(tenant, isFirst), this::usesInRange);
     this.secrets = comparison.secrets;
     this.exposure = comparison.exposure;
@@ -193,7 +192,7 @@ final class ExposurePage {
     boolean exported = use.newestRecord().isExport();
     SecretUse.Carried reusedValues = exposed.carried();
     // Key names are part of a secret's content, which auditors do not get.
-    if (reusedValues != null && !mayRead(call.principal(), path)) {
+    if (reusedValues != null && !mayRead(viewer, path)) {
       reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
           reusedValues.assumed());
     }

@@ -2,7 +2,9 @@ package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.query.AuditTrail;
@@ -32,27 +34,35 @@ public final class ExposureReports {
 
   /** Returns a page of the report on the request's secret, on its identity or, without either, on rotation debt. */
   public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
-    boolean namesSecret = !request.path().isEmpty();
-    boolean namesIdentity = !request.actor().isEmpty() || !request.login().isEmpty();
-    if (namesSecret) {
+    if (!request.path().isEmpty()) {
       call.permissions().requireWithinScope(request.path());
     }
-    return sources.trail().run(call, (indexReader, view) -> {
-      String after = request.after().startsWith(REPEAT) ? request.after().substring(1) : request.after();
-      ExposurePage page = new ExposurePage(sources, call, view, request.after(after), indexReader,
-          request.after().isEmpty());
-      try {
-        if (namesSecret) {
-          return new WhoReadReport(page).find();
-        }
-        return namesIdentity
-            ? new BlastRadiusReport(page, sources.rules().store()).find()
-            : new RotationDebtReport(page, sources.rules().callers(), indexReader).find(call, view);
-      } catch (ValueIndexCache.PendingException _) {
-        // An empty page keeps each request short, however many secrets there are.
-        return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true);
+    return sources.trail().run(call, (indexReader, view) -> page(call.principal(),
+        sources.trail().visibleTenant(call, null), request, indexReader, view));
+  }
+
+  /**
+   * The same for a viewer that is already authorized.
+   *
+   * @param tenant the only tenant that it may see; null for all
+   */
+  public SecretUsesAnswer page(Principal viewer, @Nullable Integer tenant, SecretUsesRequest request,
+      IndexReader indexReader, ReadView view) throws Failure {
+    boolean namesIdentity = !request.actor().isEmpty() || !request.login().isEmpty();
+    String after = request.after().startsWith(REPEAT) ? request.after().substring(1) : request.after();
+    ExposurePage page = new ExposurePage(sources, viewer, tenant, view, request.after(after), indexReader,
+        request.after().isEmpty());
+    try {
+      if (!request.path().isEmpty()) {
+        return new WhoReadReport(page).find();
       }
-    });
+      return namesIdentity
+          ? new BlastRadiusReport(page, sources.rules().store()).find()
+          : new RotationDebtReport(page, sources.rules().callers(), indexReader).find(viewer, view);
+    } catch (ValueIndexCache.PendingException _) {
+      // An empty page keeps each request short, however many secrets there are.
+      return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true);
+    }
   }
 
   /**
@@ -62,12 +72,12 @@ public final class ExposureReports {
    * @param disregardsMarks accepts the full path of a secret whose non-secret marks do not count, and the root of a
    *     tenant ({@code tenants/NAME/} or empty) whose tenant-wide marks do not
    */
-  public ExposedValues values(Call call, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
+  public ExposedValues values(Principal viewer, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
       Predicate<String> disregardsMarks) {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
     return new ExposedValues(store, sources.values(),
-        new ValueComparison(sources, call.principal(), sources.rules().evaluator(call, view),
+        new ValueComparison(sources, viewer, sources.rules().evaluator(view),
             ComparisonOptions.ofScan(disregardsMarks), new MoveFinder(store, indexReader, tenant),
             () -> sources.valueIndexes().await(tenant),
             path -> Stream.concat(indexReader.usesOf(path).stream(), exports.of(path, _ -> true).stream()).toList()));

@@ -4,8 +4,8 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.identity.Role;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
-import io.spike.nexus.call.Call;
 import io.spike.nexus.inspect.access.UnconfirmedGroups;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.ReadView;
@@ -33,8 +33,8 @@ final class RotationDebtReport {
         callers);
   }
 
-  SecretUsesAnswer find(Call call, ReadView view) {
-    String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");
+  SecretUsesAnswer find(Principal viewer, ReadView view) {
+    String pathPrefix = viewer.scope().map(Scope::pathPrefix).orElse("");
     List<SecretUse> uses = new ArrayList<>();
     String last = page.request.after();
     for (int scanned = 0; scanned < MAX_SECRETS && !page.copies.isPageFull(); scanned++) {
@@ -57,7 +57,7 @@ final class RotationDebtReport {
           allowed.add(use);
         }
         if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
-          unconfirmed.add(caller.principal());
+          unconfirmed.add(caller);
         }
       }
       uses.addAll(currentUses(path, revoked));
@@ -75,7 +75,7 @@ final class RotationDebtReport {
     Optional<KnownCallers.RecordedCaller> reader = page.callerOf(use)
         .filter(caller -> page.mayRead(caller.principal(), path));
     reader.filter(caller -> dependsOnUnconfirmedGroups(caller, path))
-        .ifPresent(caller -> unconfirmed.add(caller.principal()));
+        .ifPresent(caller -> unconfirmed.add(caller));
     return reader.isEmpty();
   }
 

@@ -176,6 +176,12 @@ public final class AuditCoverage {
         : Optional.ofNullable(store.state().tenants().get(tenant)).map(this::unavailableGap);
   }
 
+  /** The gaps of the tenants that still have data, but whose entries do not decrypt on this node. */
+  public List<AuditGap> sealedTenants() {
+    return store.state().tenants().values().stream().filter(tenant -> tenant.state() != Tenant.State.ERASED)
+        .flatMap(tenant -> gapIfUnavailable(tenant.number()).stream()).toList();
+  }
+
   private Collection<Integer> affectedTenants(AuditFilter filter, LogState state) {
     if (filter.tenant() != null) {
       return List.of(filter.tenant());

@@ -95,34 +95,42 @@ public final class AuditTrail {
 
   /** Like {@code run}, for queries that take their time-dependent part from the view. */
   public <T> Result<T> runAsOf(Call call, Query<T> query) throws Exception {
-    return reader.read(call, view -> {
-      long requiredSequence = view.state().sequence();
-      Instant timeout = Instant.now().plusSeconds(INDEX_WAIT_SECONDS);
-      int builds = index.rebuildCount();
-      if (!index.await(requiredSequence, timeout.isBefore(call.deadline()) ? timeout : call.deadline())) {
-        throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
-            + (requiredSequence - index.position()) + " entries remaining; retry later");
-      }
-      long packedUpTo = index.packedUpTo();
-      T result;
-      try {
+    return reader.read(call, view -> execute(query, view, call.deadline()));
+  }
+
+  /** For work that outlasts its request or has none. The query authorizes what it returns. */
+  public <T> T runAsNode(Query<T> query) throws Exception {
+    Instant deadline = Call.deadlineFromNow();
+    return execute(query, reader.latest(deadline), deadline);
+  }
+
+  private <T> T execute(Query<T> query, ReadView view, Instant deadline) throws Exception {
+    long requiredSequence = view.state().sequence();
+    Instant timeout = Instant.now().plusSeconds(INDEX_WAIT_SECONDS);
+    int builds = index.rebuildCount();
+    if (!index.await(requiredSequence, timeout.isBefore(deadline) ? timeout : deadline)) {
+      throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
+          + (requiredSequence - index.position()) + " entries remaining; retry later");
+    }
+    long packedUpTo = index.packedUpTo();
+    T result;
+    try {
+      result = query.execute(index.newReader(), view);
+      StorageState storage = store.log().storage();
+      if (storage.packedUpTo() != packedUpTo && index.await(storage.revision(), timeout)) {
+        // Records that were packed meanwhile may have been counted twice.
         result = query.execute(index.newReader(), view);
-        StorageState storage = store.log().storage();
-        if (storage.packedUpTo() != packedUpTo && index.await(storage.revision(), timeout)) {
-          // Records that were packed meanwhile may have been counted twice.
-          result = query.execute(index.newReader(), view);
-        }
-      } catch (UncheckedIOException e) {
-        if (index.isDamaged()) {
-          throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
-        }
-        throw e;
       }
-      if (index.rebuildCount() != builds) {
-        throw Failure.notReady(Reason.LAGGING, "the audit index was rebuilt during the query; retry");
+    } catch (UncheckedIOException e) {
+      if (index.isDamaged()) {
+        throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
       }
-      return result;
-    });
+      throw e;
+    }
+    if (index.rebuildCount() != builds) {
+      throw Failure.notReady(Reason.LAGGING, "the audit index was rebuilt during the query; retry");
+    }
+    return result;
   }
 
   /**

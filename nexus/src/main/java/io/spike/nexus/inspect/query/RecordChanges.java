@@ -61,6 +61,8 @@ final class RecordChanges {
           : List.of(compare("groups", descriptor.actor(), record, this::groups));
       case RecordKind.SecretIds _ -> List.of(secretId(StoredSecretId.roleOf(key), descriptor.reason()));
       case RecordKind.TenantDefaults _ -> List.of(new Change("defaults", "", "", ""));
+      case RecordKind.Incident _ -> incident(key, descriptor.reason());
+      case RecordKind.AcknowledgedGaps _ -> List.of(new Change("gaps", "", "", "acknowledged"));
       // These are shown with their secret, key, secret ID or groups.
       case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _ ->
         List.of();
@@ -125,6 +127,16 @@ final class RecordChanges {
 
   private <T> Optional<T> read(RecordKind<T> kind, long sequence) {
     return sequence == 0 ? Optional.empty() : Optional.of(kind.decode(store.metadata().readContent(sequence)));
+  }
+
+  /** Scans and decisions are for 'spike incident get', which knows what the caller may see. */
+  private static List<Change> incident(String number, String reason) {
+    return switch (reason.split(":", 2)[0]) {
+      case "opened" -> List.of(new Change("incident", number, "", "open"));
+      case "closed" -> List.of(new Change("incident", number, "open", "closed"));
+      case "reopened" -> List.of(new Change("incident", number, "closed", "open"));
+      default -> List.of();
+    };
   }
 
   /** Uses only the descriptor, which is all that compaction keeps. */

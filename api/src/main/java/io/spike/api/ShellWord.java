@@ -1,4 +1,4 @@
-package io.spike.cli.output;
+package io.spike.api;
 
 /** Quotes text as one word of a POSIX shell command. */
 public final class ShellWord {

@@ -1,0 +1,29 @@
+package io.spike.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of scanning an incident.
+ *
+ * @param incident null while the scan is running
+ * @param items in the order in which to resolve them
+ * @param notes what the items leave out, and what could not be stored
+ * @param scanned the position of the state that the result shows
+ * @param next while the scan is running, the {@code after} with which to repeat the request; otherwise empty
+ * @param err null on success
+ */
+@Json
+public record IncidentResponse(@OmitEmpty @Nullable Incident incident, List<IncidentItem> items,
+    @OmitEmpty List<String> notes, @OmitEmpty @Nullable Position scanned, @OmitEmpty String next,
+    @Nullable ErrorCode err) {
+
+  public IncidentResponse {
+    items = List.copyOf(items);
+    notes = List.copyOf(notes);
+  }
+
+  public static IncidentResponse pending(String next) {
+    return new IncidentResponse(null, List.of(), List.of(), null, next, null);
+  }
+}

@@ -1,0 +1,59 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.AcknowledgeGapsRequest;
+import io.spike.api.EmptyAnswer;
+import io.spike.api.IncidentReportResponse;
+import io.spike.api.IncidentRequest;
+import io.spike.api.IncidentResponse;
+import io.spike.api.ListIncidentsRequest;
+import io.spike.api.ListIncidentsResponse;
+import io.spike.api.OpenIncidentRequest;
+import io.spike.api.OpenIncidentResponse;
+import io.spike.api.ResolveIncidentRequest;
+import io.spike.api.Routes;
+
+/**
+ * Endpoints for incidents. A tenant's pilots and auditors see only that tenant's. A request that scans responds within three
+ * seconds; repeat it with {@code after} until {@code next} is empty.
+ */
+public final class IncidentEndpoints {
+
+  /** Open an incident, unless one about the same subject and period is open. Blocks nobody. Needs feature level 6. */
+  public static final Endpoint<OpenIncidentRequest, OpenIncidentResponse> OPEN_INCIDENT = Endpoint
+      .write(Routes.INCIDENTS, OpenIncidentRequest.class, OpenIncidentResponse.class, "incident change");
+
+  /** List the items that a new incident would have, without storing it. */
+  public static final Endpoint<OpenIncidentRequest, IncidentResponse> PREVIEW_INCIDENT = Endpoint
+      .read(Routes.INCIDENTS, OpenIncidentRequest.class, IncidentResponse.class, "incident read").withAction("preview");
+
+  /** Scan an incident for new items, and get all with their present state. */
+  public static final Endpoint<IncidentRequest, IncidentResponse> GET_INCIDENT = Endpoint
+      .read(Routes.INCIDENTS, IncidentRequest.class, IncidentResponse.class, "incident read")
+      .withAction(Routes.ACTION_GET);
+
+  /** List incidents. */
+  public static final Endpoint<ListIncidentsRequest, ListIncidentsResponse> LIST_INCIDENTS = Endpoint
+      .read(Routes.INCIDENTS, ListIncidentsRequest.class, ListIncidentsResponse.class, "incident read")
+      .withAction(Routes.ACTION_LIST);
+
+  /** Resolve items, all or none. Returns 409 if one has changed or needs {@code force}. The subject is denied. */
+  public static final Endpoint<ResolveIncidentRequest, EmptyAnswer> RESOLVE_INCIDENT = Endpoint
+      .write(Routes.INCIDENTS, ResolveIncidentRequest.class, EmptyAnswer.class, "incident change")
+      .withAction("resolve");
+
+  /** Scan an incident and close it. Returns 409 if an item is not resolved. The subject is denied. */
+  public static final Endpoint<IncidentRequest, IncidentResponse> CLOSE_INCIDENT = Endpoint
+      .write(Routes.INCIDENTS, IncidentRequest.class, IncidentResponse.class, "incident change").withAction("close");
+
+  /** Scan an incident, and get its signed report. See docs/verify.md. */
+  public static final Endpoint<IncidentRequest, IncidentReportResponse> REPORT_INCIDENT = Endpoint
+      .read(Routes.INCIDENTS, IncidentRequest.class, IncidentReportResponse.class, "incident read")
+      .withAction("report");
+
+  /** Acknowledge gaps of the rotation debt, for the caller's tenant or, as a superuser, for the cluster's reports. */
+  public static final Endpoint<AcknowledgeGapsRequest, EmptyAnswer> ACKNOWLEDGE_GAPS = Endpoint
+      .write(Routes.INCIDENTS, AcknowledgeGapsRequest.class, EmptyAnswer.class, "incident change")
+      .withAction("acknowledge");
+
+  private IncidentEndpoints() {}
+}

@@ -1,0 +1,58 @@
+package io.spike.cli.audit;
+
+import io.spike.api.Incident;
+import io.spike.api.IncidentEvent;
+import io.spike.api.ListIncidentsRequest;
+import io.spike.api.ListIncidentsResponse;
+import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import java.util.Objects;
+
+/** The {@code spike incident list} command. */
+final class IncidentList extends ClusterVerb {
+
+  private static final String ALL = "--all";
+
+  IncidentList() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return RowPrinter.addTo(Command.named("list", "", "List the open incidents.")
+        .with(Flag.toggle("also list the closed ones", ALL))
+        .with(Flag.toggle("exit with 10 if any is open", IncidentGet.CHECK)));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    Format format = RowPrinter.format(parsed);
+    return client -> {
+      ListIncidentsResponse response = new IncidentCalls(client, console).await(
+          after -> client.call(IncidentEndpoints.LIST_INCIDENTS, new ListIncidentsRequest(after)),
+          ListIncidentsResponse::next);
+      RowPrinter rows = new RowPrinter(console.out(), format, 8, "id", "state", "subject", "exposed", "replaced",
+          "unknown", "resolved", "opened", "openedBy", "reason");
+      response.incidents().stream().filter(incident -> incident.isOpen() || parsed.has(ALL)).forEach(incident -> {
+        IncidentEvent opened = Objects.requireNonNull(incident.opened());
+        rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", incident.subject(), incident.exposed(),
+            incident.replaced(), incident.unknown(), incident.resolved(), opened.time(), IncidentPrinter.author(opened),
+            opened.reason());
+      });
+      AuditGapCollector gaps = new AuditGapCollector();
+      response.gaps().forEach(gaps);
+      int exitCode = rows.finish(console, "no incident is open", gaps);
+      return parsed.has(IncidentGet.CHECK) && response.incidents().stream().anyMatch(Incident::isOpen)
+          ? ExitCode.CHANGES
+          : exitCode;
+    };
+  }
+}

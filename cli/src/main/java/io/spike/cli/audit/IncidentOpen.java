@@ -1,0 +1,114 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditGap;
+import io.spike.api.IncidentItem;
+import io.spike.api.OpenIncidentRequest;
+import io.spike.api.OpenIncidentResponse;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.auth.LoginBlocking;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.TimeRangeFlags;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+
+/** The {@code spike incident open} command. */
+final class IncidentOpen extends ClusterVerb {
+
+  static final String REASON = "--reason";
+  private static final String TENANT = "--tenant";
+  private static final String BLOCK = "--block";
+  private static final String DRY_RUN = "--dry-run";
+
+  IncidentOpen() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Format.addTo(TimeRangeFlags.addTo(Command.named("open", "<who>",
+        "Open an incident, and list everything that an identity took or left behind.",
+        """
+            WHO is a login (ISSUER:SUBJECT), an address at any issuer, a SPIFFE ID, or the path of a secret or folder
+            that has leaked. On a terminal, it offers to block the logins that it finds.
+
+            Examples:
+              spike incident open ann@example.org --block --reason 'left the company'
+              spike incident open tenants/shop/db --since 2d"""))
+        .with(Flag.value("TEXT", "why; recorded in the log", REASON))
+        .with(Flag.toggle("block its logins without a prompt", BLOCK))
+        .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
+        .with(Flag.toggle("list the items without storing or blocking anything", DRY_RUN)));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return true;
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    TimeRangeFlags period = TimeRangeFlags.of(parsed);
+    OpenIncidentRequest request = new OpenIncidentRequest(parsed.arguments(1, 1).getFirst(), parsed.value(TENANT, ""),
+        period.since(), period.until(), parsed.value(REASON, ""), "");
+    IncidentPrinter printer = new IncidentPrinter(console, Format.of(parsed));
+    if (parsed.has(DRY_RUN) && parsed.has(BLOCK))
+      throw CommandException.usage("use either " + DRY_RUN + " or " + BLOCK + ".");
+    return client -> {
+      IncidentCalls calls = new IncidentCalls(client, console);
+      IncidentCalls.Scan scan;
+      boolean isBlocked = true;
+      if (parsed.has(DRY_RUN)) {
+        scan = calls.preview(request);
+      } else {
+        OpenIncidentResponse opened = client.call(IncidentEndpoints.OPEN_INCIDENT, request);
+        if (opened.existing())
+          console.notice("incident " + opened.id() + " is already open about this subject");
+        scan = calls.get(opened.id());
+        List<String> logins = loginsToBlock(parsed, console, scan);
+        for (String login : logins)
+          isBlocked &= block(client, console, login);
+        scan = logins.isEmpty() ? scan : calls.get(opened.id());
+      }
+      printer.print(scan, false);
+      boolean isUnknown = scan.items().stream()
+          .anyMatch(item -> item.name().startsWith(AuditGap.IDENTITY_UNKNOWN) && item.resolution() == null);
+      return !isBlocked ? ExitCode.CHANGES : isUnknown ? ExitCode.INCOMPLETE : ExitCode.OK;
+    };
+  }
+
+  private static List<String> loginsToBlock(ParsedArguments parsed, Console console, IncidentCalls.Scan scan)
+      throws CommandException {
+    List<String> logins = scan.items().stream()
+        .filter(item -> item.kind().equals("login") && item.state() == IncidentItem.State.EXPOSED)
+        .map(IncidentItem::name).toList();
+    if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> item.kind().equals("login")))
+      console.notice("nothing was blocked, because the subject has no login");
+    return parsed.has(BLOCK) || (!logins.isEmpty() && console.isInteractive()
+        && Confirmation.offer(console.withOutputOnStderr(), "Block " + String.join(", ", logins) + "?"))
+            ? logins
+            : List.of();
+  }
+
+  /** One refusal must not leave the other logins open. */
+  private static boolean block(SpikeClient client, Console console, String login) {
+    try {
+      client.call(AuthEndpoints.BLOCK, LoginBlocking.requestFor(login)).warnings()
+          .forEach(warning -> console.notice("warning: " + warning));
+      console.notice("blocked " + login);
+      return true;
+    } catch (SpikeException | CommandException e) {
+      console.notice("did not block " + login + ": " + e.getMessage());
+      return false;
+    }
+  }
+}

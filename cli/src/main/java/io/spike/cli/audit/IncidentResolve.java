@@ -1,0 +1,138 @@
+package io.spike.cli.audit;
+
+import io.spike.api.EscapedIds;
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentItem.State;
+import io.spike.api.ResolveIncidentRequest;
+import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The {@code spike incident resolve} command. */
+final class IncidentResolve extends ClusterVerb {
+
+  private static final String REPLACED = "--replaced";
+  private static final String KIND = "--kind";
+  private static final String VIA = "--via";
+  private static final String FORCE = "--force";
+
+  IncidentResolve() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Confirmation
+        .addTo(Command.named("resolve", "<id> [item]...", "Resolve items of an incident on your word.", """
+            Name items by their ID or name, or select them with flags. Your identity and reason are recorded in the log.
+            The subject cannot resolve its own incident.
+
+            Examples:
+              spike incident resolve 3 --replaced --reason 'old keys revoked at Stripe and Mailgun'
+              spike incident resolve 3 --kind policy --reason 'reviewed with the team'""")
+            .with(Flag.value("TEXT", "what you have checked; required", IncidentOpen.REASON))
+            .with(Flag.toggle("all replaced items: you confirm that their old values are revoked at their providers",
+                REPLACED))
+            .with(Flag.value("KIND", "all items of this kind, such as gap or policy", KIND))
+            .with(Flag.value("ITEM", "this item, and all that the subject got only through it", VIA))
+            .with(Flag.toggle("accept items that are still exposed; for an SVID, that its ID stays in use", FORCE)));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return true;
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> arguments = parsed.arguments(1, Integer.MAX_VALUE);
+    String id = arguments.getFirst();
+    List<String> named = arguments.subList(1, arguments.size());
+    String reason = parsed.value(IncidentOpen.REASON, "");
+    if (reason.isBlank())
+      throw CommandException.usage(IncidentOpen.REASON + " is required; say what you have checked.");
+    if (named.isEmpty() != (parsed.has(REPLACED) || parsed.has(KIND) || parsed.has(VIA)))
+      throw CommandException
+          .usage("either name items, or select them with " + REPLACED + ", " + KIND + " or " + VIA + ".");
+    return client -> {
+      IncidentCalls calls = new IncidentCalls(client, console);
+      IncidentCalls.Scan scan = calls.get(id);
+      List<IncidentItem> items = select(scan, parsed, named).stream().filter(item -> item.state() != State.RESOLVED)
+          .toList();
+      Optional<IncidentItem> exposed = items.stream().filter(IncidentItem::needsForce).findFirst();
+      if (exposed.isPresent() && !parsed.has(FORCE))
+        throw new CommandException(ExitCode.CONFLICT, "Nothing was resolved: " + exposed.get().kind() + " "
+            + exposed.get().name() + " is still exposed. Do what 'spike incident get " + id
+            + "' says, or accept the risk with " + FORCE + ".");
+      if (items.isEmpty()) {
+        console.notice("no unresolved item matches");
+      } else if (confirm(parsed, console, items)) {
+        for (int i = 0; i < items.size(); i += ResolveIncidentRequest.MAX_ITEMS) {
+          client.call(IncidentEndpoints.RESOLVE_INCIDENT, new ResolveIncidentRequest(id,
+              items.stream().skip(i).limit(ResolveIncidentRequest.MAX_ITEMS).map(IncidentItem::id).toList(), reason,
+              scan.response().scanned(), parsed.has(FORCE)));
+        }
+        items.forEach(
+            item -> console.out().println("resolved " + item.kind() + " " + EscapedIds.toReadable(item.name())));
+        scan = calls.get(id);
+      } else {
+        return ExitCode.CONFLICT;
+      }
+      console.out().println(IncidentPrinter.headline(scan.incident()));
+      return ExitCode.OK;
+    };
+  }
+
+  private static boolean confirm(ParsedArguments parsed, Console console, List<IncidentItem> items)
+      throws CommandException {
+    if (!Confirmation.canPrompt(parsed, console))
+      return true;
+    new IncidentPrinter(console, Format.HUMAN).printTable(items);
+    return Confirmation.confirm(parsed, console, "Resolve " + (items.size() == 1 ? "this item?" : "these items?"));
+  }
+
+  private static List<IncidentItem> select(IncidentCalls.Scan scan, ParsedArguments parsed, List<String> named)
+      throws CommandException {
+    if (!named.isEmpty()) {
+      Set<IncidentItem> items = new LinkedHashSet<>();
+      for (String name : named)
+        items.add(find(scan, name));
+      return List.copyOf(items);
+    }
+    String kind = parsed.value(KIND, "");
+    if (parsed.has(KIND) && scan.items().stream().noneMatch(item -> item.kind().equals(kind)))
+      throw new CommandException(ExitCode.NOT_FOUND, "The incident has no item of this kind. It has: "
+          + scan.items().stream().map(IncidentItem::kind).distinct().collect(Collectors.joining(", ")) + ".");
+    String via = parsed.has(VIA) ? find(scan, parsed.value(VIA, "")).id() : "";
+    return scan.items().stream().filter(item -> !parsed.has(REPLACED) || item.state() == State.REPLACED)
+        .filter(item -> kind.isEmpty() || item.kind().equals(kind))
+        .filter(item -> via.isEmpty() || item.id().equals(via) || item.via().equals(via)).toList();
+  }
+
+  /** A name may also be that of resolved items. */
+  private static IncidentItem find(IncidentCalls.Scan scan, String name) throws CommandException {
+    List<IncidentItem> matches = scan.items().stream().filter(item -> item.id().equals(name) || item.name().equals(name)
+        || EscapedIds.toReadable(item.name()).equals(name)).toList();
+    List<IncidentItem> unresolved = matches.stream().filter(item -> item.state() != State.RESOLVED).toList();
+    if (matches.isEmpty())
+      throw new CommandException(ExitCode.NOT_FOUND,
+          "The incident has no item '" + name + "'; see 'spike incident get " + scan.incident().id() + "'.");
+    if (unresolved.size() > 1)
+      throw CommandException.usage("several items have the name '" + name + "'; use one of their IDs: "
+          + unresolved.stream().map(item -> item.id() + " (" + item.kind() + ")").collect(Collectors.joining(", "))
+          + ".");
+    return (unresolved.isEmpty() ? matches : unresolved).getFirst();
+  }
+}

@@ -1,0 +1,75 @@
+package io.spike.cli.audit;
+
+import io.spike.api.IncidentItem.State;
+import io.spike.api.Position;
+import io.spike.api.SecretUse;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.RotationWaiter;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** The {@code spike incident rotate} command. */
+final class IncidentRotate extends ClusterVerb {
+
+  /** Through these, the subject could read the new values. */
+  private static final Set<String> ACCESS = Set.of("login", "svid", "secret-ids", "tokens");
+  private static final Position NO_POSITION = new Position(0, 0);
+
+  IncidentRotate() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return DebtRotation.addPlanFlagsTo(Command.named("rotate", "<id>",
+        "Rotate an incident's exposed secrets that have a rule, and revoke their old credentials.",
+        "On a terminal, it prints its plan and prompts first. It then shows what is left, and exits with 10",
+        "if a secret is still exposed."), "print the plan and change nothing; exits with 10 if a secret is exposed");
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return true;
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String id = parsed.arguments(1, 1).getFirst();
+    DebtRotation rotation = new DebtRotation(parsed, console, RotationWaiter.of(parsed));
+    return client -> {
+      IncidentCalls calls = new IncidentCalls(client, console);
+      IncidentCalls.Scan scan = calls.get(id);
+      scan.items().stream().filter(item -> ACCESS.contains(item.kind()) && item.state() != State.RESOLVED)
+          .forEach(item -> console.notice("warning: " + item.kind() + " " + item.name()
+              + " is not resolved; a new value that the subject reads with it is exposed again"));
+      boolean isDone = true;
+      if (rotation.isDryRun()) {
+        rotation.printPlan(client, exposedSecrets(scan), Format.HUMAN, "no secret is exposed", new AuditGapCollector());
+      } else {
+        isDone = rotation.run(client, exposedSecrets(scan));
+        scan = calls.get(id);
+        new IncidentPrinter(console, Format.HUMAN).print(scan, false);
+      }
+      return isDone && exposedSecrets(scan).isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+    };
+  }
+
+  /** As rows of the rotation debt, from which rotations are planned. */
+  private static List<SecretUse> exposedSecrets(IncidentCalls.Scan scan) {
+    return scan.items().stream().filter(item -> item.isSecret() && item.state() == State.EXPOSED)
+        .map(item -> new SecretUse(item.name(), item.actor(), true, false, item.version(), item.count(), Instant.EPOCH,
+            Instant.EPOCH, "", NO_POSITION, SecretUse.State.CURRENT, false,
+            item.keys().isEmpty()
+                ? null
+                : new SecretUse.Carried(item.version(), item.keys().size(), item.keys(), false),
+            ""))
+        .toList();
+  }
+}

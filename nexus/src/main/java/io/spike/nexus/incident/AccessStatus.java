@@ -1,0 +1,186 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.IncidentItem.State;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.LoginBlock;
+import io.spike.api.ShellWord;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.token.Tokens;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.metadata.SecretIdCreation;
+import io.spike.store.metadata.StoredSecretId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
+record AccessStatus(ScanContext scan) {
+
+  /** With more, the item advises blocking their role. */
+  private static final int MAX_REVOKE_COMMANDS = 20;
+
+  Status ofLogin(Item item) {
+    IssuerScopedName login = IssuerScopedName.parse(item.finding.name()).orElseThrow();
+    String name = login.toString();
+    if (!hasKeys(login)) {
+      return unavailable(name);
+    }
+    String detail = "its login";
+    Issuer issuer = issuerOf(login).orElse(null);
+    if (issuer == null) {
+      return Status.resolved(name, detail, scan.evidence("the login's issuer or role is deleted", 0));
+    }
+    LoginBlock block = blockOf(issuer, login).orElse(null);
+    if (block != null && block.unblockedAt() == null) {
+      return Status.resolved(name, detail, scan.evidence("the login is blocked", 0));
+    }
+    // The secret IDs from before a block stay invalid, but a person's account at the provider is the same.
+    long leakedUntil = scan.opening().until() == 0 ? scan.openedAt() : scan.opening().until();
+    if (block != null && issuer.isAppRole() && unblockedAt(block) >= leakedUntil) {
+      return Status.resolved(name, detail,
+          scan.evidence("a block revoked the role's secret IDs and tokens", unblockedAt(block)));
+    }
+    return Status.exposed(name, block == null ? "it can log in" : "it was unblocked, and can log in",
+        "spike auth block " + ShellWord.of(name));
+  }
+
+  Status ofSvid(Item item) {
+    return Status.exposed(item.finding.name(),
+        "its certificate; delete its entry in SPIRE, and confirm once its last SVID has expired",
+        "spire-server entry show -spiffeID " + ShellWord.of(item.finding.name()),
+        "spire-server entry delete -entryID ENTRY", scan.resolveCommand(item));
+  }
+
+  Status ofSecretIds(Item item) {
+    SecretIdRole then = SecretIdRole.of(item.finding, scan.issuers());
+    String name = then.login().toString();
+    String detail = "it " + (creations(item).isEmpty() ? "read" : "created") + " secret IDs of this role";
+    Issuer issuer = scan.issuers().current(then.issuer().tenant(), then.issuer().name()).filter(then::isIn)
+        .orElse(null);
+    List<String> accessors = issuer == null
+        ? List.of()
+        : scan.issuers().secretIds(issuer, then.role().id()).stream().filter(each -> isKnown(item, each))
+            .map(StoredSecretId.Details::accessor).toList();
+    if (accessors.isEmpty()) {
+      // The time comes after the check, because a secret ID may have been revoked during the scan.
+      return Status.resolved(name, detail, scan.evidence("none of these secret IDs is valid",
+          Math.min(Clocks.nanos(scan.services().clock()), latestExpiry(item, then))));
+    }
+    String tenant = then.issuer().tenant().isEmpty() ? "" : " --tenant " + then.issuer().tenant();
+    return Status.of(State.EXPOSED, name,
+        detail + ", and " + accessors.size() + " can still log in; their tokens become an item once they are revoked",
+        accessors.size() > MAX_REVOKE_COMMANDS
+            ? List.of("spike auth block " + name, "spike auth unblock " + name)
+            : accessors.stream().map(accessor -> "spike auth secret-id revoke " + then.issuer().name() + " "
+                + then.role().name() + " " + accessor + tenant).toList());
+  }
+
+  private List<Long> creations(Item item) {
+    return item.finding.entries().stream()
+        .filter(entry -> scan.names().header(entry).kind() == EntryKind.NOTE_WRITTEN).toList();
+  }
+
+  /** A secret ID names only its creator's SPIFFE ID, which colleagues may share. */
+  private boolean isKnown(Item item, StoredSecretId.Details secretId) {
+    long created = Clocks.nanos(secretId.createdAt());
+    return item.finding.accessors().contains(secretId.accessor()) || creations(item).stream().anyMatch(
+        entry -> Math.abs(created - scan.names().timeOf(entry)) < creationPeriod()
+            && scan.names().descriptor(entry).actor().equals(secretId.createdBy()));
+  }
+
+  /** With a margin for the clocks of different nodes. */
+  private static long creationPeriod() {
+    return SecretIdCreation.PERIOD.plusMinutes(10).toNanos();
+  }
+
+  /** Without this, a secret ID that expired years ago would make all later reads of its role count. */
+  private long latestExpiry(Item item, SecretIdRole then) {
+    List<Long> lifetimes = Stream
+        .concat(Stream.of(then.issuer()),
+            scan.issuers().laterEntries(then.issuer()).stream().flatMap(entry -> scan.issuers().at(entry).stream()))
+        .flatMap(issuer -> issuer.roles().stream()).filter(role -> role.id() == then.role().id())
+        .map(role -> role.appRoleOrDefaults().secretIdTtlSeconds()).toList();
+    if (lifetimes.contains(0L) || !item.finding.accessors().isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    long lastCreation = scan.names().timeOf(item.finding.entries().last()) + creationPeriod();
+    return lastCreation + Math.min(Long.MAX_VALUE - lastCreation, TimeUnit.SECONDS.toNanos(Collections.max(lifetimes)));
+  }
+
+  /** The finding's last time is the latest at which such a token can have been issued. */
+  Status ofTokens(Item item) {
+    String name = item.finding.name();
+    long issuedUntil = item.finding.last();
+    String detail = "it may hold tokens of this identity";
+    IssuerScopedName login = name.startsWith("spiffe://") ? null : IssuerScopedName.parse(name).orElseThrow();
+    if (login != null && !hasKeys(login)) {
+      return unavailable(name);
+    }
+    Issuer issuer = login == null ? null : issuerOf(login).orElse(null);
+    LoginBlock block = login == null || issuer == null ? null : blockOf(issuer, login).orElse(null);
+    Tokens tokens = scan.services().tokens();
+    long revoked = LongStream
+        .of((login == null ? tokens.revokedUntil(SpiffeId.parse(name)) : tokens.revokedUntil(login)).map(Clocks::nanos)
+            .orElse(0L), block == null ? 0 : unblockedAt(block))
+        .filter(time -> time >= issuedUntil).min().orElse(Long.MAX_VALUE);
+    long expiry = login != null && issuer != null && mayRenewForever(issuer, login)
+        ? Long.MAX_VALUE
+        : issuedUntil + Tokens.MAX_TTL.toNanos() + ScanContext.CLOCK_SKEW_NANOS;
+    if (expiry < Math.min(revoked, scan.now())) {
+      return Status.resolved(name, detail, scan.evidence("the tokens have expired", expiry));
+    }
+    if (revoked != Long.MAX_VALUE) {
+      return Status.resolved(name, detail, scan.evidence("the tokens were revoked", revoked));
+    }
+    if (login != null && (issuer == null || (block != null && block.unblockedAt() == null))) {
+      return Status.resolved(name, detail, scan.evidence("the tokens' login is blocked or deleted", scan.now()));
+    }
+    return Status.exposed(name, detail, "spike auth revoke-tokens " + ShellWord.of(name));
+  }
+
+  /** A token keeps its type when its role changes. */
+  private boolean mayRenewForever(Issuer issuer, IssuerScopedName login) {
+    return issuer.roles().stream().filter(role -> !issuer.isAppRole() || role.name().equalsIgnoreCase(login.name()))
+        .anyMatch(role -> role.maxTtlSeconds() == 0 && wasEverPeriodic(issuer, role));
+  }
+
+  private boolean wasEverPeriodic(Issuer issuer, IssuerRole role) {
+    for (long entry = issuer.version();; entry = scan.names().header(entry).previousSequence()) {
+      IssuerRole then = scan.issuers().at(entry).flatMap(each -> WrittenRole.named(role.name(), each))
+          .filter(each -> each.id() == role.id()).orElse(null);
+      if (then == null || then.tokenType().equals("periodic")) {
+        return then != null;
+      }
+    }
+  }
+
+  private boolean hasKeys(IssuerScopedName login) {
+    return scan.store().tenants().number(login.tenant()).filter(scan.names()::hasKeys).isPresent();
+  }
+
+  private static Status unavailable(String name) {
+    return Status.of(State.UNKNOWN, name, "its issuer's tenant is sealed or erased", List.of());
+  }
+
+  /** Empty if nobody can log in as this any more. */
+  private Optional<Issuer> issuerOf(IssuerScopedName login) {
+    return scan.issuers().current(login.tenant(), login.issuer()).filter(issuer -> !issuer.isAppRole()
+        || issuer.roles().stream().anyMatch(role -> role.name().equalsIgnoreCase(login.name())));
+  }
+
+  private static Optional<LoginBlock> blockOf(Issuer issuer, IssuerScopedName login) {
+    return issuer.blocks().stream().filter(block -> block.subject().equalsIgnoreCase(login.name())).findFirst();
+  }
+
+  /** 0 while it holds. */
+  private static long unblockedAt(LoginBlock block) {
+    return AuditTrail.nanos(block.unblockedAt());
+  }
+}

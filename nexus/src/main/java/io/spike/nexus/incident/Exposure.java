@@ -1,0 +1,62 @@
+package io.spike.nexus.incident;
+
+import io.spike.nexus.access.Operation;
+
+/** What a served request gives to its caller, or leaves in force after the caller has gone. */
+enum Exposure {
+  NOTHING,
+  /** The values of one version. */
+  VALUES,
+  /** Every value and transit key of a tenant. */
+  TENANT_EXPORT,
+  /** The transit keys that it brought. Its secrets and policies have entries of their own. */
+  TENANT_IMPORT, TOKEN, SECRET_ID, POLICY, ISSUER,
+  /** Plaintext under a transit key. */
+  TRANSIT,
+  /** Plaintext under a tenant's cipher key, or such a key. */
+  CIPHER, BACKUP,
+  /** The root key, or a shard of it. */
+  ROOT_KEY,
+  /** A tenant-held key, or a shard of it. */
+  TENANT_SHARDS;
+
+  /** Without a default branch, so that a new operation does not compile until it is decided here. */
+  static Exposure of(Operation operation) {
+    return switch (operation) {
+      case SECRET_GET, SECRET_PUT, SECRET_IMPORT -> VALUES;
+      case TENANT_EXPORT -> TENANT_EXPORT;
+      case TENANT_IMPORT -> TENANT_IMPORT;
+      case LOGIN -> TOKEN;
+      case SECRET_ID_CREATE -> SECRET_ID;
+      case POLICY_PUT -> POLICY;
+      case ISSUER_PUT -> ISSUER;
+      case TRANSIT_ENCRYPT, TRANSIT_DECRYPT, TRANSIT_REWRAP, TRANSIT_DATA_KEY -> TRANSIT;
+      case CIPHER_ENCRYPT, CIPHER_DECRYPT, CIPHER_KEY_IMPORT -> CIPHER;
+      case BACKUP_SAVE, BACKUP_RESTORE -> BACKUP;
+      case OPERATOR_RECOVER, OPERATOR_RESTORE, BOOTSTRAP_VERIFY -> ROOT_KEY;
+      case TENANT_HOLD_KEY, TENANT_SHARD -> TENANT_SHARDS;
+      // Its writes are recorded as puts.
+      case TENANT_RESTORE -> NOTHING;
+      // They can forge evidence or hide a key, which SecretEvidence allows for.
+      case SECRET_METADATA_UPDATE, ROTATION_REPORT, TENANT_DEFAULTS_UPDATE -> NOTHING;
+      // They can remove records, which leaves a gap.
+      case AUDIT_STORAGE_SET, TENANT_UPDATE, TENANT_ERASE -> NOTHING;
+      // A renewal extends a token only as far as its login allowed.
+      case TOKEN_CHANGE -> NOTHING;
+      // They return names, settings and public keys. A role ID is no credential, and client secrets are redacted.
+      case SECRET_SUBKEYS, SECRET_LIST, SECRET_NAMES, SECRET_METADATA, ROTATION_HOLDERS, MOUNT_LIST, POLICY_GET,
+          POLICY_HISTORY, POLICY_LIST, POLICY_EXPLAIN, POLICY_LINT, TRANSIT_KEY_GET, TRANSIT_KEY_LIST, TENANT_GET,
+          TENANT_LIST, SCOPE_LIST, TENANT_GRANTS, UPGRADE_CHECK, CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ,
+          AUDIT_QUERY, INCIDENT_READ, LOGIN_OPTIONS, ISSUER_GET, ISSUER_LIST, SECRET_ID_LIST, CAPABILITIES_READ, WATCH,
+          HEALTH_READ ->
+        NOTHING;
+      // They change state, but return no secret and give access only to those who can still authenticate.
+      case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, MOUNT_CHANGE, POLICY_DELETE, TRANSIT_KEY_CHANGE,
+          OPERATOR_SEAL, OPERATOR_UNSEAL, OPERATOR_ROTATE, TENANT_CREATE, SCOPE_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
+          TENANT_CLOSE, TENANT_OPEN, TENANT_BREAK_GLASS, MEMBERS_CHANGE, OPERATOR_TRANSFER, UPGRADE_FINALIZE,
+          BACKUP_DELETE, TENANT_SEAL, TENANT_UNSEAL, TENANT_RETURN_KEY, ISSUER_DELETE, SECRET_ID_REVOKE,
+          TOKEN_REVOKE, INCIDENT_CHANGE ->
+        NOTHING;
+    };
+  }
+}

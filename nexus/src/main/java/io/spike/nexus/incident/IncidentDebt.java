@@ -1,0 +1,142 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.AuditGap;
+import io.spike.api.IncidentEvent;
+import io.spike.api.LoginPattern;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesAnswer;
+import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.store.incident.Finding;
+import io.spike.store.incident.Finding.Kind;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the rotation debt and the blast radius together with incidents, so that neither is empty while an item is
+ * exposed, and neither repeats what a person has decided. Thread-safe.
+ */
+public final class IncidentDebt {
+
+  /** Starts a cursor that has a job's ID before the report's own cursor. */
+  private static final String WITH_JOB = "\1";
+  private static final int JOB_END = WITH_JOB.length() + 16;
+
+  private final ScanContext.Services services;
+  private final IncidentRecords records;
+  private final EntryNames names;
+  private final IncidentScanner scanner;
+  private final ScanJobs jobs;
+  private final GapAcknowledgments acknowledgments;
+
+  IncidentDebt(ScanContext.Services services, IncidentScanner scanner, ScanJobs jobs,
+      GapAcknowledgments acknowledgments) {
+    this.services = services;
+    this.records = new IncidentRecords(services.store());
+    this.names = new EntryNames(services.store());
+    this.scanner = scanner;
+    this.jobs = jobs;
+    this.acknowledgments = acknowledgments;
+  }
+
+  /** Returns a page as {@link ExposureReports#find} does. */
+  public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
+    if (!request.path().isEmpty()) {
+      return services.exposure().find(call, request);
+    }
+    boolean hasJob = request.after().startsWith(WITH_JOB) && request.after().length() >= JOB_END;
+    String job = ScanJobs.idOf(hasJob ? request.after().substring(WITH_JOB.length(), JOB_END) : "");
+    SecretUsesRequest page = request.after(hasJob ? request.after().substring(JOB_END) : request.after());
+    Result<Boolean> hasIncidents = services.trail().run(call,
+        (_, _) -> hasJob || !records.list(services.trail().visibleTenant(call, null)).isEmpty());
+    Integer scope = services.trail().visibleTenant(call, null);
+    DebtReview review = !hasIncidents.value()
+        ? DebtReview.NONE
+        : jobs.poll(call.principal(), job, request.after(""), true, DebtReview.class,
+            () -> review(call.principal(), scope, request)).orElse(null);
+    if (review == null) {
+      return hasIncidents.map(_ -> new SecretUsesAnswer(List.of(), WITH_JOB + job + page.after(), null, List.of(),
+          request.login(), request.followsCopies()));
+    }
+    return services.exposure().find(call, page).map(found -> combine(found, request, scope, review,
+        found.next().isEmpty() || !hasIncidents.value() ? found.next() : WITH_JOB + job + found.next()));
+  }
+
+  /** Each secret in the rotation debt, as far as this viewer's comparisons reach. */
+  Set<String> pathsInDebt(Principal viewer) throws Exception {
+    SecretUsesRequest request = new SecretUsesRequest("", "", null, null, "");
+    DebtReview review = review(viewer, null, request);
+    Set<String> paths = new HashSet<>();
+    String next = "";
+    do {
+      SecretUsesRequest page = request.after(next);
+      SecretUsesAnswer found = services.trail()
+          .runAsNode((indexReader, view) -> services.exposure().page(viewer, null, page, indexReader, view));
+      next = found.next();
+      combine(found, request, null, review, next).uses().stream().filter(use -> use.version() != 0)
+          .forEach(use -> paths.add(use.path()));
+    } while (!next.isEmpty());
+    return paths;
+  }
+
+  private DebtReview review(Principal viewer, @Nullable Integer scope, SecretUsesRequest request) throws Exception {
+    return DebtReview.of(scanner.viewAll(scope, incident -> isDebt(request) || isAbout(incident, request), viewer,
+        request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE), names, scope == null);
+  }
+
+  private static boolean isDebt(SecretUsesRequest request) {
+    return request.actor().isEmpty() && request.login().isEmpty();
+  }
+
+  private static boolean isAbout(StoredIncident incident, SecretUsesRequest request) {
+    if (!request.actor().isEmpty()) {
+      return incident.opening.name().equals(request.actor()) || incident.items().stream().anyMatch(
+          item -> item.finding.origins().contains(Finding.DIRECT) && item.finding.actor().equals(request.actor()));
+    }
+    String pattern = request.login().toLowerCase(Locale.ROOT);
+    return Stream
+        .concat(Stream.of(incident.opening.name()),
+            incident.items(Kind.LOGIN).stream().map(item -> item.finding.name()))
+        .anyMatch(login -> LoginPattern.selects(pattern, login.toLowerCase(Locale.ROOT)));
+  }
+
+  /** The blast radius shows what an identity knows, whatever has been decided since. */
+  private SecretUsesAnswer combine(SecretUsesAnswer found, SecretUsesRequest request, @Nullable Integer scope,
+      DebtReview review, String next) {
+    List<SecretUse> uses = found.uses().stream().filter(use -> !isDebt(request) || !review.isSettled(use)).toList();
+    List<AuditGap> gaps = new ArrayList<>();
+    Set<String> notes = new LinkedHashSet<>();
+    Map<String, Long> acknowledged = isDebt(request) && !found.gaps().isEmpty()
+        ? acknowledgments.entriesById(scope == null ? 0 : scope)
+        : Map.of();
+    for (AuditGap gap : found.gaps().stream().map(each -> isDebt(request) ? GapIds.identify(each) : each).toList()) {
+      List<String> open = gap.ids().stream().filter(id -> !review.isSettled(id) && !acknowledged.containsKey(id))
+          .toList();
+      if (gap.ids().isEmpty() || !open.isEmpty()) {
+        gaps.add(new AuditGap(gap.reason(), gap.tenant(), gap.message(), isDebt(request) ? open : List.of()));
+      } else {
+        gap.ids().stream().map(acknowledged::get).filter(Objects::nonNull).max(Long::compare)
+            .ifPresent(entry -> notes.add(describe(gap, names.event(entry))));
+      }
+    }
+    return found.with(review.complete(uses, next.isEmpty()), next, gaps, review.openIncidents(), List.copyOf(notes));
+  }
+
+  private static String describe(AuditGap gap, IncidentEvent acknowledgment) {
+    return "the gap " + gap.reason() + (gap.tenant().isEmpty() ? "" : " of tenant " + gap.tenant())
+        + " was acknowledged by " + (acknowledgment.login().isEmpty() ? acknowledgment.actor() : acknowledgment.login())
+        + " at " + acknowledgment.time().truncatedTo(ChronoUnit.SECONDS) + ": " + acknowledgment.reason();
+  }
+}

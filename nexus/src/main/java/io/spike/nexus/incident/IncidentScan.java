@@ -1,0 +1,140 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.Incident;
+import io.spike.api.IncidentItem;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.ReadView;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange.Opening;
+import io.spike.store.index.IndexReader;
+import io.spike.store.projection.DecryptedDescriptor;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/** Brings one incident up to date in memory, and describes it for one viewer. {@link FindingsWriter} stores the result. */
+final class IncidentScan {
+
+  /** Each includes the one before it. */
+  enum Depth {
+    /** The present state of the stored items. */
+    STATE,
+    /** New copies of their values. */
+    COPIES,
+    /** New records. */
+    RECORDS,
+    /** Also the segments from before the upgrade, and the gaps. Only this can show that nothing is left. */
+    COMPLETE
+  }
+
+  /**
+   * @param incident with what the scan added
+   * @param items those that the viewer may see, by ID
+   * @param sequence the last entry that the result reflects
+   */
+  record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items, List<String> notes,
+      boolean isAuthoritative, long sequence) {
+
+    List<IncidentItem> sortedItems() {
+      return List.copyOf(items.values());
+    }
+  }
+
+  /**
+   * @param unreachableNodes those that could not commit their pending audit records
+   * @param selection the items to describe
+   */
+  record Request(Principal viewer, Depth depth, List<String> unreachableNodes, Predicate<Item> selection) {}
+
+  private IncidentScan() {}
+
+  static Result run(ScanContext.Services services, StoredIncident incident, Request request, IndexReader indexReader,
+      ReadView view) {
+    Principal viewer = request.viewer;
+    Depth depth = request.depth;
+    EntryNames names = new EntryNames(services.store());
+    Suspects suspects = new Suspects(incident, services.issuers(), names);
+    // Whose entries to distrust depends on the credentials that the scan has yet to find.
+    AtomicReference<Predicate<DecryptedDescriptor>> authors = new AtomicReference<>(suspects.authors());
+    SecretEvidence evidence = new SecretEvidence(services.store(), entry -> authors.get().test(entry));
+    Supplier<ScanContext> contexts = () -> new ScanContext(services, incident, viewer, indexReader,
+        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence::hasSuspectMarks),
+        Clocks.nanos(services.clock()));
+
+    ScanContext scan = contexts.get();
+    ActivitySearch activity = new ActivitySearch(scan, depth == Depth.COMPLETE);
+    if (depth.compareTo(Depth.RECORDS) >= 0) {
+      new Discovery(scan, suspects, new ItemAssessor(scan, evidence, new GapSearch(scan)), activity).findActivity();
+      authors.set(suspects.authors());
+      scan = contexts.get();
+    }
+    GapSearch gaps = new GapSearch(scan);
+    ItemAssessor assessor = new ItemAssessor(scan, evidence, gaps);
+    if (depth != Depth.STATE && !incident.isClosed()) {
+      new Discovery(scan, suspects, assessor, activity).findCopies();
+    }
+    if (depth == Depth.COMPLETE) {
+      gaps.search(activity, request.unreachableNodes);
+    }
+    Map<Long, IncidentItem> items = describe(incident.items().stream().filter(request.selection).toList(), assessor);
+    return new Result(incident, summarize(scan, items.values()), items, notes(scan), scan.isAuthoritative(),
+        Math.max(view.state().sequence(), incident.head()));
+  }
+
+  /** Sources are assessed before their copies, and an export after its contents. */
+  private static Map<Long, IncidentItem> describe(List<Item> items, ItemAssessor assessor) {
+    record Described(Item item, IncidentItem description) {}
+    List<Described> all = new ArrayList<>();
+    for (Item item : items.stream().filter(assessor::isVisible)
+        .sorted(Comparator.comparing((Item each) -> each.kind() == Kind.EXPORT).thenComparing(Item::kind)).toList()) {
+      all.add(new Described(item, assessor.describe(item, assessor.assess(item))));
+    }
+    all.sort(Comparator.comparing((Described each) -> each.item.kind()).thenComparing(each -> each.description.name()));
+    Map<Long, IncidentItem> byId = new LinkedHashMap<>();
+    all.forEach(each -> byId.put(each.item.finding.id(), each.description));
+    return byId;
+  }
+
+  private static Incident summarize(ScanContext scan, Collection<IncidentItem> items) {
+    StoredIncident incident = scan.incident();
+    Opening opening = incident.opening;
+    EntryNames names = scan.names();
+    ToLongFunction<IncidentItem.State> count = state -> items.stream().filter(item -> item.state() == state).count();
+    long resolved = count.applyAsLong(IncidentItem.State.RESOLVED);
+    return new Incident(incident.head() == 0 ? "" : incident.id.toString(),
+        new Subjects(scan.store(), names).describe(opening),
+        opening.type().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        opening.since() == 0 ? null : Clocks.instant(opening.since()),
+        opening.until() == 0 ? null : Clocks.instant(opening.until()),
+        incident.head() == 0 ? null : names.step(incident.steps().getFirst()),
+        incident.isClosed() && resolved == items.size() ? names.step(incident.closingEntry()) : null,
+        count.applyAsLong(IncidentItem.State.EXPOSED), count.applyAsLong(IncidentItem.State.REPLACED),
+        count.applyAsLong(IncidentItem.State.UNKNOWN), resolved);
+  }
+
+  private static List<String> notes(ScanContext scan) {
+    List<String> notes = new ArrayList<>();
+    if (!scan.isAuthoritative()) {
+      notes.add("the search for copies that needs the permission to read both secrets was not made for you, and what an"
+          + " administrator's search found is not shown");
+    }
+    if (scan.incident().id.scope() != null) {
+      notes.add("this incident does not search other tenants for copies; one that a superuser opens does");
+    }
+    int settings = scan.values().settingMatches();
+    if (settings > 0) {
+      notes.add(settings + (settings == 1 ? " other secret shares" : " other secrets share")
+          + " only ordinary settings with these, such as a port; 'spike audit blast-radius --all-keys' lists them");
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,83 @@
+package io.spike.nexus.incident;
+
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.log.RefusedException;
+import io.spike.store.proposal.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs scans on current state, and stores their findings. They can take minutes. Thread-safe. */
+final class IncidentScanner {
+
+  /** Another node or request may scan the same incident at the same time. */
+  private static final int MAX_ATTEMPTS = 4;
+
+  private final ScanContext.Services services;
+  private final IncidentRecords records;
+  private final FindingsWriter writer;
+  private final Supplier<List<String>> flushJournals;
+
+  /** @param problem why the findings are not stored; empty if they are */
+  record Outcome(IncidentScan.Result scan, Optional<String> problem) {}
+
+  /** @param flushJournals makes all nodes commit their pending audit records, and returns those that could not */
+  IncidentScanner(ScanContext.Services services, FindingsWriter writer, Supplier<List<String>> flushJournals) {
+    this.services = services;
+    this.records = new IncidentRecords(services.store());
+    this.writer = writer;
+    this.flushJournals = flushJournals;
+  }
+
+  /** Stores nothing. */
+  IncidentScan.Result view(Supplier<StoredIncident> incident, Principal viewer, IncidentScan.Depth depth)
+      throws Exception {
+    List<String> unreachable = depth == IncidentScan.Depth.COMPLETE ? flushJournals.get() : List.of();
+    return run(incident, new IncidentScan.Request(viewer, depth, unreachable, _ -> true));
+  }
+
+  /** The present state of the stored items with these IDs. It is quick. */
+  IncidentScan.Result assess(IncidentId id, Principal viewer, Set<String> items) throws Exception {
+    return run(() -> records.load(id), new IncidentScan.Request(viewer, IncidentScan.Depth.STATE, List.of(),
+        item -> items.contains(Item.formatId(item.finding.id()))));
+  }
+
+  private IncidentScan.Result run(Supplier<StoredIncident> incident, IncidentScan.Request request) throws Exception {
+    return services.trail()
+        .runAsNode((indexReader, view) -> IncidentScan.run(services, incident.get(), request, indexReader, view));
+  }
+
+  /** The stored items of many incidents, with their present state. */
+  List<IncidentScan.Result> viewAll(@Nullable Integer scope, Predicate<StoredIncident> selection, Principal viewer,
+      IncidentScan.Depth depth) throws Exception {
+    // One that was just opened has no items yet, and its subject's last requests may still be in a journal.
+    if (records.list(scope).stream().anyMatch(records::isUnscanned)) {
+      flushJournals.get();
+    }
+    return services.trail().runAsNode((indexReader, view) -> records.list(scope).stream().map(records::load)
+        .filter(selection)
+        .map(incident -> IncidentScan.run(services, incident, new IncidentScan.Request(viewer,
+            incident.wasScanned() ? depth : IncidentScan.Depth.RECORDS, List.of(), _ -> true), indexReader, view))
+        .toList());
+  }
+
+  /** @param depth at least that of records, so that evidence is never stored without what follows from it */
+  Outcome update(IncidentId id, Principal viewer, IncidentScan.Depth depth) throws Exception {
+    for (int attempt = 1;; attempt++) {
+      IncidentScan.Result scan = view(() -> records.load(id), viewer, depth);
+      try {
+        return new Outcome(scan, writer.write(scan));
+      } catch (RefusedException e) {
+        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
+          throw e;
+        }
+        if (attempt == MAX_ATTEMPTS) {
+          return new Outcome(scan, Optional.of("new items are not stored, because the incident kept changing; retry"));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.spike.nexus.incident;
+
+import io.spike.identity.Role;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.feature.NodeContext;
+import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.proof.LogProofs;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.token.Tokens;
+import io.spike.store.EventStore;
+import io.spike.store.proposal.Caller;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/** Creates and connects the services of this package. */
+public final class IncidentServices implements AutoCloseable {
+
+  private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(5);
+
+  public final Incidents incidents;
+  public final IncidentReports reports;
+  public final GapAcknowledgments acknowledgments;
+  public final IncidentDebt debt;
+  public final IncidentMonitor monitor;
+  private final ScanJobs jobs = new ScanJobs();
+  private final RunningTask expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, jobs::expire).start();
+
+  /**
+   * @param flushJournals makes all nodes commit their pending audit records, and returns those that could not
+   * @param hasRoom whether the node may add entries to a tenant
+   */
+  public IncidentServices(NodeContext node, AuditTrail trail, ExposureReports exposure, IssuerHistory issuers,
+      Tokens tokens, Authorizer authorizer, Supplier<List<String>> flushJournals, IntPredicate hasRoom) {
+    EventStore store = node.store();
+    ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.newMetadataReader(), issuers,
+        tokens, authorizer, node.clock());
+    IncidentScanner scanner = new IncidentScanner(services,
+        new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
+        flushJournals);
+    incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs);
+    reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader()));
+    acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
+    debt = new IncidentDebt(services, scanner, jobs, acknowledgments);
+    monitor = new IncidentMonitor(services, scanner, debt,
+        authorizer.principal(node.config().roles().ids(Role.AUDITOR).getFirst()));
+  }
+
+  @Override
+  public void close() {
+    expiry.stop();
+    jobs.close();
+  }
+}

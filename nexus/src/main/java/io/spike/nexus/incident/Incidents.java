@@ -1,0 +1,328 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.ErrorCode;
+import io.spike.api.Headers;
+import io.spike.api.Incident;
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentRequest;
+import io.spike.api.IncidentResponse;
+import io.spike.api.ListIncidentsRequest;
+import io.spike.api.ListIncidentsResponse;
+import io.spike.api.OpenIncidentRequest;
+import io.spike.api.OpenIncidentResponse;
+import io.spike.api.Position;
+import io.spike.api.ResolveIncidentRequest;
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.query.AuditCoverage;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange;
+import io.spike.store.incident.IncidentChange.Opening;
+import io.spike.store.incident.IncidentChange.SubjectType;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Opens, reads, resolves and closes incidents. Thread-safe. */
+public final class Incidents {
+
+  private static final int MAX_OPEN_PER_TENANT = 1000;
+  private static final int MAX_REASON_LENGTH = 500;
+  private static final Pattern ID = Pattern.compile("(?:([^/]+)/)?([1-9][0-9]{0,8})");
+
+  private final ScanContext.Services services;
+  private final EventStore store;
+  private final LogReader reader;
+  private final LogWriter writer;
+  private final RecordUpdater updater;
+  private final IncidentRecords records;
+  private final EntryNames names;
+  private final Subjects subjects;
+  private final IncidentScanner scanner;
+  private final ScanJobs jobs;
+
+  Incidents(ScanContext.Services services, LogReader reader, LogWriter writer, IncidentScanner scanner, ScanJobs jobs) {
+    this.services = services;
+    this.store = services.store();
+    this.reader = reader;
+    this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
+    this.records = new IncidentRecords(store);
+    this.names = new EntryNames(store);
+    this.subjects = new Subjects(store, names);
+    this.scanner = scanner;
+    this.jobs = jobs;
+  }
+
+  public Result<OpenIncidentResponse> open(Call call, OpenIncidentRequest request) throws Exception {
+    int tenant = requireTenant(call, request.tenant());
+    Opening opening = subjects.parse(request, names.tenantName(tenant));
+    return open(call, tenant, opening, request.reason(), id -> {
+      Opening other = records.opening(id);
+      return subjects.isSameSubject(opening, other) && other.since() == opening.since()
+          && other.until() == opening.until() && isStillCollecting(id);
+    });
+  }
+
+  /**
+   * For a login that the caller has just blocked.
+   *
+   * @param wasBlocked whether it already was, so that a closed incident about it is enough
+   */
+  public String openForBlock(Call call, IssuerScopedName login, boolean wasBlocked) throws Exception {
+    long item = Item.newFinding(Kind.LOGIN, login.toString()).id();
+    Opening opening = new Opening(SubjectType.LOGIN, login.toString(), 0, 0, 0, 0);
+    return open(call, requireTenant(call, ""), opening, "the login was blocked", id -> {
+      if (subjects.isSameSubject(opening, records.opening(id))) {
+        return wasBlocked || isStillCollecting(id);
+      }
+      return isStillCollecting(id) && records.load(id).item(item).isPresent();
+    }).value().id();
+  }
+
+  /** Whether a new leak of the same subject would show up in it. That of a path is a moment. */
+  private boolean isStillCollecting(IncidentId id) {
+    if (records.isClosed(id)) {
+      return false;
+    }
+    StoredIncident incident = records.load(id);
+    return incident.opening.type() == SubjectType.PATH
+        ? subjects.nameOf(incident.opening).map(subjects::secretsAt).orElse(List.of()).stream()
+            .flatMap(path -> names.secretAt(path).stream())
+            .allMatch(secret -> secret.versions().getLast().sequence() < incident.steps().getFirst())
+        : incident.items(Kind.LOGIN, Kind.SVID).stream().allMatch(item -> item.endedAt().isEmpty());
+  }
+
+  private Result<OpenIncidentResponse> open(Call call, int tenant, Opening opening, String reason,
+      Predicate<IncidentId> isSame) throws Exception {
+    requireValid(reason, false);
+    writer.awaitFeatureLevel(FeatureLevel.INCIDENTS, call.deadline());
+    return updater.update(Cause.sideEffect(call), () -> {
+      List<IncidentId> all = records.listStoredIn(tenant);
+      Optional<IncidentId> existing = all.reversed().stream().filter(isSame).findFirst();
+      if (existing.isPresent()) {
+        return Plan.unchanged(new OpenIncidentResponse(existing.get().toString(), true, null));
+      }
+      if (all.size() >= MAX_OPEN_PER_TENANT
+          && all.stream().filter(id -> !records.isClosed(id)).count() >= MAX_OPEN_PER_TENANT) {
+        throw Failure.badRequest("a tenant is limited to " + MAX_OPEN_PER_TENANT + " open incidents; close some first");
+      }
+      IncidentId id = records.id(tenant, all.size() + 1L);
+      return plan(new OpenIncidentResponse(id.toString(), false, null), call, id, 0, opening, "opened", reason);
+    });
+  }
+
+  /** It gives nobody access, so it also works in a suspended tenant and when space is short. */
+  private <R> Plan<R> plan(R result, Call call, IncidentId id, long head, IncidentChange change, String action,
+      String reason) {
+    return new Plan<>(result,
+        List.of(IncidentRecords.append(id, head, change, reason.isBlank() ? action : action + ": " + reason.strip())),
+        view -> new LogWriter.Authorized(id.tenant(), call.permissions().authorize(view), true));
+  }
+
+  static void requireValid(String reason, boolean isRequired) throws Failure {
+    if ((isRequired && reason.isBlank()) || reason.length() > MAX_REASON_LENGTH
+        || reason.chars().anyMatch(Character::isISOControl)) {
+      throw Failure.badRequest("give a reason of one line with at most " + MAX_REASON_LENGTH + " characters");
+    }
+    if (reason.equals("REASON")) {
+      throw Failure.badRequest("REASON is a placeholder; say what you have checked");
+    }
+  }
+
+  public Result<IncidentResponse> preview(Call call, OpenIncidentRequest request) throws Exception {
+    int tenant = requireTenant(call, request.tenant());
+    Opening opening = subjects.parse(request, names.tenantName(tenant));
+    IncidentId id = records.id(tenant, 0);
+    String job = ScanJobs.idOf(request.after());
+    return respond(job, jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
+        () -> new IncidentScanner.Outcome(
+            scanner.view(() -> new StoredIncident(id, opening), call.principal(), IncidentScan.Depth.COMPLETE),
+            Optional.empty())));
+  }
+
+  public Result<IncidentResponse> get(Call call, IncidentRequest request) throws Exception {
+    String job = ScanJobs.idOf(request.after());
+    return respond(job, scan(call, require(call, request.id()), job));
+  }
+
+  /** Empty while the scan is running. */
+  Optional<IncidentScanner.Outcome> scan(Call call, IncidentId id, String job) throws Exception {
+    return jobs.poll(call.principal(), job, id, false, IncidentScanner.Outcome.class,
+        () -> scanner.update(id, call.principal(), IncidentScan.Depth.COMPLETE));
+  }
+
+  private Result<IncidentResponse> respond(String job, Optional<IncidentScanner.Outcome> outcome) {
+    return new Result<>(outcome.map(found -> describe(found, found.scan().summary()))
+        .orElseGet(() -> IncidentResponse.pending(job)), store.state().position());
+  }
+
+  private IncidentResponse describe(IncidentScanner.Outcome outcome, Incident summary) {
+    IncidentScan.Result scan = outcome.scan();
+    return new IncidentResponse(summary, scan.sortedItems(),
+        Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
+        new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "",
+        null);
+  }
+
+  public Result<ListIncidentsResponse> list(Call call, ListIncidentsRequest request) throws Exception {
+    int tenant = requireTenant(call, "");
+    Integer scope = tenant == 0 ? null : tenant;
+    String job = ScanJobs.idOf(request.after());
+    return new Result<>(jobs.poll(call.principal(), job, ListIncidentsRequest.class, false, ListIncidentsResponse.class,
+        () -> new ListIncidentsResponse(
+            scanner.viewAll(scope, _ -> true, call.principal(), IncidentScan.Depth.STATE).stream()
+                .map(IncidentScan.Result::summary).toList(),
+            scope == null ? new AuditCoverage(store).sealedTenants() : List.of(), "", null))
+        .orElseGet(() -> new ListIncidentsResponse(List.of(), List.of(), job, null)), store.state().position());
+  }
+
+  public Result<EmptyAnswer> resolve(Call call, ResolveIncidentRequest request) throws Exception {
+    IncidentId id = require(call, request.id());
+    requireValid(request.reason(), true);
+    Position seen = request.seen();
+    if (seen == null || request.items().isEmpty() || request.items().size() > ResolveIncidentRequest.MAX_ITEMS) {
+      throw Failure.badRequest("give 1 to " + ResolveIncidentRequest.MAX_ITEMS + " items, and the position 'seen'");
+    }
+    long seenSequence = seen.epoch() == store.state().position().clusterEpoch() ? seen.sequence() : 0;
+    return updater.update(Cause.sideEffect(call), () -> {
+      requireImpartial(call, id);
+      Set<String> selected = Set.copyOf(request.items());
+      IncidentScan.Result scan = scanner.assess(id, call.principal(), selected);
+      if (scan.items().size() < selected.size()) {
+        throw Failure
+            .notFound("the incident has no stored item with one of these IDs; see 'spike incident get " + id + "'");
+      }
+      IncidentChange.Decision decision = decide(scan, seenSequence, request.force());
+      return decision.confirmed().isEmpty() && decision.accepted().isEmpty()
+          ? Plan.unchanged(EmptyAnswer.OK)
+          : plan(EmptyAnswer.OK, call, id, scan.incident().head(), decision, "resolved", request.reason());
+    });
+  }
+
+  /** Skips the items that are resolved, so that a request can be repeated. */
+  private static IncidentChange.Decision decide(IncidentScan.Result scan, long seen, boolean isForced) throws Failure {
+    List<Long> confirmed = new ArrayList<>();
+    List<Long> accepted = new ArrayList<>();
+    for (Map.Entry<Long, IncidentItem> each : scan.items().entrySet()) {
+      IncidentItem item = each.getValue();
+      Item stored = scan.incident().item(each.getKey()).orElseThrow();
+      if (stored.changedAt() > seen || stored.isReopened()) {
+        throw conflict("item " + item.id() + " has changed since you saw it; see 'spike incident get "
+            + scan.incident().id + "'");
+      }
+      if (item.needsForce() && !isForced) {
+        throw conflict("item " + item.id() + " is still exposed; do what it says, or accept the risk with --force");
+      }
+      if (item.state() != IncidentItem.State.RESOLVED) {
+        // A workload keeps its SPIFFE ID after its key is replaced.
+        (item.needsForce() || (isForced && stored.kind() == Kind.SVID) ? accepted : confirmed).add(each.getKey());
+      }
+    }
+    return new IncidentChange.Decision(confirmed, accepted);
+  }
+
+  public Result<IncidentResponse> close(Call call, IncidentRequest request) throws Exception {
+    IncidentId id = require(call, request.id());
+    requireValid(request.reason(), false);
+    requireImpartial(call, id);
+    String job = ScanJobs.idOf(request.after());
+    IncidentScanner.Outcome outcome = scan(call, id, job).orElse(null);
+    if (outcome == null || !outcome.scan().summary().isOpen()) {
+      return respond(job, Optional.ofNullable(outcome));
+    }
+    Incident open = outcome.scan().summary();
+    if (open.unresolved() > 0) {
+      throw conflict("the incident stays open: " + open.exposed() + " items are exposed, " + open.replaced()
+          + " replaced and " + open.unknown() + " unknown; see 'spike incident get " + id + "'");
+    }
+    if (outcome.problem().isPresent()) {
+      throw conflict("the incident stays open: " + outcome.problem().get());
+    }
+    long head = outcome.scan().incident().head();
+    Result<Boolean> closed = updater.update(Cause.sideEffect(call), () -> {
+      requireImpartial(call, id);
+      if (records.head(id) != head || !outcome.scan().isAuthoritative()) {
+        throw conflict("the incident changed during the scan; retry");
+      }
+      return plan(true, call, id, head, new IncidentChange.Closing(), "closed", request.reason());
+    });
+    return new Result<>(describe(outcome, new Incident(open.id(), open.subject(), open.subjectType(), open.since(),
+        open.until(), open.opened(), names.step(closed.position().sequence()), 0, 0, 0, open.resolved())),
+        closed.position());
+  }
+
+  /** The incidents in which this login is exposed again if it is unblocked. */
+  public List<String> incidentsAbout(Call call, IssuerScopedName login) throws Exception {
+    long item = Item.newFinding(Kind.LOGIN, login.toString()).id();
+    return IntStream.of(requireTenant(call, ""), requireTenant(call, login.tenant())).distinct()
+        .mapToObj(records::listStoredIn).flatMap(List::stream).filter(id -> {
+          Opening opening = records.opening(id);
+          StoredIncident incident = opening.type() == SubjectType.PATH ? null : records.load(id);
+          return incident != null && incident.item(item).map(each -> each.endedAt().isEmpty())
+              .orElse(opening.name().equalsIgnoreCase(login.toString()));
+        }).map(IncidentId::toString).toList();
+  }
+
+  /** Uses only what is stored, because a credential can be unusable while its tokens are not yet an item. */
+  private void requireImpartial(Call call, IncidentId id) throws DeniedException {
+    if (call.principal().scope().isEmpty() && id.scope() != null
+        && services.authorizer().isClosedToOperators(new TenantPath(id.tenantName(), "-").fullPath())) {
+      throw call.permissions()
+          .explainedDenial("the tenant is closed to operators, so its pilot decides on its incidents");
+    }
+    Optional<String> conflict = new Suspects(records.load(id), services.issuers(), names)
+        .findConflictOfInterest(call.principal());
+    if (conflict.isPresent()) {
+      throw call.permissions().explainedDenial(conflict.get());
+    }
+  }
+
+  private static Failure conflict(String message) {
+    return Failure.of(ErrorCode.ENTITY_EXISTS, message);
+  }
+
+  IncidentId require(Call call, String id) throws Exception {
+    Matcher parts = ID.matcher(id);
+    if (!parts.matches()) {
+      throw Failure.badRequest("an incident's ID is a number, or TENANT/NUMBER; see 'spike incident list'");
+    }
+    IncidentId found = records.id(requireTenant(call, Objects.requireNonNullElse(parts.group(1), "")),
+        Long.parseLong(parts.group(2)));
+    if (records.head(found) == 0) {
+      throw Failure.notFound("there is no such incident; see 'spike incident list'");
+    }
+    return found;
+  }
+
+  /** Catches up, and returns the number of the named tenant; for "", that of the caller's own or the system tenant. */
+  int requireTenant(Call call, String name) throws Exception {
+    if (call.mode().asOf() != null) {
+      throw Failure.badRequest("incidents have only a current state; run this without " + Headers.AS_OF);
+    }
+    reader.catchUp(call.deadline());
+    call.permissions().authorize(store.state());
+    Integer tenant = services.trail().visibleTenant(call, name.isEmpty() ? null : name);
+    return tenant == null ? 0 : tenant;
+  }
+}

@@ -1,0 +1,139 @@
+package io.spike.nexus.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.store.crypto.Crypto;
+import io.spike.store.entry.Header;
+import io.spike.store.incident.Finding;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange.Evidence;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** One item of an incident as it is stored, with what a scan has since added. Not thread-safe. */
+final class Item {
+
+  /** Twelve hexadecimal digits. They are not consecutive, because that would reveal hidden items. */
+  private static final long ID_MASK = (1L << 48) - 1;
+
+  /** @param isAccepted whether the item was still exposed */
+  record Decision(long entry, long time, boolean isAccepted) {}
+
+  final Finding finding;
+  private @Nullable Finding stored;
+  private @Nullable Evidence evidence;
+  private @Nullable Decision decision;
+  private @Nullable Evidence storedEvidence;
+  private boolean hasStoredResolution;
+  private boolean isReopened;
+  private long changedAt;
+
+  Item(Finding first) {
+    finding = copyOf(first);
+  }
+
+  /** @param identity tells it from the other items of its kind and tenant; must not be a name inside the tenant */
+  static Finding newFinding(Kind kind, int tenant, String identity, String name, long role) {
+    byte[] hash = Crypto.sha256((kind + " " + tenant + " " + identity).getBytes(UTF_8));
+    return new Finding(ByteBuffer.wrap(hash).getLong() & ID_MASK | 1, kind, tenant, name, role);
+  }
+
+  /** For a login or a SPIFFE ID. */
+  static Finding newFinding(Kind kind, String who) {
+    return newFinding(kind, 0, who.startsWith("spiffe://") ? who : who.toLowerCase(Locale.ROOT), who, 0);
+  }
+
+  /** For the secret, policy, issuer or key that an entry is about. */
+  static Finding newFinding(Kind kind, Header about) {
+    return newFinding(kind, about.tenant(), about.stream().toString(), "", 0);
+  }
+
+  static String formatId(long id) {
+    return HexFormat.of().toHexDigits(id).substring(4);
+  }
+
+  private static Finding copyOf(Finding finding) {
+    Finding copy = new Finding(finding.id(), finding.kind(), finding.tenant(), finding.name(), finding.role());
+    copy.addAll(finding);
+    return copy;
+  }
+
+  Kind kind() {
+    return finding.kind();
+  }
+
+  /** A new exposure ends the resolution, which was about less. */
+  void add(Finding found) {
+    if (found.exposesMoreThan(finding)) {
+      reopen();
+    }
+    finding.addAll(found);
+  }
+
+  void reopen() {
+    isReopened |= hasStoredResolution;
+    evidence = null;
+    decision = null;
+  }
+
+  void setEvidence(Evidence found) {
+    evidence = found;
+  }
+
+  void setDecision(Decision made) {
+    decision = made;
+  }
+
+  void setChangedAt(long entry) {
+    changedAt = entry;
+  }
+
+  /** Declares that the log has everything so far. */
+  void markStored() {
+    stored = copyOf(finding);
+    storedEvidence = evidence;
+    hasStoredResolution = isResolved();
+    isReopened = false;
+  }
+
+  Optional<Finding> unstoredFacts() {
+    return stored == null ? Optional.of(finding) : finding.without(stored);
+  }
+
+  Optional<Evidence> unstoredEvidence() {
+    return evidence().filter(each -> isReopened || !each.equals(storedEvidence));
+  }
+
+  boolean isReopened() {
+    return isReopened;
+  }
+
+  /** The last entry that added to it or reopened it. */
+  long changedAt() {
+    return changedAt;
+  }
+
+  Optional<Evidence> evidence() {
+    return Optional.ofNullable(evidence);
+  }
+
+  Optional<Decision> decision() {
+    return Optional.ofNullable(decision);
+  }
+
+  boolean isResolved() {
+    return evidence != null || decision != null;
+  }
+
+  /** When the subject's use of this credential ended, or stopped to matter; empty if it may go on. */
+  OptionalLong endedAt() {
+    if (decision != null && decision.isAccepted) {
+      return OptionalLong.of(decision.time);
+    }
+    return evidence == null || evidence.endedAt() == 0 ? OptionalLong.empty() : OptionalLong.of(evidence.endedAt());
+  }
+}

@@ -1,0 +1,142 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.IncidentEvent;
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentItem.State;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.incident.Finding;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange.Evidence;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Compares items with today's state: records evidence, and reopens those whose resolution no longer holds. Not thread-safe. */
+final class ItemAssessor {
+
+  private final ScanContext scan;
+  private final SecretStatus secrets;
+  private final GapSearch gaps;
+
+  ItemAssessor(ScanContext scan, SecretEvidence evidence, GapSearch gaps) {
+    this.scan = scan;
+    this.secrets = new SecretStatus(scan, evidence);
+    this.gaps = gaps;
+  }
+
+  /** Whether the cluster itself can see that such an item is exposed, and what ends that. */
+  static boolean isObservable(Kind kind) {
+    return switch (kind) {
+      case LOGIN, SECRET_IDS, TOKENS, EXPORT, SECRET, COPY -> true;
+      case SVID, ISSUER, ROLE, POLICY, ROOT_KEY, TENANT_SHARDS, BACKUP, TRANSIT_KEY, CIPHER, GAP -> false;
+    };
+  }
+
+  boolean isVisible(Item item) {
+    return item.kind() != Kind.COPY || !secrets.visibleCopies(item).isEmpty();
+  }
+
+  /** Updates the resolution of a visible item, and returns what the state says. */
+  Status assess(Item item) {
+    Status status = statusOf(item);
+    if (item.isResolved() && !resolutionHolds(item, status)) {
+      item.reopen();
+    }
+    Evidence found = status.evidence();
+    if (found == null || item.decision().isPresent()) {
+      return status;
+    }
+    if (!scan.isAuthoritative() && (item.kind() == Kind.SECRET || item.kind() == Kind.COPY)) {
+      // A value may still be inside a longer text, which this viewer's scan does not search.
+      return Status
+          .of(State.REPLACED, status.name(), status.detail() + "; revoked, but not yet seen by an administrator",
+              List.of())
+          .withVersion(status.version(), List.of());
+    }
+    if (item.evidence().filter(known -> known.endedAt() != 0 || found.endedAt() == 0).isEmpty()) {
+      item.setEvidence(found);
+    }
+    return status;
+  }
+
+  private boolean resolutionHolds(Item item, Status status) {
+    Item.Decision decision = item.decision().orElse(null);
+    if (decision == null) {
+      // No token becomes valid again, but the subject may have got later ones.
+      return item.kind() == Kind.TOKENS
+          ? item.endedAt().orElse(0) >= item.finding.last()
+          : status.state() != State.EXPOSED && !gaps.isPresent(item);
+    }
+    return decision.isAccepted() || switch (item.kind()) {
+      case LOGIN, SECRET_IDS, TOKENS, EXPORT, SECRET, COPY -> status.state() != State.EXPOSED;
+      case SVID, ROOT_KEY, TENANT_SHARDS, BACKUP, TRANSIT_KEY, CIPHER -> item.finding.last() <= decision.time();
+      case ISSUER, ROLE, POLICY, GAP -> true;
+    };
+  }
+
+  private Status statusOf(Item item) {
+    int tenant = item.finding.tenant();
+    if (item.kind() != Kind.GAP && !scan.names().hasKeys(tenant)) {
+      return Status.of(State.UNKNOWN, "in " + scan.names().describeTenant(tenant),
+          "its tenant is sealed or erased, which revokes nothing elsewhere", List.of(scan.resolveCommand(item)));
+    }
+    return switch (item.kind()) {
+      case LOGIN -> new AccessStatus(scan).ofLogin(item);
+      case SVID -> new AccessStatus(scan).ofSvid(item);
+      case SECRET_IDS -> new AccessStatus(scan).ofSecretIds(item);
+      case TOKENS -> new AccessStatus(scan).ofTokens(item);
+      case ISSUER -> new GrantStatus(scan).ofIssuer(item);
+      case ROLE -> new GrantStatus(scan).ofRole(item);
+      case POLICY -> new GrantStatus(scan).ofPolicy(item);
+      case ROOT_KEY -> new KeyStatus(scan).ofRootKey(item);
+      case TENANT_SHARDS -> new KeyStatus(scan).ofTenantShards(item);
+      case BACKUP -> new KeyStatus(scan).ofBackup(item);
+      case EXPORT -> new KeyStatus(scan).ofExport(item);
+      case SECRET -> secrets.ofSecret(item);
+      case COPY -> secrets.ofCopy(item);
+      case TRANSIT_KEY -> new KeyStatus(scan).ofTransitKey(item);
+      case CIPHER -> new KeyStatus(scan).ofCipher(item);
+      case GAP -> gaps.statusOf(item);
+    };
+  }
+
+  /** The form for clients. */
+  IncidentItem describe(Item item, Status status) {
+    Finding finding = item.finding;
+    Item.Decision decision = item.decision().orElse(null);
+    IncidentEvent resolution = decision != null
+        ? scan.names().step(decision.entry())
+        : item.evidence().map(this::describe).orElse(null);
+    String basis = resolution == null
+        ? ""
+        : decision == null
+            ? IncidentItem.EVIDENCE
+            : decision.isAccepted() ? IncidentItem.ACCEPTED : IncidentItem.CONFIRMED;
+    State state = resolution != null ? State.RESOLVED : status.state();
+    List<String> commands = switch (state) {
+      case RESOLVED -> List.of();
+      case REPLACED -> List.of("spike incident resolve " + scan.idInCommands() + " --replaced --reason REASON");
+      case EXPOSED, UNKNOWN -> status.commands().isEmpty() ? List.of(scan.resolveCommand(item)) : status.commands();
+    };
+    long origin = finding.origins().size() == 1 ? finding.origins().first() : Finding.DIRECT;
+    return new IncidentItem(Item.formatId(finding.id()), item.kind().label(), status.name(), state,
+        // The advice after the first semicolon is outdated once it is resolved.
+        resolution == null ? status.detail() : status.detail().split(";", 2)[0], commands,
+        origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
+        finding.actor(), finding.count(), instant(finding.first()), instant(finding.last()), status.version(),
+        status.keys(), basis, resolution);
+  }
+
+  private IncidentEvent describe(Evidence evidence) {
+    EntryNames names = scan.names();
+    if (evidence.entry() == 0 || !names.hasKeys(names.header(evidence.entry()).tenant())) {
+      return new IncidentEvent("", "", Clocks.instant(evidence.time()), evidence.text(), null);
+    }
+    IncidentEvent entry = names.event(evidence.entry());
+    return new IncidentEvent(entry.actor(), entry.login(), entry.time(), evidence.text(), entry.position());
+  }
+
+  private static @Nullable Instant instant(long nanos) {
+    return nanos == 0 ? null : Clocks.instant(nanos);
+  }
+}

@@ -1,0 +1,95 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.IncidentItem.State;
+import io.spike.nexus.access.Operation;
+import io.spike.store.StoredTransitKeys;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.transit.TransitKey;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Describes the keys, backups and plaintext that the subject took. The cluster cannot take them back, so each needs a decision. */
+record KeyStatus(ScanContext scan) {
+
+  private static final String FORGERY = "; with a backup or disk, the root key reveals all secrets of that time and forges"
+      + " tokens, which only a move to a new cluster ends";
+
+  Status ofRootKey(Item item) {
+    String detail = "it held the root key or a recovery shard";
+    Cluster cluster = scan.store().state().requireCluster();
+    boolean isRotated = cluster.validRootEpochs().stream()
+        .allMatch(epoch -> scan.names().timeOf(epoch.startSequence()) > item.finding.last());
+    return isRotated
+        ? Status.of(State.UNKNOWN, "root key",
+            detail + ", which is rotated; confirm that it never got an earlier backup or disk" + FORGERY,
+            List.of(scan.resolveCommand(item)))
+        : Status.exposed("root key", detail + FORGERY, "spike operator rotate root",
+            "spike operator recover --dir DIRECTORY");
+  }
+
+  Status ofBackup(Item item) {
+    return Status.exposed("backup",
+        "it had a backup; confirm that it cannot get enough recovery shards of that time" + FORGERY,
+        scan.resolveCommand(item));
+  }
+
+  Status ofTenantShards(Item item) {
+    String tenant = scan.names().tenantName(item.finding.tenant());
+    Tenant record = Objects.requireNonNull(scan.store().state().tenants().get(item.finding.tenant()));
+    String detail = "it held shards of this tenant's key";
+    return record.hasTenantHeldKey()
+        && scan.names().timeOf(record.lifecycle().heldKeyShares().switchSequence()) <= item.finding.last()
+            ? Status.exposed(tenant, detail + "; have the tenant's pilot create new ones",
+                "spike tenant hold-key " + tenant)
+            : Status.of(State.REPLACED, tenant, detail + ", which now open only earlier backups and disks", List.of());
+  }
+
+  /** Resolved with the last of the items that it led to. */
+  Status ofExport(Item item) {
+    String name = "tenants/" + scan.names().tenantName(item.finding.tenant()) + "/";
+    String detail = "it exported this tenant, with its secrets and transit keys";
+    return scan.incident().items(Kind.SECRET, Kind.TRANSIT_KEY).stream()
+        .allMatch(each -> each.isResolved() || !each.finding.origins().contains(item.finding.id()))
+            ? Status.resolved(name, detail, scan.evidence("all that the export contained is resolved", 0))
+            : Status.exposed(name, detail + "; resolve the items of those",
+                "spike incident get " + scan.idInCommands());
+  }
+
+  Status ofTransitKey(Item item) {
+    int tenant = item.finding.tenant();
+    String key = RecordKind.TRANSIT_KEY.keyOf(scan.names().descriptor(item.finding.entries().first()).path())
+        .orElseThrow();
+    String name = (tenant == 0 ? "" : scan.names().tenantName(tenant) + "/") + "transit/keys/" + key;
+    Set<String> operations = item.finding.operations();
+    if (!operations.contains(Operation.TENANT_EXPORT.auditName())
+        && !operations.contains(Operation.TENANT_IMPORT.auditName())) {
+      return Status.exposed(name, "it used this key (" + uses(item) + "); replace the credentials and data keys that it"
+          + " may have seen in plaintext, then confirm", scan.resolveCommand(item));
+    }
+    String detail = "it has this key from a tenant export";
+    try (StoredTransitKeys.Slot slot = new StoredTransitKeys(scan.store().metadata()).find(tenant, key)) {
+      TransitKey current = slot.key();
+      return current != null && current.created(current.latestVersion()) <= item.finding.last()
+          ? Status.exposed(name, detail, "vault write -f " + name + "/rotate")
+          : Status.of(State.UNKNOWN, name,
+              detail + ", and can decrypt the ciphertexts of its old versions; rewrap them, then confirm",
+              List.of(scan.resolveCommand(item)));
+    }
+  }
+
+  Status ofCipher(Item item) {
+    return Status.exposed("cipher of " + scan.names().describeTenant(item.finding.tenant()), "it used the cipher ("
+        + uses(item) + "); replace the credentials that it may have seen in plaintext, then confirm",
+        scan.resolveCommand(item));
+  }
+
+  private static String uses(Item item) {
+    return item.finding.operations().stream().map(name -> name.substring(name.indexOf(' ') + 1))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,136 @@
+package io.spike.nexus.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.EscapedIds;
+import io.spike.api.Incident;
+import io.spike.api.IncidentEvent;
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentReport;
+import io.spike.api.wire.Codecs;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a report as one HTML page without scripts or external content. The signature covers all that a reader sees. */
+final class ReportPage {
+
+  private static final String HEAD = """
+      <!DOCTYPE html><!-- %s -->
+      <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+      <title>Incident %s</title>
+      <style>
+      body { font: 15px/1.45 system-ui, sans-serif; margin: 2rem auto; max-width: 72rem; padding: 0 1rem; color: #1b1f24 }
+      table { border-collapse: collapse; width: 100%% } tr { break-inside: avoid }
+      th, td { border-bottom: 1px solid #d0d7de; padding: .4rem .6rem; text-align: left; vertical-align: top }
+      td, code { overflow-wrap: anywhere } small { color: #57606a } .open { color: #b42318; font-weight: 600 }
+      </style></head><body>
+      """;
+
+  private static final String TRUST = """
+      <h2>What this page proves</h2>
+      <p>Check it with <code>spike audit verify FILE --log-key @log.key</code>, and a key that you got from
+      <code>spike audit key</code> yourself. This page names the key <code>%s</code>. Any change to the file fails the check.</p>
+      <p><b>Proved:</b> the opening, each person's decision and the closing are in the cluster's signed log, with their authors,
+      times and reasons.</p>
+      <p><b>The cluster's statement:</b> the subject, the items and their states, that the list is complete, which items a decision
+      covers, and the evidence. The cluster signed these at %s, for its state at position %s. Proving them would disclose other
+      people's activity.</p>
+      <p><b>A person's word:</b> whatever is marked as confirmed or accepted. The cluster has not checked it.</p>
+      """;
+
+  private final StringBuilder html = new StringBuilder();
+
+  private ReportPage() {}
+
+  static String render(IncidentReport report, Incident incident, String logKey) {
+    ReportPage page = new ReportPage();
+    page.html.append(HEAD.formatted(IncidentReport.FORMAT, escape(incident.id())));
+    page.writeSummary(incident);
+    report.notes().forEach(note -> page.html.append("<p><b>Note:</b> ").append(escape(note)).append(".</p>\n"));
+    page.writeItems(report.items());
+    page.html.append(TRUST.formatted(escape(logKey), time(report.created()), report.scanned()));
+    // No text in the data can end its element or its line.
+    String data = new String(Codecs.of(IncidentReport.class).encode(report), UTF_8).replace("<", "\\u003c");
+    return page.html + IncidentReport.DATA_START + data + IncidentReport.DATA_END + "\n</body></html>\n";
+  }
+
+  private void writeSummary(Incident incident) {
+    html.append("<h1>Incident ").append(escape(incident.id())).append(": ")
+        .append(escape(EscapedIds.toReadable(incident.subject()))).append("</h1>\n<table>\n");
+    writeField("State", incident.isOpen()
+        ? "<span class=\"open\">Open</span>: " + incident.exposed() + " exposed, " + incident.replaced() + " replaced, "
+            + incident.unknown() + " unknown and " + incident.resolved() + " resolved"
+        : "Closed, with " + incident.resolved() + " resolved");
+    Instant since = incident.since();
+    Instant until = incident.until();
+    writeField("Period", "From " + (since == null ? "the beginning" : time(since)) + " to "
+        + (until != null
+            ? time(until)
+            : incident.subjectType().equals("path") ? "the opening" : "the end of its access"));
+    writeField("Opened", describe(incident.opened()));
+    if (!incident.isOpen()) {
+      writeField("Closed", describe(incident.closed()));
+    }
+    html.append("</table>\n");
+  }
+
+  private void writeField(String name, String valueHtml) {
+    html.append("<tr><th scope=\"row\">").append(name).append("</th><td>").append(valueHtml).append("</td></tr>\n");
+  }
+
+  private void writeItems(List<IncidentItem> items) {
+    html.append("<h2>What was exposed</h2>\n<table>\n<tr><th>Item</th><th>What happened</th><th>State</th>")
+        .append("<th>Resolved by</th></tr>\n");
+    for (IncidentItem item : items) {
+      Instant last = item.last();
+      html.append("<tr><td>").append(escape(item.name())).append("<br><small>").append(escape(item.kind())).append(' ')
+          .append(item.id()).append("</small></td><td>").append(escape(item.detail())).append("<br><small>")
+          .append(last == null || item.count() == 0 ? "" : "last at " + time(last))
+          .append(item.via().isEmpty() ? "" : " through item " + item.via()).append("</small></td><td>")
+          .append(state(item)).append("</td><td>").append(describe(item.resolution())).append("</td></tr>\n");
+    }
+    html.append("</table>\n");
+  }
+
+  private static String state(IncidentItem item) {
+    return switch (item.basis()) {
+      case IncidentItem.EVIDENCE -> "Evidence";
+      case IncidentItem.CONFIRMED -> "Confirmed";
+      case IncidentItem.ACCEPTED -> "<span class=\"open\">Accepted while still exposed</span>";
+      default -> "<span class=\"open\">Not resolved: " + item.state().wire() + "</span>";
+    };
+  }
+
+  private static String describe(@Nullable IncidentEvent event) {
+    if (event == null) {
+      return "";
+    }
+    String who = event.actor().isEmpty()
+        ? "the cluster"
+        : event.login().isEmpty() ? EscapedIds.toReadable(event.actor()) : event.login();
+    return escape(event.reason()) + "<br><small>" + escape(who) + ", " + time(event.time())
+        + (event.position() == null ? "" : ", position " + event.position()) + "</small>";
+  }
+
+  private static String time(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /** Control and formatting characters could reorder or hide text. */
+  private static String escape(String text) {
+    StringBuilder out = new StringBuilder();
+    text.codePoints().forEach(c -> {
+      if (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT) {
+        out.append("\\u%04x".formatted(c));
+      } else if ("<>&\"'".indexOf(c) >= 0) {
+        out.append("&#").append(c).append(';');
+      } else {
+        out.appendCodePoint(c);
+      }
+    });
+    return out.toString();
+  }
+}

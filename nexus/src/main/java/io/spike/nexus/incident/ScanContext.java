@@ -1,0 +1,93 @@
+package io.spike.nexus.incident;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.inspect.exposure.ExposedValues;
+import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.token.Tokens;
+import io.spike.store.EventStore;
+import io.spike.store.incident.IncidentChange.Evidence;
+import io.spike.store.incident.IncidentChange.Opening;
+import io.spike.store.incident.IncidentChange.SubjectType;
+import io.spike.store.index.IndexReader;
+import io.spike.store.tenant.TenantPath;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the parts of one scan share. Not thread-safe.
+ *
+ * @param viewer whose authority decides which values are compared, and which copies are shown
+ * @param now one time for the whole scan, in nanoseconds since 1970
+ */
+record ScanContext(Services services, StoredIncident incident, Principal viewer, IndexReader indexReader,
+    ExposedValues values, long now) {
+
+  /** A request is timed by its node's clock, and a change by the leader's. */
+  static final long CLOCK_SKEW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The services that outlive a scan. */
+  record Services(EventStore store, AuditTrail trail, ExposureReports exposure, MetadataReader metadata,
+      IssuerHistory issuers, Tokens tokens, Authorizer authorizer, InstantSource clock) {}
+
+  EventStore store() {
+    return services.store;
+  }
+
+  IssuerHistory issuers() {
+    return services.issuers;
+  }
+
+  EntryNames names() {
+    return new EntryNames(services.store);
+  }
+
+  Opening opening() {
+    return incident.opening;
+  }
+
+  long openedAt() {
+    return incident.steps().isEmpty() ? now : names().timeOf(incident.steps().getFirst());
+  }
+
+  /** The only tenant that can have the subject's records; null for all. */
+  @Nullable
+  Integer recordScope() {
+    Optional<Integer> confining = Optional.of(opening()).filter(opening -> opening.type() == SubjectType.LOGIN)
+        .flatMap(opening -> IssuerScopedName.parse(opening.name())).filter(login -> !login.tenant().isEmpty())
+        .flatMap(login -> store().tenants().number(login.tenant()));
+    return confining.isPresent() ? confining.get() : incident.id.scope();
+  }
+
+  /** Whether the subject is an ID of the incident's tenant. The system tenant records its logins with a certificate. */
+  boolean isAboutOwnId() {
+    return incident.id.scope() != null && opening().type() == SubjectType.SPIFFE_ID
+        && services.authorizer.principal(SpiffeId.parse(opening().name())).tenant().equals(incident.id.tenantName());
+  }
+
+  /** Whether the viewer may see all that an administrator of the incident can, so that its conclusions hold for everyone. */
+  boolean isAuthoritative() {
+    return viewer.isAdministrator() && (viewer.scope().isPresent() || incident.id.scope() == null
+        || !services.authorizer.isClosedToOperators(new TenantPath(incident.id.tenantName(), "-").fullPath()));
+  }
+
+  Evidence evidence(String text, long endedAt) {
+    return new Evidence(text, now, endedAt, 0);
+  }
+
+  /** The command with which a person resolves an item. */
+  String resolveCommand(Item item) {
+    return "spike incident resolve " + idInCommands() + " " + Item.formatId(item.finding.id()) + " --reason REASON";
+  }
+
+  String idInCommands() {
+    return incident.head() == 0 ? "ID" : incident.id.toString();
+  }
+}

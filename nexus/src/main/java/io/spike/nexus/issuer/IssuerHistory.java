@@ -1,0 +1,114 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.nexus.log.LogWriter;
+import io.spike.store.EventStore;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Header;
+import io.spike.store.metadata.StoredSecretId;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads issuers as they were and are, with their accounts and secret IDs, for incidents. Authorizes nothing. Thread-safe. */
+public final class IssuerHistory {
+
+  private final EventStore store;
+  private final IssuerRegistry registry;
+  private final AccountDirectory accounts;
+  private final SecretIdTable secretIds;
+
+  /** The SPIFFE IDs that one version of a role could yield. */
+  public record RoleIds(IssuerHistory history, long entry, long role) {
+    public boolean contains(String id) {
+      TrustedIssuer issuer = history.registry.loadFromEntry(entry);
+      return issuer.findRole(each -> each.id() == role)
+          .filter(binding -> binding.shape(issuer.definition().boundClaims()).contains(id)).isPresent();
+    }
+  }
+
+  /** A valid secret ID of a role of the issuer. */
+  public record FoundSecretId(Issuer issuer, IssuerRole role, StoredSecretId.Details details) {}
+
+  public IssuerHistory(EventStore store, LogWriter writer, IssuerRegistry registry, InstantSource clock) {
+    this.store = store;
+    this.registry = registry;
+    this.accounts = new AccountDirectory(store, writer, registry);
+    this.secretIds = new SecretIdTable(store, writer, registry, clock);
+  }
+
+  /** As an entry left it, which is then its version; empty for 0 and for a deletion. It contains the client secret. */
+  public Optional<Issuer> at(long entry) {
+    return entry != 0 && store.log().requireEntry(entry).header().kind() == EntryKind.ISSUER_WRITTEN
+        ? Optional.of(registry.loadFromEntry(entry).definition())
+        : Optional.empty();
+  }
+
+  /** Empty also if its tenant has no keys. */
+  public Optional<Issuer> current(String tenant, String name) {
+    return registry.findReadable(tenant, name, GroupDirectory.LATEST).map(TrustedIssuer::definition);
+  }
+
+  public List<Issuer> list(int tenant) {
+    return registry.list(tenant);
+  }
+
+  /** The issuer's entries after this version, oldest first. */
+  public List<Long> laterEntries(Issuer version) {
+    Header written = store.log().requireEntry(version.version()).header();
+    List<Long> entries = new ArrayList<>();
+    long at = store.issuers().head(written.tenant(), version.name()).lastSequence();
+    for (; at > written.sequence(); at = store.log().requireEntry(at).header().previousSequence()) {
+      entries.add(at);
+    }
+    return entries.reversed();
+  }
+
+  /** The other subjects of the accounts that have used this one. */
+  public List<String> otherSubjects(Issuer issuer, String subject) {
+    return accounts.otherSubjects(issuer, subject);
+  }
+
+  /** Whether the issuer names people by an address or a user name. */
+  public static boolean hasPersonalSubjects(Issuer issuer) {
+    return AccountDirectory.hasAccounts(issuer);
+  }
+
+  /** How a block of this subject could be evaded; empty if it cannot. */
+  public Optional<String> blockWarning(Issuer issuer, String subject) {
+    return accounts.warningAbout(issuer, List.of(subject));
+  }
+
+  /** The valid secret IDs of a role of the current issuer. */
+  public List<StoredSecretId.Details> secretIds(Issuer issuer, long role) {
+    return appRoles(issuer).filter(each -> each.role().id() == role).flatMap(secretIds::all)
+        .map(StoredSecretId::details).toList();
+  }
+
+  /** Tests texts against the valid secret IDs of these tenants. Not thread-safe. */
+  public Function<String, Optional<FoundSecretId>> secretIdFinder(List<Integer> tenants) {
+    List<AppRole> roles = tenants.stream().flatMap(tenant -> list(tenant).stream()).flatMap(this::appRoles).toList();
+    Map<List<Object>, List<StoredSecretId>> buckets = new HashMap<>();
+    return text -> roles.stream().flatMap(role -> {
+      byte[] hash = role.hash(text);
+      int bucket = StoredSecretId.bucketOf(hash);
+      return buckets
+          .computeIfAbsent(List.of(role.tenant(), role.bucketKey(bucket)), _ -> secretIds.bucket(role, bucket))
+          .stream().filter(each -> each.hasHash(hash))
+          .map(each -> new FoundSecretId(role.issuer().definition(), role.role(), each.details()));
+    }).findFirst();
+  }
+
+  private Stream<AppRole> appRoles(Issuer issuer) {
+    TrustedIssuer trusted = registry.loadFromEntry(issuer.version());
+    int tenant = store.log().requireEntry(issuer.version()).header().tenant();
+    return issuer.roles().stream().filter(_ -> issuer.isAppRole())
+        .map(role -> new AppRole(tenant, trusted, trusted.findRole(role::equals).orElseThrow()));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.incident;
+
+import org.jspecify.annotations.NullMarked;
