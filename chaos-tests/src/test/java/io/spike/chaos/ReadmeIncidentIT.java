@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the README's quick start and incident. The cluster is not shared, because rotation debt covers all secrets. */
+/** Runs the README's quick start and incident. The cluster is not shared, because the incident must be its first. */
 @Tag("nightly")
 class ReadmeIncidentIT {
 
-  /** The columns LAST and GRANT, which differ in every run. */
-  private static final String TIME_OR_POSITION = "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|(?<=  )1\\.\\d+ *";
+  /** They differ in every run. */
+  private static final String ITEM_ID = "(?m)^[0-9a-f]{12}(?=  )";
 
   @Test
   void commandsPrintDocumentedOutput(@TempDir Path home) throws Exception {
     String readme = Files.readString(Spike.root().resolve("README.md"));
     String afterClusterStart = readme.substring(readme.indexOf("In a second shell"));
-    ShellTranscript transcript = ShellTranscript.parse(afterClusterStart.replaceAll(TIME_OR_POSITION, "..."));
+    ShellTranscript transcript = ShellTranscript.parse(afterClusterStart.replaceAll(ITEM_ID, "..."));
     assertThat(transcript.steps()).hasSizeGreaterThan(15);
     try (ProcessCluster _ = ProcessCluster.start(home.resolve(".spike"), "--nodes", "1", "--keepers", "1")) {
       transcript.assertOutputIn(home);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The commands in a page's {@code console} blocks, with the output that the page shows. */
@@ -19,7 +20,7 @@ record ShellTranscript(List<Step> steps) {
   /** Precedes each command's output. */
   private static final String MARK = "\u0001";
 
-  /** A command, which may span lines, and its expected output, in which {@code ...} matches any text in a line. */
+  /** A command, which may span lines, and its expected output. In that, {@code ...} matches any text in a line or, alone, any lines. */
   record Step(String command, String output) {}
 
   static ShellTranscript parse(String page) {
@@ -40,7 +41,8 @@ record ShellTranscript(List<Step> steps) {
     String[] printed = run(home).split(MARK, -1);
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
-      String expected = Pattern.quote(step.output).replace("...", "\\E[^\\n]*\\Q");
+      String expected = "\\Q" + step.output.replaceAll("(?m)^\\.\\.\\.$", Matcher.quoteReplacement("\\E(?s:.*)\\Q"))
+          .replace("...", "\\E[^\\n]*\\Q") + "\\E";
       assertThat(i + 1 < printed.length ? printed[i + 1] : "nothing: the shell has ended").as(step.command)
           .matches(expected);
     }

@@ -75,7 +75,8 @@ record GrantStatus(ScanContext scan) {
     // The policy commands act on the caller's own tenant.
     String author = tenant == 0 || scan.viewer().scope().isPresent() ? "" : ", as the tenant's pilot";
     return Status.exposed(name, detail + " for " + current.text().spiffeIdPattern() + "; delete it" + author
-        + ", or resolve the item if it is legitimate", "spike policy delete " + ShellWord.of(policy));
+        + ", or resolve the item if it is legitimate; what others read through it is not listed here, but by"
+        + " 'spike audit query --policy " + ShellWord.of(policy) + "'", "spike policy delete " + ShellWord.of(policy));
   }
 
   private static String advice(String followed) {
