@@ -272,6 +272,30 @@ tests:
             exp_annotations:
               summary: "Tenant acme has 2 expired secrets"
               description: "Reads of them are rejected. Run 'spike secret list --expires-within 7d' to find them, then renew or delete them."
+  - name: debt and open incidents alert across a change of leader
+    interval: 5m
+    input_series:
+      - {series: 'spike_rotation_debt_secrets{instance="a", tenant="acme"}', values: '3x5 stale'}
+      - {series: 'spike_rotation_debt_secrets{instance="b", tenant="acme"}', values: '_x7 3x20'}
+      - {series: 'spike_rotation_debt_secrets{instance="b", tenant="quick"}', values: '1x5 0x20'}
+      - {series: 'spike_incidents_open{instance="a", tenant="acme"}', values: '1x5 stale'}
+      - {series: 'spike_incidents_open{instance="b", tenant="acme"}', values: '_x7 1x300'}
+      - {series: 'spike_incidents_open{instance="b", tenant="quick"}', values: '1x100 0x200'}
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: SpikeRotationDebt
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: acme}
+            exp_annotations:
+              summary: "Tenant acme has 3 secrets that someone knows who should not"
+              description: "Run 'spike audit rotation-debt' to list them, and replace them."
+      - eval_time: 24h5m
+        alertname: SpikeIncidentOpen
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: acme}
+            exp_annotations:
+              summary: "Tenant acme has had open incidents for a day"
+              description: "Run 'spike incident list', and 'spike incident get' for what is left to do."
   - name: a healthy cluster does not hide the outage of another
     interval: 30s
     input_series:

@@ -220,6 +220,21 @@ groups:
         annotations:
           summary: "Tenant {{ $labels.tenant }} has {{ $value }} expired secrets"
           description: "Reads of them are rejected. Run 'spike secret list --expires-within 7d' to find them, then renew or delete them."
+      - alert: SpikeRotationDebt
+        # A new leader reports nothing until its first scan, which must not restart the wait.
+        expr: max by (cluster, namespace, tenant) (max_over_time(spike_rotation_debt_secrets[15m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Tenant {{ $labels.tenant }} has {{ $value }} secrets that someone knows who should not"
+          description: "Run 'spike audit rotation-debt' to list them, and replace them."
+      - alert: SpikeIncidentOpen
+        expr: max by (cluster, namespace, tenant) (max_over_time(spike_incidents_open[15m])) > 0
+        for: 24h
+        labels: {severity: warning}
+        annotations:
+          summary: "Tenant {{ $labels.tenant }} has had open incidents for a day"
+          description: "Run 'spike incident list', and 'spike incident get' for what is left to do."
       - alert: SpikeBackupOld
         expr: time() - max by (cluster, namespace) (spike_backup_proven_time_seconds) > 2 * 86400
         for: 10m
