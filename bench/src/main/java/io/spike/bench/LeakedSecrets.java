@@ -1,0 +1,114 @@
+package io.spike.bench;
+
+import io.spike.api.IncidentRequest;
+import io.spike.api.IncidentResponse;
+import io.spike.api.OpenIncidentRequest;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.SecretUsesRequest;
+import io.spike.api.SecretValues;
+import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.context.DevFile;
+import io.spike.client.SpikeClient;
+import io.spike.dev.ControlClient;
+import io.spike.dev.DevException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+
+/** Many secrets in one cluster, of which an identity that has lost access knows some. For one thread. */
+final class LeakedSecrets implements AutoCloseable {
+
+  private static final int THREADS = 64;
+  private static final int EXPOSED_ONE_IN = 100;
+  private static final String LEAVER = "spiffe://spike.ist/workload/leaver";
+
+  /** A retry on another node would be measured too. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private final Cluster cluster;
+  private final SpikeClient client;
+  private final int secrets;
+  private long scratchVersion;
+  private int incidents;
+
+  LeakedSecrets(Cluster cluster, int secrets) {
+    this.cluster = cluster;
+    this.client = SpikeClient.open(cluster.settings().withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
+    this.secrets = secrets;
+  }
+
+  void write() throws BenchException, InterruptedException {
+    forEachSecret(1, number -> put(path(number), number));
+    client.putPolicy(new PutPolicyRequest("leaver", "^" + LEAVER.replace(".", "\\.") + "$", "^apps/.*$", List.of("read"),
+        OptionalLong.empty()));
+    DevFile dev = cluster.devFile().orElseThrow();
+    try (ControlClient control = ControlClient.connect(dev);
+        Cluster asLeaver = RunningCluster.ofDev(dev, dev.addresses(),
+            control.request("as", LEAVER).getFirst().getFirst());
+        SpikeClient leaver = SpikeClient.open(asLeaver.settings())) {
+      forEachSecret(EXPOSED_ONE_IN, number -> {
+        try (SecretValues _ = leaver.get(path(number))) {
+          put("copies/" + number, number);
+        }
+      });
+    } catch (IOException | DevException e) {
+      throw new BenchException("cannot get an identity from 'spike dev': " + e.getMessage(), e);
+    }
+    client.deletePolicy("leaver", OptionalLong.empty());
+  }
+
+  /** Destroying a value discards what the nodes have cached about all values. */
+  void discardCaches() {
+    put("scratch", -1);
+    client.destroy("scratch", List.of(++scratchVersion));
+  }
+
+  /** Returns the number of rows. */
+  int listDebt(boolean copies) {
+    return client.audit().onGap(_ -> {}).uses(new SecretUsesRequest("", "", null, null, "").withCopies(copies)).size();
+  }
+
+  /** Returns the number of items, once they are stored. */
+  int openIncident() {
+    // Another period makes it another incident.
+    String id = client.call(IncidentEndpoints.OPEN_INCIDENT,
+        new OpenIncidentRequest(LEAVER, "", Instant.EPOCH.plusSeconds(++incidents), null, "", "")).id();
+    IncidentResponse scan = IncidentResponse.pending("");
+    do {
+      scan = client.call(IncidentEndpoints.GET_INCIDENT, new IncidentRequest(id, "", scan.next()));
+    } while (!scan.next().isEmpty());
+    return scan.items().size();
+  }
+
+  private void forEachSecret(int step, IntConsumer action) throws BenchException, InterruptedException {
+    AtomicInteger next = new AtomicInteger();
+    Tasks.runConcurrently(Collections.nCopies(THREADS, () -> {
+      for (int number; (number = next.getAndAdd(step)) < secrets;) {
+        action.accept(number);
+      }
+      return "";
+    }));
+  }
+
+  private static String path(int number) {
+    return "apps/" + number;
+  }
+
+  private void put(String path, int number) {
+    try (SecretValues values = SecretValues
+        .of(Map.of("password", "password-" + number, "port", number % 2 == 0 ? "5432" : "port-" + number))) {
+      client.put(path, values);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
