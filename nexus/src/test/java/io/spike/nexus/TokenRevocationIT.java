@@ -135,10 +135,13 @@ class TokenRevocationIT {
     RawHttps parent = tenant.holder(tenant.logIn("svid"));
     Callable<String> newestChild = () -> {
       String child = "";
-      for (Response response; (response = parent.post("/v1/auth/token/create", "")).status() == 200;) {
+      while (true) {
+        Response response = parent.post("/v1/auth/token/create", "");
+        if (response.status() != 200) {
+          return child;
+        }
         child = text(response, "auth", "client_token");
       }
-      return child;
     };
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<String>> children = Collections.nCopies(8, newestChild).stream().map(threads::submit).toList();
@@ -189,7 +192,7 @@ class TokenRevocationIT {
             .replace("\"roles\"", "'subjectClaim':'email','roles'"));
     List<RawHttps> holders = new ArrayList<>();
     for (String login : List.of("a u1 old@x", "a u1 Ann@x", "b u1 ann@x", "a u2 bob@x")) {
-      String[] words = login.split(" ");
+      String[] words = login.split(" ", -1);
       holders.add(cluster.tokenClient(1, TestIssuer.token(cluster.tokenClient(0, ""), "", "cutoff-sso", words[0],
           provider.sign(TestIssuer.claims(words[1]).claim("email", words[2])))));
     }
