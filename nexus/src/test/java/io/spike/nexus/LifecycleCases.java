@@ -124,6 +124,14 @@ final class LifecycleCases {
         t.keep("Dan's", t.logIn("pilot", "dan", "dan@x", 0), "token");
         t.pilot().ok(AuthEndpoints.REVOKE_TOKENS.target(), "{'tenant':'life','issuer':'sso','subject':'dan@x'}");
       }, t -> isRevoked(t, "Dan's"), Suspended.IN_EFFECT, "", "");
+      case RecordKind.LoginRoles _ -> new Expectation(t -> {
+        t.superuser().ok(Routes.ISSUERS, t.provider().definition("life", "teams",
+            "{'name':'default','spiffeId':'/tenant/life/all/{sub}'},{'name':'sre','spiffeId':'/tenant/life/sre/{sub}',"
+                + "'boundClaims':{'groups':['sre']}}"));
+        t.logInAt("teams", "sre", "sam", "sam@x", 0, "sre");
+        t.logInAt("teams", "default", "sam", "sam@x", 1);
+      }, t -> says(t.logInAt("teams", "sre", "sam", "sam@x", 0, "sre"), "a newer JWT"), Suspended.IN_EFFECT,
+          "login-roles", "login roles");
       case RecordKind.SecretIds _ -> new Expectation(t -> {
         t.write("sys/auth/approle", "{'type':'approle'}");
         t.write("auth/approle/role/web", "{'role_id':'web'}");

@@ -67,7 +67,12 @@ record LifecycleTenant(TestCluster cluster, TestIssuer provider, Instant start, 
 
   /** With a JWT from {@code second} seconds after the start. */
   Response logIn(String role, String account, String address, int second, String... groups) throws Exception {
-    return TestIssuer.login(cluster.tokenClient(0, ""), NAME, "sso", role, provider.sign(TestIssuer.claims(account)
+    return logInAt("sso", role, account, address, second, groups);
+  }
+
+  Response logInAt(String issuer, String role, String account, String address, int second, String... groups)
+      throws Exception {
+    return TestIssuer.login(cluster.tokenClient(0, ""), NAME, issuer, role, provider.sign(TestIssuer.claims(account)
         .claim("email", address).claim("groups", List.of(groups)).issueTime(Date.from(start.plusSeconds(second)))));
   }
 

@@ -100,7 +100,8 @@ public final class AuditDiff extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Difference difference) {
-    boolean hasState = List.of("secret", "policy", "issuer", "transit-key", "mount", "groups", "secret-id")
+    boolean hasState = List
+        .of("secret", "policy", "issuer", "transit-key", "mount", "groups", "login-roles", "secret-id")
         .contains(difference.subject());
     String sign = difference.kinds().contains("TenantCreated")
         ? "+"

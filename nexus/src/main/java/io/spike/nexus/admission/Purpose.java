@@ -5,6 +5,7 @@ import io.spike.nexus.log.WriteGate;
 import io.spike.store.EventStore;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Mutation;
@@ -69,9 +70,10 @@ enum Purpose {
               ? REMOVAL
               : SESSION;
       case TENANT_SEAL -> REVOCATION;
-      case LOGIN -> write.mutations().stream().anyMatch(each -> dropsGroup(store, write.authorized().tenant(), each))
-          ? SESSION_END
-          : SESSION;
+      case LOGIN -> write.mutations().stream().anyMatch(each -> dropsGroup(store, write.authorized().tenant(), each)
+          || dropsRole(store, write.authorized().tenant(), each))
+              ? SESSION_END
+              : SESSION;
       case ROTATION_REPORT -> ROTATION;
       case TENANT_SHARD -> SESSION;
       case TOKEN_CHANGE ->
@@ -96,6 +98,14 @@ enum Purpose {
         .flatMap(key -> store.metadata().read(tenant, RecordKind.GROUPS, key).value()).orElse(List.of()).stream()
         .anyMatch(old -> RecordKind.GROUPS.decode(mutation.content()).stream()
             .anyMatch(next -> next.issuer().equals(old.issuer()) && !next.groups().containsAll(old.groups())));
+  }
+
+  private static boolean dropsRole(EventStore store, int tenant, Mutation mutation) {
+    return RecordKind.LOGIN_ROLES.keyOf(mutation.path())
+        .map(key -> RoleStatus
+            .lostRoles(store.metadata().read(tenant, RecordKind.LOGIN_ROLES, key).value().orElse(List.of())))
+        .filter(old -> !old.containsAll(RoleStatus.lostRoles(RecordKind.LOGIN_ROLES.decode(mutation.content()))))
+        .isPresent();
   }
 
   /** Metadata is removed only if it exists, but the log accepts any deletion of versions. */

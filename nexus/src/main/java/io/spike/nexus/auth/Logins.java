@@ -15,6 +15,7 @@ import io.spike.nexus.issuer.InvalidJwtException;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.ProviderTrust;
+import io.spike.nexus.issuer.RoleDirectory;
 import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.LogReader;
@@ -29,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups
- * or a new address, or to count the use of a secret ID. Thread-safe.
+ * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups,
+ * a new address or a change of its roles, or to count the use of a secret ID. Thread-safe.
  */
 public final class Logins {
 
@@ -45,6 +46,7 @@ public final class Logins {
   private final Tokens tokens;
   private final GroupDirectory groups;
   private final AccountDirectory accounts;
+  private final RoleDirectory roles;
   private final SecretIds secretIds;
   private final LogReader reader;
   private final InstantSource clock;
@@ -61,13 +63,13 @@ public final class Logins {
       TrustedIssuer.@Nullable Identity identity, SecretIds.@Nullable Accepted secretId) {}
 
   public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, AccountDirectory accounts,
-      SecretIds secretIds, LogReader reader,
-      InstantSource clock) {
+      RoleDirectory roles, SecretIds secretIds, LogReader reader, InstantSource clock) {
     this.secretIds = secretIds;
     this.issuers = issuers;
     this.tokens = tokens;
     this.groups = groups;
     this.accounts = accounts;
+    this.roles = roles;
     this.reader = reader;
     this.clock = clock;
     this.budget = new RejectedLoginAuditLimiter(clock);
@@ -111,6 +113,7 @@ public final class Logins {
       TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(), role.isEmpty() ? IssuerRole.DEFAULT : role,
           clock.instant());
       accounts.requireAdmitted(issuer, identity);
+      roles.requireAdmitted(issuer, identity);
       return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
@@ -171,9 +174,7 @@ public final class Logins {
     issuers.requireNewTokenAllowed(login.credential());
     // Before the secret ID is checked again, so that no login slips between its revocation and that of the tokens.
     TokenCutoff cutoff = tokens.currentCutoff(login.credential());
-    if (login.identity() != null) {
-      record(call, login.identity());
-    }
+    TokenCutoff roleCutoff = login.identity() == null ? TokenCutoff.NONE : record(call, login.identity());
     if (login.secretId() != null && !secretIds.consumeUse(call, login.secretId())) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + SecretIds.INVALID);
     }
@@ -181,18 +182,20 @@ public final class Logins {
     Tokens.Lifetime lifetime = new Tokens.Lifetime(
         role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),
         TimeUnit.SECONDS.toNanos(role.ttlSeconds()), TimeUnit.SECONDS.toNanos(role.maxTtlSeconds()));
-    return tokens.issue(login.credential(), lifetime, Token.UNLIMITED, cutoff);
+    return tokens.issue(login.credential(), lifetime, Token.UNLIMITED, new Token.Cutoffs(cutoff, roleCutoff));
   }
 
-  private void record(Call call, TrustedIssuer.Identity identity) throws Exception {
+  /** Returns the cutoff for the token's role. */
+  private TokenCutoff record(Call call, TrustedIssuer.Identity identity) throws Exception {
     try {
       accounts.record(call, identity);
+      if (identity.groups() != null && !groups.record(call, identity.groups())) {
+        throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
+            REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+      }
+      return roles.record(call, identity);
     } catch (InvalidJwtException e) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + e.getMessage());
-    }
-    if (identity.groups() != null && !groups.record(call, identity.groups())) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
-          REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
     }
   }
 }

@@ -17,6 +17,7 @@ import io.spike.nexus.issuer.IssuerRules;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.OidcCodeFlow;
+import io.spike.nexus.issuer.RoleDirectory;
 import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
@@ -53,10 +54,11 @@ public final class AuthFeature {
         node.clock());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
-    callers = new KnownCallers(registry, groups, node.config().roles(), node.clock());
+    RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock());
+    callers = new KnownCallers(registry, groups, roles, node.config().roles(), node.clock());
     secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
     logins = new Logins(registry, tokens, groups, new AccountDirectory(node.store(), node.writer(), registry),
-        secretIds, node.reader(), node.clock());
+        roles, secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
     lite = node.config().isLite();

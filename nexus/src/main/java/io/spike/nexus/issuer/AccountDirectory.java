@@ -21,6 +21,7 @@ import io.spike.store.metadata.StoredRecord;
 import io.spike.store.proposal.Mutation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class AccountDirectory {
 
-  private static final Set<String> PERSONAL_CLAIMS = Set.of("email", "preferred_username", "upn", "unique_name",
+  static final Set<String> PERSONAL_CLAIMS = Set.of("email", "preferred_username", "upn", "unique_name",
       "nickname");
   /** Except for periodic tokens. */
   private static final Duration MAX_TOKEN_AGE = Duration.ofDays(1);
@@ -63,7 +64,7 @@ public final class AccountDirectory {
   }
 
   /** Only where {@code sub} is a person: the jobs of many people can share one at a CI service. */
-  private static boolean hasAccounts(Issuer issuer) {
+  static boolean hasAccounts(Issuer issuer) {
     String claim = IssuerNames.subjectClaimName(issuer);
     return PERSONAL_CLAIMS.contains(claim) || (!claim.equals("sub") && !issuer.clientId().isEmpty());
   }
@@ -122,7 +123,7 @@ public final class AccountDirectory {
     });
   }
 
-  private TrustedIssuer currentIssuer(Credential caller, TrustedIssuer.Identity login)
+  TrustedIssuer currentIssuer(Credential caller, TrustedIssuer.Identity login)
       throws InvalidJwtException, TenantClosedException {
     return issuers.find(caller.tenant(), Objects.requireNonNull(caller.login()).issuer())
         .filter(issuer -> issuer.role(login.role().id(), login.id()).isPresent())
@@ -149,6 +150,17 @@ public final class AccountDirectory {
         ? List.of()
         : accountsOf(issuer, subject).names.stream().flatMap(account -> subjectsOf(issuer, account).names.stream())
             .filter(other -> !other.equalsIgnoreCase(subject)).distinct().toList();
+  }
+
+  /** The other subjects that this login's account has used, each with whether another account has taken it since. */
+  Map<String, Boolean> earlierSubjects(Issuer issuer, TrustedIssuer.Identity login) {
+    return !hasAccounts(issuer) || login.account().isEmpty()
+        ? Map.of()
+        : subjectsOf(issuer, login.account()).names.stream().filter(other -> !other.equalsIgnoreCase(login.subject()))
+            .collect(Collectors.toMap(other -> other, other -> {
+              List<String> owners = accountsOf(issuer, other).names;
+              return !owners.isEmpty() && !owners.getLast().equals(login.account());
+            }));
   }
 
   /** A warning if someone could evade the block of one of these subjects by changing it. */

@@ -2,8 +2,6 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.IssuerRole;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Date;
 import java.util.List;
 
 /**
@@ -19,8 +17,7 @@ public record ClaimedGroups(List<String> names, Instant issuedAt) {
   static ClaimedGroups read(JwtClaims claims, IssuerRole role, Instant now) throws InvalidJwtException {
     String selector = role.groupsClaim();
     Object value = claims.select(selector);
-    if (value == null && (claims.select("/_claim_names/" + JwtClaims.claimName(selector)) != null
-        || claims.select("hasgroups") != null)) {
+    if (value == null && claims.isOmittedForLength(selector)) {
       throw new InvalidJwtException("the provider left claim '" + selector + "' out because it is too long; make it"
           + " send only the groups that are assigned to this application");
     }
@@ -34,11 +31,8 @@ public record ClaimedGroups(List<String> names, Instant issuedAt) {
           + IssuerNames.CLAIMED_NAME_RULE
           + "; an administrator can select fewer with 'spike auth role update --groups-filter'");
     }
-    if (!(claims.select("iat") instanceof Date issued)) {
-      throw new InvalidJwtException("claim 'iat' is missing, and a role with groups needs it to find the newest JWT");
-    }
     return new ClaimedGroups(values.stream().map(String.class::cast).distinct().sorted().toList(),
-        (issued.toInstant().isAfter(now.plus(JwtVerifier.CLOCK_SKEW)) ? now : issued.toInstant())
-            .truncatedTo(ChronoUnit.SECONDS));
+        claims.issuedAt(now).orElseThrow(() -> new InvalidJwtException(
+            "claim 'iat' is missing, and a role with groups needs it to find the newest JWT")));
   }
 }

@@ -28,6 +28,7 @@ public final class CredentialFinder {
   private final KnownCallers callers;
   private final IssuerRegistry issuers;
   private final GroupDirectory directory;
+  private final RoleDirectory roleDirectory;
   private final long upTo;
   private final Map<String, List<TrustedIssuer>> issuersByTenant = new HashMap<>();
 
@@ -52,10 +53,12 @@ public final class CredentialFinder {
   /** A role, the IDs that it can yield, and an example of them. */
   public record RoleIds(LoginRole role, IdShape ids, SpiffeId example) {}
 
-  CredentialFinder(KnownCallers callers, IssuerRegistry issuers, GroupDirectory directory, long upTo) {
+  CredentialFinder(KnownCallers callers, IssuerRegistry issuers, GroupDirectory directory, RoleDirectory roleDirectory,
+      long upTo) {
     this.callers = callers;
     this.issuers = issuers;
     this.directory = directory;
+    this.roleDirectory = roleDirectory;
     this.upTo = upTo;
   }
 
@@ -113,13 +116,20 @@ public final class CredentialFinder {
         .filter(each -> each.definition().name().equals(login.issuer())).findFirst().orElse(null);
     List<LoginRole> roles = issuer == null
         ? List.of()
-        : issuer.rolesAdmitting(id, login.name()).stream().map(role -> new LoginRole(issuer.definition(), role))
+        : issuer.rolesAdmitting(id, login.name()).stream()
+            .filter(role -> !issuer.isLostByOwner(role, id, login.name(),
+                subject -> roleDirectory.lostRoles(new IssuerScopedName(login.tenant(), login.issuer(), subject),
+                    upTo)))
+            .map(role -> new LoginRole(issuer.definition(), role))
             .toList();
     return new Option(callers.ofRecord(id, login.toString(), upTo).principal(), login.qualifiedIssuer(),
         !login.name().isEmpty(), roles, roles.isEmpty() ? rejection(id, login, issuer) : "");
   }
 
   private String rejection(SpiffeId id, IssuerScopedName login, @Nullable TrustedIssuer issuer) {
+    if (issuer != null && !issuer.rolesAdmitting(id, login.name()).isEmpty()) {
+      return "the login lacks the group that its role binds";
+    }
     if (issuer != null) {
       return issuer.canYield(id) ? "the login is blocked" : "no role of the login's issuer yields this ID";
     }

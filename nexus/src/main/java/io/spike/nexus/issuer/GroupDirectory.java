@@ -71,6 +71,13 @@ public final class GroupDirectory {
         .orElse(List.of());
   }
 
+  /** When the newest JWT with which this ID logged in at the issuer was issued. */
+  Optional<Instant> newestLogin(SpiffeId id, int tenant, String issuer) {
+    return store.metadata().read(tenant, RecordKind.NEWEST_LOGIN, GroupMembership.key(id.toString())).value()
+        .orElse(List.of()).stream().filter(each -> each.issuer().equals(issuer)).map(GroupMembership::confirmedAt)
+        .findFirst();
+  }
+
   /**
    * Records the groups of the login that {@code call} is performing. This node must have caught up.
    *

@@ -1,11 +1,15 @@
 package io.spike.nexus.issuer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.api.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.store.policy.IdShape;
+import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -125,12 +129,33 @@ final class IdentityTemplate {
 
   /** Whether {@code id}, which has this template's shape, was built from this value of the claim, ignoring case. */
   boolean isBuiltFrom(SpiffeId id, String claim, String value) {
-    String[] rest = id.path().substring(prefix.path().length()).split("/", -1);
+    String[] rest = remainingSegmentsOf(id);
     return distinguishes(claim) && IntStream.range(0, remainingSegments.size()).allMatch(i -> {
       Segment segment = remainingSegments.get(i);
       return segment.filter == null || !JwtClaims.claimName(segment.text).equals(claim)
-          || segment.filter.apply(value).equalsIgnoreCase(rest[i + 1]);
+          || segment.filter.apply(value).equalsIgnoreCase(rest[i]);
     });
+  }
+
+  /** The value of the claim, except for its case, from which {@code id} was built; empty if the ID does not show it. */
+  Optional<String> valueIn(SpiffeId id, String claim) {
+    return segmentsOf(claim).filter(segment -> !segment.filters.contains("basename")).findFirst().map(segment -> {
+      String text = remainingSegmentsOf(id)[remainingSegments.indexOf(segment)];
+      return segment.filters.contains("escape") ? unescape(text) : text;
+    }).filter(value -> isBuiltFrom(id, claim, value));
+  }
+
+  private static String unescape(String segment) {
+    try {
+      return URLDecoder.decode(segment.replace('_', '%'), UTF_8);
+    } catch (IllegalArgumentException _) {
+      return "";
+    }
+  }
+
+  private String[] remainingSegmentsOf(SpiffeId id) {
+    String rest = id.path().substring(prefix.path().length());
+    return rest.isEmpty() ? new String[0] : rest.substring(1).split("/", -1);
   }
 
   /** The segments before the first claim. */

@@ -11,6 +11,7 @@ import io.spike.nexus.access.Scope;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.policy.IdShape;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +97,29 @@ final class IssuerRoleBinding {
   /** Whether the role gives this ID, which it can yield, only to this subject. */
   boolean isIdOf(SpiffeId id, String subjectClaim, String subject) {
     return template.isBuiltFrom(id, JwtClaims.claimName(subjectClaim), subject);
+  }
+
+  /** The subject to which the role gives this ID, which it can yield; empty if the ID does not show it. */
+  Optional<String> subjectIn(SpiffeId id, String subjectClaim) {
+    return template.valueIn(id, JwtClaims.claimName(subjectClaim));
+  }
+
+  /** Whether the role binds the subject claim to other values. Ignores case, as the records of logins do. */
+  boolean excludesSubject(String subjectClaim, String subject) {
+    return role.boundClaims().entrySet().stream()
+        .filter(bound -> JwtClaims.claimName(bound.getKey()).equals(JwtClaims.claimName(subjectClaim)))
+        .anyMatch(bound -> bound.getValue().stream()
+            .noneMatch(
+                pattern -> JwtClaims.matches(pattern.toLowerCase(Locale.ROOT), subject.toLowerCase(Locale.ROOT))));
+  }
+
+  /** The ID for these claims, whether or not the role accepts them; empty if they yield none. */
+  Optional<SpiffeId> idFrom(JwtClaims claims) {
+    try {
+      return Optional.of(template.expand(claims));
+    } catch (InvalidJwtException _) {
+      return Optional.empty();
+    }
   }
 
   /** Whether the ID is built from {@code sub} or from the issuer's subject claim. */

@@ -1,8 +1,12 @@
 package io.spike.nexus.issuer;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +27,34 @@ record JwtClaims(Map<String, Object> valuesByName) {
       if (value == null) {
         throw new InvalidJwtException("claim '" + claim.getKey() + "' is missing");
       }
-      List<?> values = value instanceof List<?> list ? list : List.of(value);
-      if (values.stream().flatMap(each -> scalar(each).stream())
-          .noneMatch(text -> claim.getValue().stream().anyMatch(pattern -> matches(pattern, text)))) {
+      if (!matchesAny(claim.getValue(), value)) {
         throw new InvalidJwtException("claim '" + claim.getKey() + "' does not match the bound values");
       }
     }
+  }
+
+  /** Whether a claim's value, or one element if it is an array, matches one of the patterns. */
+  static boolean matchesAny(List<String> patterns, Object value) {
+    List<?> values = value instanceof List<?> list ? list : List.of(value);
+    return values.stream().flatMap(each -> scalar(each).stream())
+        .anyMatch(text -> patterns.stream().anyMatch(pattern -> matches(pattern, text)));
+  }
+
+  boolean hasAny(Set<String> names) {
+    return names.stream().anyMatch(name -> valuesByName.get(name) != null);
+  }
+
+  /** Whether the provider says that it left out this list of groups, which is missing, because it is too long. */
+  boolean isOmittedForLength(String selector) throws InvalidJwtException {
+    return select("/_claim_names/" + claimName(selector)) != null || select("hasgroups") != null;
+  }
+
+  /** In whole seconds, and not further ahead than clocks may differ. */
+  Optional<Instant> issuedAt(Instant now) {
+    return valuesByName.get("iat") instanceof Date issued
+        ? Optional.of((issued.toInstant().isAfter(now.plus(JwtVerifier.CLOCK_SKEW)) ? now : issued.toInstant())
+            .truncatedTo(ChronoUnit.SECONDS))
+        : Optional.empty();
   }
 
   @Nullable

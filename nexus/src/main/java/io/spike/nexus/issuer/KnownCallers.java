@@ -21,6 +21,7 @@ public final class KnownCallers {
 
   private final IssuerRegistry issuers;
   private final GroupDirectory directory;
+  private final RoleDirectory roles;
   private final Roles trustRoots;
   private final InstantSource clock;
 
@@ -28,21 +29,24 @@ public final class KnownCallers {
    * The caller of a recorded request.
    *
    * @param principal with the groups that a request would have
-   * @param canAuthenticate false if it used an issuer that has blocked it or can no longer give it this ID
+   * @param canAuthenticate false if it used an issuer that has blocked it or can no longer give it this ID, as
+   *     after it lost the group that its role binds
    * @param hasConfirmedGroups whether a recent login has reported its groups
    */
   public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups) {}
 
-  public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, Roles trustRoots, InstantSource clock) {
+  public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, RoleDirectory roles, Roles trustRoots,
+      InstantSource clock) {
     this.issuers = issuers;
     this.directory = directory;
+    this.roles = roles;
     this.trustRoots = trustRoots;
     this.clock = clock;
   }
 
   /** The ways to authenticate as of the entry at {@code upTo}. */
   public CredentialFinder credentialsAt(long upTo) {
-    return new CredentialFinder(this, issuers, directory, upTo);
+    return new CredentialFinder(this, issuers, directory, roles, upTo);
   }
 
   /** The caller with a record's actor and login, as of the entry at {@code upTo}. */
@@ -51,12 +55,17 @@ public final class KnownCallers {
     if (login == null) {
       return new RecordedCaller(Principal.of(trustRoots, id), true, true);
     }
+    Optional<TrustedIssuer> issuer = issuers.findReadable(login.tenant(), login.issuer(), upTo);
+    List<String> lost = issuer.filter(TrustedIssuer::bindsGroups).map(_ -> roles.lostRoles(login, upTo))
+        .orElse(List.of());
     Optional<GroupMembership> membership = directory.find(id, login.tenant(), login.issuer(), upTo)
-        .filter(found -> directory.isActive(id, login.tenant(), found, upTo));
+        .filter(found -> directory.isActive(id, login.tenant(), found, upTo))
+        .filter(found -> issuer.flatMap(each -> each.role(found.role(), id).filter(role -> each.isAmong(lost, role)))
+            .isEmpty());
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
-        issuers.findReadable(login.tenant(), login.issuer(), upTo)
-            .filter(issuer -> issuer.canYield(id) && !issuer.isBlocked(login.name())).isPresent(),
+        issuer.filter(each -> each.canYield(id) && !each.isBlocked(login.name())
+            && !each.hasLostId(id, login.name(), lost)).isPresent(),
         membership.filter(found -> found.confirmedAt().plus(CONFIRMED_FOR).isAfter(clock.instant())).isPresent());
   }
 
@@ -65,12 +74,31 @@ public final class KnownCallers {
         .flatMap(login -> issuerOf(login).filter(issuer -> issuer.isBlocked(login.name()))).isPresent();
   }
 
+  /** Whether the login can no longer get this ID, because it lacks the group that a role binds. */
+  public boolean hasLostRole(SpiffeId id, String recordedLogin) {
+    return IssuerScopedName.parse(recordedLogin).flatMap(login -> issuerOf(login).filter(TrustedIssuer::bindsGroups)
+        .filter(issuer -> issuer.hasLostId(id, login.name(), roles.lostRoles(login, GroupDirectory.LATEST))))
+        .isPresent();
+  }
+
   /** Whether a blocked login and other callers may have used this ID. */
   public boolean mayShareWithBlocked(SpiffeId id) {
+    return tenantsThatCanYield(id).anyMatch(tenant -> issuersOf(tenant).anyMatch(each -> each.mayShareWithBlocked(id)));
+  }
+
+  /** The numbers of the tenants in which a role gives this ID to all members of a group. */
+  public List<Integer> tenantsSharingAmongGroup(SpiffeId id) {
+    return tenantsThatCanYield(id).filter(tenant -> issuersOf(tenant).anyMatch(each -> each.sharesIdAmongGroup(id)))
+        .toList();
+  }
+
+  private Stream<Integer> tenantsThatCanYield(SpiffeId id) {
     return Stream.of("", Principal.of(trustRoots, id).tenant()).distinct()
-        .flatMap(tenant -> issuers.readableTenant(tenant).stream())
-        .flatMap(tenant -> issuers.list(tenant).stream())
-        .anyMatch(issuer -> issuers.loadFromEntry(issuer.version()).mayShareWithBlocked(id));
+        .flatMap(tenant -> issuers.readableTenant(tenant).stream());
+  }
+
+  private Stream<TrustedIssuer> issuersOf(int tenant) {
+    return issuers.list(tenant).stream().map(issuer -> issuers.loadFromEntry(issuer.version()));
   }
 
   private Optional<TrustedIssuer> issuerOf(IssuerScopedName name) {

@@ -10,6 +10,7 @@ import io.spike.store.policy.IdShape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class TrustedIssuer {
   private final BlockedLogins blocks;
   private final List<IssuerRoleBinding> bindings;
   private final List<EnabledRole> enabledRoles;
+  private final GroupConditions groupConditions;
 
   /** A role that accepts logins, and the IDs that it can yield. */
   record EnabledRole(IssuerRoleBinding binding, IdShape ids) {
@@ -40,7 +42,7 @@ public final class TrustedIssuer {
   * @param groups null if the role has no groups claim
   */
   public record Identity(SpiffeId id, IssuerRole role, String subject, String account,
-      @Nullable ClaimedGroups groups) {}
+      @Nullable ClaimedGroups groups, ClaimedRoles roles) {}
 
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
@@ -49,6 +51,7 @@ public final class TrustedIssuer {
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
     this.enabledRoles = bindings.stream().filter(binding -> !PublicIdentityProvider.isRoleDisabled(definition, binding))
         .map(binding -> new EnabledRole(binding, binding.shape(definition.boundClaims()))).toList();
+    this.groupConditions = new GroupConditions(definition, bindings);
   }
 
   public Issuer definition() {
@@ -85,7 +88,8 @@ public final class TrustedIssuer {
       }
       return new Identity(binding.identityFor(claims), binding.role(), subject,
           claims.text("sub").filter(IssuerNames::isValidClaimedName).orElse(""),
-          binding.role().groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, binding.role(), now));
+          binding.role().groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, binding.role(), now),
+          groupConditions.evaluate(claims, binding.role(), now));
     } catch (InvalidJwtException e) {
       throw e.withValidSignature(subject);
     }
@@ -146,6 +150,41 @@ public final class TrustedIssuer {
             ? definition.blockedSubjects().stream().noneMatch(subject -> binding.isIdOf(id, subjectClaim(), subject))
             : !(binding.identifiesSubject(subjectClaim()) && isBlocked(knownSubject)))
         .map(IssuerRoleBinding::role).toList();
+  }
+
+  /** Whether this subject has lost a role that gave it this ID, and no other role could. */
+  boolean hasLostId(SpiffeId id, String subject, List<String> lostRoles) {
+    List<IssuerRoleBinding> yielding = enabledRoles.stream().filter(role -> role.canYield(id)).map(EnabledRole::binding)
+        .toList();
+    return yielding.stream().anyMatch(binding -> isAmong(lostRoles, binding.role())) && yielding.stream()
+        .allMatch(binding -> isAmong(lostRoles, binding.role()) || binding.excludesSubject(subjectClaim(), subject));
+  }
+
+  /**
+   * Whether only one subject can get this ID through the role, and it has lost the role.
+   *
+   * @param knownSubject who last used the ID; empty if unknown
+   */
+  boolean isLostByOwner(IssuerRole role, SpiffeId id, String knownSubject, Function<String, List<String>> lostRolesOf) {
+    return groupConditions.bindsGroup(role.name()) && findRole(role::equals)
+        .filter(binding -> binding.identifiesSubject(subjectClaim()))
+        .flatMap(binding -> knownSubject.isEmpty() ? binding.subjectIn(id, subjectClaim()) : Optional.of(knownSubject))
+        .filter(subject -> lostRolesOf.apply(subject).contains(role.name())).isPresent();
+  }
+
+  /** A recorded loss counts only while the role binds a group. */
+  boolean isAmong(List<String> lostRoles, IssuerRole role) {
+    return groupConditions.bindsGroup(role.name()) && lostRoles.contains(role.name());
+  }
+
+  boolean bindsGroups() {
+    return !groupConditions.isEmpty();
+  }
+
+  /** Whether a role that binds a group can give this ID to several subjects. */
+  boolean sharesIdAmongGroup(SpiffeId id) {
+    return enabledRoles.stream().anyMatch(role -> groupConditions.bindsGroup(role.binding.role().name())
+        && role.canYield(id) && !role.binding.identifiesSubject(subjectClaim()));
   }
 
   /** Whether the role with this ID still exists and gives its logins groups. */

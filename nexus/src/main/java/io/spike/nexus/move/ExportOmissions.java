@@ -83,6 +83,8 @@ final class ExportOmissions {
       case RecordKind.Token _ -> List.of(new Loss("tokens", "clients must log in to the new cluster"));
       // No token of this cluster works there.
       case RecordKind.IdCutoff _,RecordKind.LoginCutoff _ -> List.of();
+      case RecordKind.LoginRoles _ ->
+        ofIssuers.apply("the new cluster learns that a person lacks a role's group at their first login");
       case RecordKind.Groups _ -> ofIssuers.apply("the new cluster records a person's groups at their first login");
       case RecordKind.AccountSubjects _ ->
         ofIssuers.apply("the new cluster does not know a person's earlier addresses");

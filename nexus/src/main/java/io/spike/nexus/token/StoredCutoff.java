@@ -6,11 +6,9 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
-import io.spike.store.entry.Subject;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.TokenCutoff;
-import io.spike.store.proposal.Revision;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,9 +45,5 @@ record StoredCutoff(int tenant, StoredRecord<TokenCutoff> record) {
 
   Optional<Instant> time() {
     return record.value().map(cutoff -> Clocks.instant(cutoff.time()));
-  }
-
-  Revision revision(EventStore store) {
-    return store.requestProposals().revision(tenant, Subject.NOTE, record.kind().name(record.key()), record.sequence());
   }
 }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxExpiresAt the limit for renewals
  * @param renewable whether a renewal could ever extend it beyond its original expiry
  * @param login set if the identity comes from a trusted issuer
- * @param cutoff that of its login, or else of its ID, when it or its first ancestor was issued
+ * @param cutoffs those that were current when it or its first ancestor was issued
  */
 public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable,
     Type type,
-    Credential.@Nullable Login login, TokenCutoff cutoff) {
+    Credential.@Nullable Login login, Cutoffs cutoffs) {
 
   /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
   public static final long UNLIMITED = Long.MAX_VALUE;
@@ -33,6 +33,7 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
   private static final int LOGIN_FLAG = 0x10;
   /** Likewise if there is a cutoff. None exists before all nodes can read it. */
   private static final int CUTOFF_FLAG = 0x20;
+  private static final int ROLE_CUTOFF_FLAG = 0x40;
   private static final int NONCE_BYTES = 8;
 
   /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
@@ -56,27 +57,40 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
     }
   }
 
+  /**
+   * The cutoffs that can revoke a token.
+   *
+   * @param identity that of its login, or else of its ID
+   * @param role that of its login's role
+   */
+  public record Cutoffs(TokenCutoff identity, TokenCutoff role) {}
+
   /** A token that has not been renewed. */
   Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type,
-      Credential.@Nullable Login login, TokenCutoff cutoff) {
-    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login, cutoff);
+      Credential.@Nullable Login login, Cutoffs cutoffs) {
+    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login, cutoffs);
   }
 
   Token withExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login, cutoff);
+    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login, cutoffs);
   }
 
   Token withMaxExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login, cutoff);
+    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login, cutoffs);
   }
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
-    boolean hasCutoff = !cutoff.equals(TokenCutoff.NONE);
-    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG) | (hasCutoff ? CUTOFF_FLAG : 0))).putLong(issuedAt)
-        .putLong(expiresAt).putLong(maxExpiresAt).put(Crypto.random(NONCE_BYTES));
+    boolean hasCutoff = !cutoffs.identity.equals(TokenCutoff.NONE);
+    boolean hasRoleCutoff = !cutoffs.role.equals(TokenCutoff.NONE);
+    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG) | (hasCutoff ? CUTOFF_FLAG : 0)
+        | (hasRoleCutoff ? ROLE_CUTOFF_FLAG : 0))).putLong(issuedAt).putLong(expiresAt).putLong(maxExpiresAt)
+        .put(Crypto.random(NONCE_BYTES));
     if (hasCutoff) {
-      out.putLong(cutoff.time());
+      out.putLong(cutoffs.identity.time());
+    }
+    if (hasRoleCutoff) {
+      out.putLong(cutoffs.role.time());
     }
     writeText(out, tenant);
     if (login != null) {
@@ -107,18 +121,19 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
       byte format = in.get();
-      Type type = Type.of(format & ~(LOGIN_FLAG | CUTOFF_FLAG));
+      Type type = Type.of(format & ~(LOGIN_FLAG | CUTOFF_FLAG | ROLE_CUTOFF_FLAG));
       long issuedAt = in.getLong();
       long expiresAt = in.getLong();
       long maxExpiresAt = in.getLong();
       in.position(in.position() + NONCE_BYTES);
-      TokenCutoff cutoff = (format & CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong());
+      Cutoffs cutoffs = new Cutoffs((format & CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong()),
+          (format & ROLE_CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong()));
       String tenant = readText(in);
       Credential.Login login = (format & LOGIN_FLAG) == 0
           ? null
           : new Credential.Login(readText(in), in.getLong(), readText(in));
       return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type,
-          login, cutoff);
+          login, cutoffs);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

@@ -38,6 +38,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,9 +116,9 @@ public final class Tokens {
     return issue(caller, requested, Token.UNLIMITED);
   }
 
-  /** Issues a token under the cutoff that this node has for {@code caller}. */
+  /** Issues a token under the cutoff that this node has for {@code caller}, and none for its role. */
   public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) throws TenantClosedException {
-    return issue(caller, requested, maxExpiresAt, currentCutoff(caller));
+    return issue(caller, requested, maxExpiresAt, new Token.Cutoffs(currentCutoff(caller), TokenCutoff.NONE));
   }
 
   /** The cutoff for a new token of {@code caller}, in this node's state. */
@@ -148,7 +149,7 @@ public final class Tokens {
    *
    * @param maxExpiresAt a further limit for renewals, in nanoseconds since 1970
    */
-  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt, TokenCutoff cutoff) {
+  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt, Token.Cutoffs cutoffs) {
     long now = Clocks.nanos(clock);
     boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
         && (caller.method() == Credential.Method.ISSUER_JWT || caller.method() == Credential.Method.SECRET_ID);
@@ -157,7 +158,7 @@ public final class Tokens {
     long expiresAt = Math.min(now + grantedTtl(requested.ttl()), end);
     Token token = new Token(caller.id(), caller.tenant(), now, expiresAt,
         requested.type() == Token.Type.BATCH ? expiresAt : end,
-        requested.type(), caller.login(), cutoff);
+        requested.type(), caller.login(), cutoffs);
     byte[] claims = token.encode();
     byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
     System.arraycopy(store.metadata().tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
@@ -180,11 +181,11 @@ public final class Tokens {
       return Optional.empty();
     }
     issuers.requireNewTokenAllowed(caller);
-    // The parent's cutoff, so that a revocation since the check above ends the child too.
+    // The parent's cutoffs, so that a revocation since the check above ends the child too.
     return Optional
         .of(issue(caller,
             new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
-            requireTimeLeft(valid.get().token), valid.get().token.cutoff()));
+            requireTimeLeft(valid.get().token), valid.get().token.cutoffs()));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
@@ -220,13 +221,9 @@ public final class Tokens {
     catchUp();
     Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
     Optional<RoleLimits> limits = hasPassed(current.expiresAt()) ? Optional.empty() : limits(current);
-    return limits.isEmpty() || readCutoff(current).value().revokes(current.cutoff())
+    return limits.isEmpty() || CutoffCheck.of(current, store, issuers).invalidReason().isPresent()
         ? Optional.empty()
         : Optional.of(new ValidToken(current.withMaxExpiresAt(limits.get().maxExpiry(current)), limits.get()));
-  }
-
-  private StoredCutoff readCutoff(Token token) throws TenantClosedException {
-    return StoredCutoff.read(store, token.id(), token.tenant(), token.login());
   }
 
   /** Empty if the token's role no longer exists, or its login was blocked. */
@@ -261,7 +258,7 @@ public final class Tokens {
     private record Lookup(LogState state, long sequence, Optional<Long> expiresAt) {}
 
     /** Separate, because it fails in a sealed tenant, where an expired token is still reported as such. */
-    private record CutoffLookup(LogState state, StoredCutoff cutoff) {}
+    private record CutoffLookup(LogState state, CutoffCheck check) {}
 
     TokenValidity(Token token, String hash) {
       this.token = token;
@@ -271,27 +268,25 @@ public final class Tokens {
     @Override
     public Optional<String> invalidReason() throws TenantClosedException {
       Optional<String> reason = Tokens.this.invalidReason(token, lookUp().expiresAt);
-      return reason.isEmpty() && lookUpCutoff().value().revokes(token.cutoff())
-          ? Optional.of("the token was revoked with all tokens of its identity")
-          : reason;
+      return reason.isPresent() ? reason : checkCutoffs().invalidReason();
     }
 
     @Override
     public List<Revision> revisions() throws TenantClosedException {
-      return List.of(
-          store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash), lookUp().sequence),
-          lookUpCutoff().revision(store));
+      Revision own = store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash),
+          lookUp().sequence);
+      return Stream.concat(Stream.of(own), checkCutoffs().revisions(store).stream()).toList();
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
-    private StoredCutoff lookUpCutoff() throws TenantClosedException {
+    private CutoffCheck checkCutoffs() throws TenantClosedException {
       LogState state = store.state();
       CutoffLookup lookup = cachedCutoff;
       if (lookup == null || lookup.state != state) {
-        lookup = new CutoffLookup(state, readCutoff(token));
+        lookup = new CutoffLookup(state, CutoffCheck.of(token, store, issuers));
         cachedCutoff = lookup;
       }
-      return lookup.cutoff;
+      return lookup.check;
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
@@ -320,7 +315,7 @@ public final class Tokens {
     return Optional
         .of(issuers.find(token.tenant(), login.issuer()).filter(issuer -> isRevokedByBlock(issuer, token)).isPresent()
             ? "the token's login was blocked"
-            : "the token's issuer or role was removed or changed");
+            : CutoffCheck.ROLE_REMOVED_REASON);
   }
 
   /**

@@ -33,6 +33,7 @@ public abstract sealed class RecordKind<T> {
   public static final Token TOKEN = new Token();
   public static final IdCutoff ID_CUTOFF = new IdCutoff();
   public static final LoginCutoff LOGIN_CUTOFF = new LoginCutoff();
+  public static final LoginRoles LOGIN_ROLES = new LoginRoles();
   public static final SecretIds SECRET_IDS = new SecretIds();
   public static final SecretIdCreator SECRET_ID_CREATOR = new SecretIdCreator();
   public static final Groups GROUPS = new Groups();
@@ -43,7 +44,7 @@ public abstract sealed class RecordKind<T> {
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
-      TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF,
+      TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, LOGIN_ROLES,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
       ROTATION_TEST, PRUNING);
 
@@ -170,6 +171,15 @@ public abstract sealed class RecordKind<T> {
       super("login cutoff", "login-cutoffs/", FeatureLevel.TOKEN_CUTOFFS, TOKEN_CHANGE, Quota.STORED_BYTES,
           Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
           TokenCutoff::decode, TokenCutoff::encode);
+    }
+  }
+
+  /** Which of the roles that bind groups a login has lost, by {@link TokenCutoff#loginKey}. */
+  public static final class LoginRoles extends RecordKind<List<RoleStatus>> {
+    private LoginRoles() {
+      super("login roles", "login-roles/", FeatureLevel.TOKEN_CUTOFFS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.OMITTED, CreatorLeaves.GRANTS_NOTHING,
+          RoleStatus::decode, RoleStatus::encode);
     }
   }
 
@@ -306,7 +316,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -4,7 +4,7 @@ import io.spike.store.entry.Fields;
 import java.nio.ByteBuffer;
 
 /**
- * The latest revocation of all tokens of an identity. A token repeats the cutoff that was current when it was issued,
+ * The latest revocation of all tokens of an identity, or of one of its roles. A token repeats the cutoff that was current when it was issued,
  * and is invalid under any other. No clocks are compared, so they may differ between nodes.
  *
  * @param time nanoseconds since 1970, by the clock of the node that wrote it

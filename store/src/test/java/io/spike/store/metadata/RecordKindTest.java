@@ -7,6 +7,7 @@ import io.spike.store.issuer.IssuerDifference;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -35,6 +36,8 @@ class RecordKindTest {
     String text = "a".repeat(16);
     Stream<byte[]> formats = Stream.of(command.build().toByteArray(),
         new TokenCutoff(9).encode(),
+        RoleStatus.encode(
+            List.of(new RoleStatus("a", true, Instant.ofEpochSecond(3), Instant.ofEpochSecond(2), new TokenCutoff(9)))),
         new SecretIdCreation(Instant.ofEpochMilli(5)).encode(),
         new PruningProgress(7, Map.of(), true).encode(),
         IssuerDifference.encodeSmallest((text + "b}").getBytes(UTF_8), 1, (text + "c}").getBytes(UTF_8)));

@@ -8,6 +8,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantPath;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what blocked logins used under a SPIFFE ID that they shared. The index sums uses up by ID, so a colleague's later
- * read would hide theirs. For one query; not thread-safe.
+ * Finds what logins that are blocked, or have lost their role, used under a SPIFFE ID that they shared. The index sums uses
+ * up by ID, so a colleague's later read would hide theirs. For one query; not thread-safe.
  */
 final class BlockedUseFinder {
 
@@ -42,13 +43,14 @@ final class BlockedUseFinder {
     this.callers = callers;
   }
 
-  /** The uses by blocked logins that {@code sum} includes; its newest is by {@code caller}. */
+  /** The uses by such logins that {@code sum} includes; its newest is by {@code caller}. */
   List<SecretUseSummary> within(SecretUseSummary sum, Principal caller) {
-    if (!sharedById.computeIfAbsent(caller.credential().id(), callers::mayShareWithBlocked)) {
+    if (!sharedById.computeIfAbsent(caller.credential().id(), this::mayBeShared)) {
       return List.of();
     }
     AccessRecord newest = sum.newestRecord().access();
-    Map<String, List<SecretUseSummary>> byPath = usesByIdAndPath.computeIfAbsent(sum.identity(), this::scan);
+    Map<String, List<SecretUseSummary>> byPath = usesByIdAndPath.computeIfAbsent(sum.identity(),
+        _ -> scan(caller.credential().id()));
     if (sum.newestRecord().isExport()) {
       // An export is recorded for its whole tenant.
       return byPath.containsKey("tenants/" + TenantPath.tenantOfPrefix(newest.path()) + "/") ? List.of(sum) : List.of();
@@ -59,10 +61,19 @@ final class BlockedUseFinder {
         .toList();
   }
 
-  private Map<String, List<SecretUseSummary>> scan(String id) {
+  private boolean mayBeShared(SpiffeId id) {
+    return callers.mayShareWithBlocked(id) || callers.tenantsSharingAmongGroup(id).stream()
+        .anyMatch(number -> indexReader.newestOfKind(number, RecordKind.LOGIN_ROLES.label()).isPresent());
+  }
+
+  private Map<String, List<SecretUseSummary>> scan(SpiffeId shared) {
+    String id = shared.toString();
+    Map<String, Boolean> lostByLogin = new HashMap<>();
     IndexReader.Uses found = indexReader
         .uses(AuditFilter.SUCCESSFUL.inTenant(tenant).byActor(id).since(since).until(until)
-            .byLogin(login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)), null, MAX_RECORDS_PER_ID);
+            .byLogin(login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)
+                || lostByLogin.computeIfAbsent(login, _ -> callers.hasLostRole(shared, login))),
+            null, MAX_RECORDS_PER_ID);
     isIncomplete |= found.next() != null;
     return found.uses().stream().filter(use -> use.identity().equals(id))
         .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
@@ -72,7 +83,7 @@ final class BlockedUseFinder {
     return !isIncomplete
         ? gaps
         : Stream.concat(gaps.stream(), Stream.of(new AuditGap(AuditGap.SHARED_IDENTITY, "",
-            "a blocked login may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each blocked login")))
+            "a login that is blocked or has lost its role may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each such login")))
             .toList();
   }
 }

@@ -7,6 +7,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.StoredSecretId;
 import io.spike.store.transit.TransitKey;
 import java.time.Duration;
@@ -59,6 +60,9 @@ final class RecordChanges {
       case RecordKind.Groups _ -> groups(header.previousSequence()).equals(groups(header.sequence()))
           ? List.of()
           : List.of(compare("groups", descriptor.actor(), record, this::groups));
+      case RecordKind.LoginRoles _ -> lostRoles(header.previousSequence()).equals(lostRoles(header.sequence()))
+          ? List.of()
+          : List.of(compare("login-roles", key, record, this::lostRoles));
       case RecordKind.SecretIds _ -> List.of(secretId(StoredSecretId.roleOf(key), descriptor.reason()));
       case RecordKind.TenantDefaults _ -> List.of(new Change("defaults", "", "", ""));
       // These are shown with their secret, key, secret ID or groups.
@@ -121,6 +125,11 @@ final class RecordChanges {
         .filter(membership -> !membership.groups().isEmpty())
         .map(membership -> membership.issuer() + ": " + String.join(", ", membership.groups())).sorted()
         .collect(Collectors.joining("; "));
+  }
+
+  private String lostRoles(long sequence) {
+    List<String> lost = RoleStatus.lostRoles(read(RecordKind.LOGIN_ROLES, sequence).orElse(List.of()));
+    return lost.isEmpty() ? "" : "lacks the group for " + String.join(", ", lost);
   }
 
   private <T> Optional<T> read(RecordKind<T> kind, long sequence) {
