@@ -6,10 +6,12 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.Locale;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -318,20 +320,26 @@ final class JsonInput implements AutoCloseable {
     return folded.toLowerCase(Locale.ROOT);
   }
 
-  /** Gives the UTF-8 text of each string and number in the current value, at any depth, and wipes it afterwards. */
-  void forEachScalar(Consumer<byte[]> each) throws BadMessageException {
-    int depth = 0;
-    for (JsonToken token = parser.currentToken(); token != null; token = depth == 0 ? null : next()) {
+  /**
+   * Gives the UTF-8 text of each string and number in the current value, at any depth, and wipes it afterwards. Each has
+   * the name of the innermost member that contains it, which is {@code name} at the top.
+   */
+  void forEachScalar(String name, BiConsumer<String, byte[]> each) throws BadMessageException {
+    Deque<String> outerNames = new ArrayDeque<>();
+    String innermost = name;
+    for (JsonToken token = parser.currentToken(); token != null; token = outerNames.isEmpty() ? null : next()) {
       if (token.isStructStart()) {
-        depth++;
+        outerNames.push(innermost);
       } else if (token.isStructEnd()) {
-        depth--;
+        innermost = outerNames.pop();
+      } else if (token == JsonToken.PROPERTY_NAME) {
+        innermost = parser.currentName();
       } else if (token == JsonToken.VALUE_STRING || token.isNumeric()) {
         byte[] utf8 = token.isNumeric()
             ? Utf8.encode(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength())
             : utf8("");
         try {
-          each.accept(utf8);
+          each.accept(innermost, utf8);
         } finally {
           Arrays.fill(utf8, (byte) 0);
         }

@@ -1,5 +1,6 @@
 package io.spike.api.wire;
 
+import io.spike.api.ScalarConsumer;
 import io.spike.api.SecretValues;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,12 +42,17 @@ public final class ValuesJson {
 
   /** Gives each string and number of a stored form, at any depth, as UTF-8 text with its top-level key; wipes the text afterwards. */
   public static void forEachScalar(byte[] json, BiConsumer<String, byte[]> each) {
+    forEachScalar(json, (key, name, text) -> each.accept(key, text));
+  }
+
+  /** The same with the innermost name of each. */
+  public static void forEachScalar(byte[] json, ScalarConsumer each) {
     try (JsonInput in = JsonInput.of(json)) {
       if (!in.beginObject("values"))
         return;
       for (String next; (next = in.nextKey()) != null;) {
         String key = next;
-        in.forEachScalar(text -> each.accept(key, text));
+        in.forEachScalar(key, (name, text) -> each.accept(key, name, text));
       }
     } catch (BadMessageException ignored) {
       // Without the cause, which may quote the value.

@@ -23,4 +23,12 @@ class ValueScalarsTest {
         .containsExactly("a=A/", "db=1234", "db=y", "z=1.50");
     assertThat(scalars("null")).isEmpty();
   }
+
+  @Test
+  void scalarsHaveInnermostName() {
+    List<String> names = new ArrayList<>();
+    ValuesJson.forEachScalar("{'a':1,'db':{'pins':[2,{'x':3},4],'y':5},'z':[6]}".replace('\'', '"').getBytes(UTF_8),
+        (key, name, text) -> names.add(key + "." + name));
+    assertThat(names).containsExactly("a.a", "db.pins", "db.x", "db.pins", "db.y", "z.z");
+  }
 }

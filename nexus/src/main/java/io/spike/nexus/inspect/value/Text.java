@@ -1,0 +1,42 @@
+package io.spike.nexus.inspect.value;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A value, or a decoded piece of one, with what the scan has found in it. Holds plaintext. Not thread-safe. */
+final class Text {
+
+  final Slice content;
+  /** In the order of the scan. */
+  final List<Term> terms = new ArrayList<>();
+  private final byte[] sensitivities;
+
+  /**
+   * A range that is sought in other texts.
+   *
+   * @param isComposite whether it has fields of its own, so that its beginning does not identify it
+   */
+  record Term(Slice range, Sensitivity sensitivity, boolean isComposite) {}
+
+  Text(byte[] bytes) {
+    content = new Slice(bytes);
+    sensitivities = new byte[bytes.length];
+    mark(content, Sensitivity.PLAIN);
+  }
+
+  void mark(Slice range, Sensitivity sensitivity) {
+    Arrays.fill(sensitivities, range.from, range.to, sensitivity.code());
+  }
+
+  void addTerm(Slice range, Sensitivity sensitivity) {
+    if (Words.nextStart(range, range.from) < range.to) {
+      mark(range, sensitivity);
+      terms.add(new Term(range, sensitivity, false));
+    }
+  }
+
+  Sensitivity sensitivityAt(int index) {
+    return Sensitivity.of(sensitivities[index]);
+  }
+}
