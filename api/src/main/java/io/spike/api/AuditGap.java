@@ -6,7 +6,7 @@ package io.spike.api;
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
  *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY},
  *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED},
- *     {@link #VALUES_NOT_COMPARED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #VALUES_NOT_COMPARED}, {@link #TEXT_NOT_SEARCHED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
@@ -33,6 +33,8 @@ public record AuditGap(String reason, String tenant, String message) {
   public static final String TENANT_MOVED = "tenant_moved";
   /** Some secrets were not searched for copies, because a match could confirm a guess or the node is too old. */
   public static final String VALUES_NOT_COMPARED = "values_not_compared";
+  /** Only whole values were compared, because the caller may not read both secrets. */
+  public static final String TEXT_NOT_SEARCHED = "text_not_searched";
   /** An exposed value was destroyed or pruned, so it cannot be searched for. */
   public static final String VALUES_REMOVED = "values_removed";
   /** Only some copies of a value are listed. */

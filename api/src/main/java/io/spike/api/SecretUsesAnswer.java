@@ -12,14 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param gaps what the result leaves out; empty if it is complete
  * @param login the request's login filter, which an older node ignores and does not repeat
  * @param copies whether values were followed into other secrets, which earlier versions never do
+ * @param settingMatches how many secrets the page leaves out because only ordinary settings match, such as a port. Counting
+ *     stops early for common settings, and another page may count a secret again
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies, @OmitEmpty long settingMatches) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
     gaps = List.copyOf(gaps);
+  }
+
+  /** A result that leaves out no matches on settings. */
+  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
+      boolean copies) {
+    this(uses, next, err, gaps, login, copies, 0);
   }
 
   /** A result without copies. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param login {@code ISSUER:SUBJECT} in place of {@code path} and {@code actor}, for the uses under all its IDs. Case is
  *     ignored, and {@code *} matches any text
  * @param copies whether to follow values into other secrets; by default, only if there is no {@code path}
- * @param allKeys whether to count keys that a secret stores as not secret
+ * @param allKeys whether to count ordinary settings, and keys that are marked as not secret
  * @param asCurrent with {@code path}, a version to treat as the current one, to check it before a rollback or undelete
  */
 @Json

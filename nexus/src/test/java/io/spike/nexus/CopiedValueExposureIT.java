@@ -41,9 +41,11 @@ class CopiedValueExposureIT {
     for (AuditCaller caller : List.of(tenant.pilot(), tenant.auditor())) {
       assertThat(caller.uses("{}").uses()).extracting(SecretUse::source)
           .containsExactly(new SecretUse.Source(tenant.path("old"), 1));
-      assertThat(caller.uses("{}").gaps()).isEmpty();
       assertThat(toRotate(caller.uses(byLeaver(tenant)))).containsExactly(tenant.path("new"));
     }
+    assertThat(tenant.pilot().uses("{}").gaps()).isEmpty();
+    assertThat(tenant.auditor().uses("{}").gaps()).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.TEXT_NOT_SEARCHED);
     assertThat(tenant.auditor().ok("/v1/audit/uses", "{}").body()).doesNotContain("password");
     assertThat(tenant.pilot().uses("{'copies':false}").uses()).isEmpty();
 
@@ -84,7 +86,8 @@ class CopiedValueExposureIT {
     AuditCaller spy = tenant.workload("spy");
     spy.put(tenant.path("guess"), "{'password':'wrong'}");
     SecretUsesAnswer afterWrongGuess = tenant.auditor().uses("{}");
-    assertThat(afterWrongGuess.gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.VALUES_NOT_COMPARED);
+    assertThat(afterWrongGuess.gaps()).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.VALUES_NOT_COMPARED, AuditGap.TEXT_NOT_SEARCHED);
 
     spy.put(tenant.path("guess"), leaked);
     tenant.pilot().ok("/v1/secrets/write", "{'path':'" + tenant.path("guess") + "','patch':true,'values':{'a':'b'}}");
@@ -128,20 +131,36 @@ class CopiedValueExposureIT {
   @Test
   void commonValueIsTruncatedUntilAdministratorMarksIt() throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "copy-port");
-    tenant.leak("db", "{'port':'15432'}");
-    tenant.put("db", "{'port':'15432'}");
+    tenant.leak("db", "{'build':'k3Jx9QmZ2pLw'}");
+    tenant.put("db", "{'build':'k3Jx9QmZ2pLw'}");
     for (int i = 0; i < 105; i++) {
-      tenant.put("other" + i, "{'port':'15432'}");
+      tenant.put("other" + i, "{'build':'k3Jx9QmZ2pLw'}");
     }
     assertThat(tenant.pilot().uses("{}").gaps()).extracting(AuditGap::reason)
         .containsExactly(AuditGap.COPIES_TRUNCATED);
 
     tenant.grant("writer", "db");
-    assertThat(tenant.mark(tenant.workload("writer"), "db", "port", false)).isEqualTo(401);
+    assertThat(tenant.mark(tenant.workload("writer"), "db", "build", false)).isEqualTo(401);
     assertThat(tenant.mark(tenant.pilot(), "db", "", false)).isEqualTo(400);
-    assertThat(tenant.mark(tenant.pilot(), "db", "port", false)).isEqualTo(200);
+    assertThat(tenant.mark(tenant.pilot(), "db", "build", false)).isEqualTo(200);
     assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), "", true));
     assertThat(tenant.pilot().uses("{'allKeys':true}").uses()).hasSize(101);
+  }
+
+  @Test
+  void commonSettingIsNoGap() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-setting");
+    tenant.leak("db", "{'port':'15432'}");
+    for (int i = 0; i < 105; i++) {
+      tenant.put("other" + i, "{'port':'15432'}");
+    }
+    tenant.put("weak", "{'password':'15432'}");
+    SecretUsesAnswer debt = tenant.pilot().uses("{}");
+    assertThat(toRotate(debt)).containsExactly(tenant.path("db"), tenant.path("weak"));
+    assertThat(debt.gaps()).isEmpty();
+    assertThat(debt.settingMatches()).isEqualTo(100);
+    assertThat(tenant.pilot().uses("{'allKeys':true}").gaps()).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.COPIES_TRUNCATED);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditGap;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
@@ -60,6 +61,10 @@ class ExposedValuesIT {
 
   private ExposedValues scanAsPilot(ExposureTenant tenant) throws Exception {
     return scan(tenant, AuditCaller.SCOPED + tenant.name(), _ -> false);
+  }
+
+  private ExposedValues scanAsAuditor(ExposureTenant tenant) throws Exception {
+    return scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false);
   }
 
   private ExposedValues scan(ExposureTenant tenant, String caller, Predicate<String> disregardsMarks) throws Exception {
@@ -152,11 +157,48 @@ class ExposedValuesIT {
   }
 
   @Test
+  void credentialInsideTextIsFollowedAndSettingsAreCounted() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-text");
+    long source = put(tenant, "app", "{'url':'postgres://shop:" + password + "@db/shop','port':'5432'}");
+    long copy = put(tenant, "db", "{'password':'" + password + "','port':'5432'}");
+    put(tenant, "other", "{'port':'5432'}");
+    ExposedValues values = scanAsPilot(tenant);
+    assertThat(values.copiesOf(source)).containsExactly(new Copy(tenant.path("db"), copy, false));
+    assertThat(values.statusOfCopy(source, copy)).isEqualTo(new Status(State.SERVED, 1, List.of("password")));
+    assertThat(values.settingMatches()).isEqualTo(1);
+    assertThat(values.sensitiveKeys(source)).contains(Set.of("url"));
+    List<String> credentials = new ArrayList<>();
+    values.forEachCredential(source, credentials::add);
+    assertThat(credentials).contains(password);
+
+    ExposedValues audited = scanAsAuditor(tenant);
+    assertThat(audited.copiesOf(source)).isEmpty();
+    assertThat(audited.statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+    assertThat(audited.gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.TEXT_NOT_SEARCHED);
+
+    put(tenant, "db", "{'password':'rotated','port':'5432'}");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+  }
+
+  @Test
+  void writerOfCopyCannotTestGuess() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-guess");
+    long source = put(tenant, "db", "{'password':'" + password + "','pin':'4711'}");
+    long copy = put(tenant, "copy", leaked);
+    tenant.grant("spy", "copy");
+    tenant.workload("spy").put(tenant.path("copy"), "{'pin':'4711'}");
+    tenant.read(tenant.pilot(), "copy");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.SERVED);
+    ExposedValues audited = scanAsAuditor(tenant);
+    assertThat(audited.statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+    assertThat(audited.gaps()).extracting(AuditGap::reason).contains(AuditGap.VALUES_NOT_COMPARED);
+  }
+
+  @Test
   void auditorMayNotRead() throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "scan-auditor");
     put(tenant, "db", leaked);
     assertThat(scanAsPilot(tenant).mayRead(tenant.path("db"))).isTrue();
-    assertThat(scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false).mayRead(tenant.path("db")))
-        .isFalse();
+    assertThat(scanAsAuditor(tenant).mayRead(tenant.path("db"))).isFalse();
   }
 }

@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditGap;
 import io.spike.api.SecretUsesAnswer;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,15 +26,15 @@ class RotationDebtModelIT {
 
   private static final List<String> SECRETS = List.of("a", "b", "c", "d");
   private static final List<String> WORKLOADS = List.of("ann", "bob");
-  private static final List<String> KEYS = List.of("password", "host");
+  private static final List<String> KEYS = List.of("password", "token");
 
   private record Grant(String workload, String secret) {}
 
-  /** {@code step} identifies the version. */
+  /** {@code step} identifies the version. All have the same port, which must not link them. */
   private record Version(int step, Map<String, String> values) {
     String json() {
       return KEYS.stream().map(key -> "'" + key + "':'" + values.get(key) + "'")
-          .collect(Collectors.joining(",", "{", "}"));
+          .collect(Collectors.joining(",", "{", ",'port':'5432'}"));
     }
   }
 
@@ -43,7 +44,7 @@ class RotationDebtModelIT {
   private final Map<String, Version> current = new HashMap<>();
   private final Set<Grant> grants = new HashSet<>();
   private final Set<Knowledge> knowledge = new HashSet<>();
-  private final Set<String> withPublicHost = new HashSet<>();
+  private final Set<String> withPublicToken = new HashSet<>();
   private final Map<String, AuditCaller> callers = new HashMap<>();
 
   RotationDebtModelIT(TestCluster cluster) {
@@ -72,7 +73,9 @@ class RotationDebtModelIT {
       assertThat(rows(debt)).as("seed %d, step %d", seed, step).isEqualTo(expected);
       assertThat(debt.gaps()).isEmpty();
       SecretUsesAnswer audited = tenant.auditor().uses("{}");
-      assertThat(audited.gaps().isEmpty() ? expected.equals(rows(audited)) : expected.containsAll(rows(audited)))
+      // These values have no text around them, so that gap excuses no missing row.
+      boolean isComplete = audited.gaps().stream().allMatch(gap -> gap.reason().equals(AuditGap.TEXT_NOT_SEARCHED));
+      assertThat(isComplete ? expected.equals(rows(audited)) : expected.containsAll(rows(audited)))
           .as("an auditor gets the same rows, or fewer and a gap: seed %d, step %d", seed, step).isTrue();
     }
   }
@@ -91,7 +94,7 @@ class RotationDebtModelIT {
     if (old == null || action < 2) {
       // The range of values drifts, so that some repeat and old ones fall out of use.
       Version written = new Version(step,
-          Map.of("password", "v" + (step / 2 + random.nextInt(8)), "host", "v" + (step / 2 + random.nextInt(8))));
+          Map.of("password", "v" + (step / 2 + random.nextInt(8)), "token", "v" + (step / 2 + random.nextInt(8))));
       boolean isByWorkload = grants.contains(grant) && random.nextBoolean();
       (isByWorkload ? workload : tenant.pilot()).put(tenant.path(secret), written.json());
       current.put(secret, written);
@@ -110,8 +113,8 @@ class RotationDebtModelIT {
       current.remove(secret);
       current.put(other, new Version(step, old.values));
     } else {
-      boolean isSecret = !withPublicHost.add(secret) && withPublicHost.remove(secret);
-      assertThat(tenant.mark(tenant.pilot(), secret, "host", isSecret)).isEqualTo(200);
+      boolean isSecret = !withPublicToken.add(secret) && withPublicToken.remove(secret);
+      assertThat(tenant.mark(tenant.pilot(), secret, "token", isSecret)).isEqualTo(200);
     }
   }
 
@@ -134,7 +137,7 @@ class RotationDebtModelIT {
   }
 
   private List<String> secretValues(String secret, Version version) {
-    return KEYS.stream().filter(key -> !key.equals("host") || !withPublicHost.contains(secret)).map(version.values::get)
+    return KEYS.stream().filter(key -> !key.equals("token") || !withPublicToken.contains(secret)).map(version.values::get)
         .toList();
   }
 

@@ -6,13 +6,18 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.inspect.access.AccessEvaluator;
 import io.spike.nexus.inspect.access.AccessRequest;
 import io.spike.nexus.inspect.access.KnownIdentities;
+import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
 import io.spike.store.EventStore;
+import io.spike.store.index.SecretUseSummary;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Decides which secrets a report may compare. A match between a guess and a secret would confirm the guess, so two
@@ -20,11 +25,16 @@ import java.util.Map;
  */
 final class ComparisonRules {
 
+  /** A read is timed by its node's clock, and a write by the leader's. */
+  private static final long CLOCK_SKEW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final EventStore store;
   private final Authorizer authorizer;
   private final AccessEvaluator access;
   private final Principal caller;
   private final SecretLookup secrets;
+  private final VersionOrigins origins;
+  private final Map<String, Boolean> isReadableByPath = new HashMap<>();
   private final Map<Origin, List<Zone>> zones = new HashMap<>();
 
   /** Versions among which a match reveals no value to the caller or to a writer. */
@@ -49,12 +59,37 @@ final class ComparisonRules {
     this.access = access;
     this.caller = caller;
     this.secrets = secrets;
+    this.origins = new VersionOrigins(store);
   }
 
   /** An administrator can undelete a secret and extend its validity, so neither limits what it may read. */
   boolean mayRead(String path) {
-    return access.decide(caller, AccessRequest.read(path)).isGranted()
-        && (caller.isAdministrator() || secrets.isReadableBy(caller, path));
+    return isReadableByPath.computeIfAbsent(path, _ -> access.decide(caller, AccessRequest.read(path)).isGranted()
+        && (caller.isAdministrator() || secrets.isReadableBy(caller, path, 0)));
+  }
+
+  boolean mayRead(VersionAt version) {
+    return mayRead(version.path())
+        && (caller.isAdministrator() || secrets.isReadableBy(caller, version.path(), version.number()));
+  }
+
+  /** @param reads supplies the reads of {@code source} */
+  boolean mayCompare(VersionAt source, VersionAt holder, Supplier<List<SecretUseSummary>> reads) {
+    if (mayRead(source) && mayRead(holder)) {
+      return true;
+    }
+    Origin origin = originOf(source);
+    List<Zone> holderZones = zonesOf(originOf(holder));
+    return !Collections.disjoint(zonesOf(origin), holderZones) || reads.get().stream()
+        .anyMatch(read -> holderZones.contains(writtenBy(read.identity(), origin.tenant())) && isWrittenAfter(holder, read));
+  }
+
+  boolean isWrittenAfter(VersionAt version, SecretUseSummary read) {
+    return store.log().latestTimeOf(version.sequence()) + CLOCK_SKEW_NANOS >= read.firstTime();
+  }
+
+  Origin originOf(VersionAt version) {
+    return origins.of(version.secret(), version.sequence());
   }
 
   List<Zone> zonesOf(Origin origin) {

@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.AuditGap;
+import io.spike.api.SecretUse;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.store.EventStore;
 import io.spike.store.index.SecretUseSummary;
@@ -29,6 +30,8 @@ final class CopyExposure {
   private final ValueExposureCheck exposure;
   private final CopyLocator locator;
   private final CopyGaps gaps;
+  private final SettingMatches settingMatches;
+  private final BiPredicate<SecretUseSummary, String> wouldList;
   private final Map<Long, Set<List<String>>> directUsers = new HashMap<>();
   private final Map<List<String>, Exposed> rows = new LinkedHashMap<>();
 
@@ -39,12 +42,15 @@ final class CopyExposure {
    */
   record Exposed(SecretUseSummary use, VersionAt holder, Set<String> keys, boolean assumed) {}
 
-  CopyExposure(EventStore store, ValueComparison comparison) {
+  /** @param wouldList whether the report would have a row for a use and a path, if ordinary settings counted */
+  CopyExposure(EventStore store, ValueComparison comparison, BiPredicate<SecretUseSummary, String> wouldList) {
     this.store = store;
     this.secrets = comparison.secrets;
     this.exposure = comparison.exposure;
     this.locator = comparison.locator;
     this.gaps = comparison.gaps;
+    this.settingMatches = comparison.settingMatches;
+    this.wouldList = wouldList;
   }
 
   /** Adds the other secrets that serve a value of these uses, if {@code counts} accepts the use and that secret's path. */
@@ -73,8 +79,13 @@ final class CopyExposure {
     VersionEntries.of(secret, byVersion.keySet(), store.log()::requireEntry).forEach((number, sequence) -> {
       VersionAt known = new VersionAt(path, secret, number, sequence);
       for (CopyLocator.Holder holder : locator.holdersOf(known)) {
-        byVersion.getOrDefault(number, List.of()).stream().filter(use -> counts.test(use, holder.version().path()))
-            .forEach(use -> add(use, holder.version(), holder.keys(), holder.isAssumed()));
+        List<SecretUseSummary> uses = byVersion.getOrDefault(number, List.of());
+        if (holder.isSetting()) {
+          uses.forEach(use -> countSetting(use, holder.version().path()));
+        } else {
+          uses.stream().filter(use -> counts.test(use, holder.version().path()))
+              .forEach(use -> add(use, holder.version(), holder.keys(), holder.isAssumed()));
+        }
       }
       // Checked again, because it may have been destroyed meanwhile. A live secret is itself listed as assumed.
       if (reportsRemoval && !secret.isLive() && !secrets.hasValue(known)) {
@@ -85,9 +96,15 @@ final class CopyExposure {
 
   /** Adds the uses of other secrets that have a value of this secret's current version. */
   void traceBack(String path, Predicate<SecretUseSummary> counts) {
-    secrets.currentOf(path).ifPresent(current -> locator.copiesOf(current).stream().filter(copy -> !copy.version().path().equals(path))
-        .forEach(
-            copy -> locator.usesOf(copy.version()).filter(counts).forEach(use -> add(use, current, copy.ownKeys(), false))));
+    secrets.currentOf(path).ifPresent(current -> locator.copiesOf(current).stream()
+        .filter(copy -> !copy.version().path().equals(path))
+        .forEach(copy -> locator.usesOf(copy.version()).filter(counts).forEach(use -> {
+          if (copy.isSetting()) {
+            countSetting(use, copy.version().path());
+          } else {
+            add(use, current, copy.ownKeys(), false);
+          }
+        })));
     secrets.currentOf(path).ifPresent(current -> secrets.credentials(path).ifPresent(credentials -> credentials.stored()
         .derivedKeys().stream()
         .map(stored -> stored.key().fullPath(path)).distinct().flatMap(this::usedVersions)
@@ -116,6 +133,20 @@ final class CopyExposure {
     // Reads and writes stay apart, because clients list readers alone.
     rows.computeIfAbsent(List.of(use.identity(), holder.path(), use.newestRecord().access().operation()),
         _ -> new Exposed(use, holder, new TreeSet<>(), assumed)).keys().addAll(keys);
+  }
+
+  /** Counts a secret that shares only ordinary settings with a used version. */
+  void countSetting(SecretUseSummary use, String path) {
+    if (!settingMatches.contains(path) && wouldList.test(use, path)) {
+      settingMatches.add(path);
+    }
+  }
+
+  /** The number of such secrets, without those that these rows expose. */
+  int settingMatches(List<SecretUse> listed) {
+    listed.stream().filter(use -> use.state() == SecretUse.State.CURRENT).map(SecretUse::path)
+        .forEach(settingMatches::exclude);
+    return settingMatches.count();
   }
 
   /** Several logins can share an ID, and only one of them may have lost access. */

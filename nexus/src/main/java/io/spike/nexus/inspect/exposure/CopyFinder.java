@@ -2,14 +2,14 @@ package io.spike.nexus.inspect.exposure;
 
 import io.spike.nexus.inspect.exposure.ComparisonRules.Zone;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
-import io.spike.nexus.inspect.exposure.ValueFingerprints.Fingerprint;
+import io.spike.nexus.inspect.exposure.ValueIndex.Candidate;
 import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
+import io.spike.nexus.inspect.value.Probe;
+import io.spike.nexus.inspect.value.ValueMatch;
+import io.spike.nexus.inspect.value.ValueTable.Filter;
 import io.spike.store.EventStore;
 import io.spike.store.index.SecretUseSummary;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,154 +17,166 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the versions that share a value with a given one, as far as {@link ComparisonRules} allow. For one page; not thread-safe. */
 final class CopyFinder {
 
-  /** Per value. Without a limit, a port number would link every secret with every other. */
+  /** Per value. Without a limit, a common value would link every secret with every other. */
   private static final int MAX_COPIES = 100;
-  /** A read is timed by its node's clock, and a write by the leader's. */
-  private static final long CLOCK_SKEW_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Matches on settings are only counted, which is not worth decrypting much of the store. */
+  private static final int MAX_SETTING_MATCHES = 500;
 
-  private final EventStore store;
   private final ValueIndex index;
   private final ComparisonRules rules;
   private final SecretLookup secrets;
   private final CopyGaps gaps;
-  private final boolean onlyCurrent;
-  private final VersionOrigins origins;
-  private final Map<ByteBuffer, Map<Zone, Holders>> holdersByValue = new HashMap<>();
-  private final Map<Long, Map<ByteBuffer, Set<String>>> keysByEntry = new HashMap<>();
-  private final Map<Origin, Boolean> isPartialByOrigin = new HashMap<>();
-  private final List<Origin> indexedOrigins;
-  /** The zones that contain every indexed version. */
-  private final Set<Zone> commonZones = new HashSet<>();
+  private final ComparisonOptions options;
+  private final VersionComparer comparer;
+  private final SearchCoverage coverage;
+  private final Map<Lookup, Holders> holdersByLookup = new HashMap<>();
+  private final Map<Long, Optional<VersionAt>> eligibleVersions = new HashMap<>();
+  private final Set<Long> settingMatches = new HashSet<>();
 
-  /** A version that has a value under {@code keys}, which the given version has under {@code ownKeys}. */
-  record Copy(VersionAt version, Set<String> keys, Set<String> ownKeys) {}
+  /**
+   * A version that has a value under {@code keys}, which the given version has under {@code ownKeys}.
+   *
+   * @param isSetting whether only ordinary settings match; then there are no keys
+   */
+  record Copy(VersionAt version, Set<String> keys, Set<String> ownKeys, boolean isSetting) {}
+
+  /** @param zone null for the versions that the caller may read */
+  private record Lookup(Probe probe, Filter filter, @Nullable Zone zone) {}
+
+  /** Limits apply per lookup, and so per zone, so that they reveal nothing about other zones. */
+  private static final class Holders {
+    final List<VersionAt> versions = new ArrayList<>();
+    boolean isExhausted;
+  }
 
   CopyFinder(EventStore store, ValueIndex index, ComparisonRules rules, SecretLookup secrets, CopyGaps gaps,
-      boolean onlyCurrent) {
-    this.store = store;
+      ComparisonOptions options) {
     this.index = index;
     this.rules = rules;
     this.secrets = secrets;
     this.gaps = gaps;
-    this.onlyCurrent = onlyCurrent;
-    this.origins = new VersionOrigins(store);
-    this.indexedOrigins = index.origins().stream().sorted(Comparator.comparingInt(Origin::tenant)).toList();
-    indexedOrigins.stream().findFirst().map(rules::zonesOf).ifPresent(commonZones::addAll);
-    indexedOrigins.forEach(origin -> commonZones.retainAll(rules.zonesOf(origin)));
+    this.options = options;
+    this.comparer = new VersionComparer(index.fingerprints(), secrets, rules, gaps);
+    this.coverage = new SearchCoverage(store, index, rules, gaps, this::eligibleVersion);
   }
 
   /**
-   * May include versions of the same secret, and a version more than once.
+   * May include versions of the same secret.
    *
    * @param reads supplies the reads of {@code version}
    */
   List<Copy> find(VersionAt version, Supplier<List<SecretUseSummary>> reads) {
-    Origin origin = origins.of(version.secret(), version.sequence());
-    boolean isPartial = checkCoverage(origin);
-    List<Zone> zones = rules.zonesOf(origin);
-    List<SecretUseSummary> readers = isPartial ? reads.get() : List.of();
-    List<Copy> copies = new ArrayList<>();
-    keysByValue(version).forEach((digest, ownKeys) -> {
-      Map<Zone, Holders> byZone = holdersByValue.computeIfAbsent(digest, this::groupCandidates);
-      Map<Long, VersionAt> found = new LinkedHashMap<>();
-      for (Zone zone : zones) {
-        Holders holders = byZone.get(zone);
-        if (holders != null) {
-          holders.take(version).forEach(holder -> found.put(holder.sequence(), holder));
-        }
-      }
-      for (SecretUseSummary read : readers) {
-        Holders holders = byZone.get(rules.writtenBy(read.identity(), origin.tenant()));
-        if (holders != null) {
-          holders.verified(version).stream()
-              .filter(holder -> store.log().latestTimeOf(holder.sequence()) + CLOCK_SKEW_NANOS >= read.firstTime())
-              .forEach(holder -> found.put(holder.sequence(), holder));
-        }
-      }
-      found.values()
-          .forEach(holder -> copies.add(new Copy(holder, keysByValue(holder).getOrDefault(digest, Set.of()), ownKeys)));
-    });
-    return copies;
+    Origin origin = rules.originOf(version);
+    List<SecretUseSummary> readers = coverage.check(version, origin) ? List.of() : reads.get();
+    return comparer.sideOf(version).map(side -> new Search(version, side, origin, readers).run()).orElse(List.of());
   }
 
-  /** Reports a gap, and returns true, if some version shares no zone with this origin. */
-  private boolean checkCoverage(Origin origin) {
-    List<Zone> zones = rules.zonesOf(origin);
-    return isPartialByOrigin.computeIfAbsent(origin, _ -> {
-      if (zones.stream().anyMatch(commonZones::contains)) {
-        return false;
-      }
-      Optional<Origin> other = indexedOrigins.stream().filter(each -> Collections.disjoint(zones, rules.zonesOf(each)))
-          .findFirst();
-      other.ifPresent(each -> gaps
-          .addNotCompared(store.tenants().name((rules.isReadable(origin) ? each : origin).tenant()).orElseThrow()));
-      return other.isPresent();
-    });
+  private Optional<VersionAt> eligibleVersion(Candidate candidate) {
+    return eligibleVersions.computeIfAbsent(candidate.sequence(),
+        sequence -> Optional.of(secrets.writtenAt(sequence))
+            .filter(each -> options.findsOnlyCurrent()
+                ? each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())
+                : each.secret().version(each.number()).isPresent()));
   }
 
-  private Map<Zone, Holders> groupCandidates(ByteBuffer digest) {
-    Map<Zone, Holders> byZone = new HashMap<>();
-    for (ValueIndex.Candidate candidate : index.find(digest)) {
-      for (Zone zone : rules.zonesOf(candidate.origin())) {
-        byZone.computeIfAbsent(zone, _ -> new Holders(digest)).candidates.add(candidate);
+  /** For one version. */
+  private final class Search {
+
+    private final VersionAt source;
+    private final ValueMatch.Side known;
+    private final Origin origin;
+    private final List<SecretUseSummary> readers;
+    private final Map<Long, Optional<ValueMatch>> matches = new HashMap<>();
+    private final Map<Long, Copy> copies = new LinkedHashMap<>();
+
+    Search(VersionAt source, ValueMatch.Side known, Origin origin, List<SecretUseSummary> readers) {
+      this.source = source;
+      this.known = known;
+      this.origin = origin;
+      this.readers = readers;
+    }
+
+    List<Copy> run() {
+      Set<Probe> probes = index.probesOf(known, rules.mayRead(source));
+      for (Probe probe : probes) {
+        for (VersionAt holder : holders(probe, options.countsSettings() ? Filter.ALL : Filter.CREDENTIALS)) {
+          match(holder).map(match -> match.keys(options.countsSettings())).filter(keys -> !keys.isEmpty()).ifPresent(
+              keys -> copies.put(holder.sequence(), new Copy(holder, keys.ofHolder(), keys.ofSource(), false)));
+        }
+      }
+      for (Probe probe : probes) {
+        if (!options.countsSettings() && settingMatches.size() < MAX_SETTING_MATCHES) {
+          holders(probe, Filter.SETTINGS).forEach(this::addSetting);
+        }
+      }
+      return List.copyOf(copies.values());
+    }
+
+    private void addSetting(VersionAt holder) {
+      if (!holder.path().equals(source.path())
+          && copies.putIfAbsent(holder.sequence(), new Copy(holder, Set.of(), Set.of(), true)) == null) {
+        settingMatches.add(holder.sequence());
       }
     }
-    return byZone;
-  }
 
-  private Map<ByteBuffer, Set<String>> keysByValue(VersionAt version) {
-    return keysByEntry.computeIfAbsent(version.sequence(), sequence -> {
-      Set<String> ignored = secrets.ignoredKeys(version.path());
-      Optional<List<Fingerprint>> values = index.fingerprints().of(sequence);
-      Map<ByteBuffer, Set<String>> keys = new LinkedHashMap<>();
-      values.orElse(List.of()).stream().filter(each -> !ignored.contains(each.key()))
-          .forEach(each -> keys.computeIfAbsent(each.digest(), _ -> new HashSet<>()).add(each.key()));
-      return keys;
-    });
-  }
-
-  /** The versions of one zone that have one value. Limits apply per zone, so that they reveal nothing about others. */
-  private final class Holders {
-
-    private final ByteBuffer digest;
-    private final List<ValueIndex.Candidate> candidates = new ArrayList<>();
-    private @Nullable List<VersionAt> verified;
-    private boolean isExhausted;
-
-    Holders(ByteBuffer digest) {
-      this.digest = digest;
+    private List<VersionAt> holders(Probe probe, Filter filter) {
+      if (probe.searchesText()) {
+        return take(new Lookup(probe, filter, null));
+      }
+      List<VersionAt> found = new ArrayList<>();
+      coverage.zonesToSearch(origin).forEach(zone -> found.addAll(take(new Lookup(probe, filter, zone))));
+      for (SecretUseSummary read : readers) {
+        verified(new Lookup(probe, filter, rules.writtenBy(read.identity(), origin.tenant()))).versions.stream()
+            .filter(holder -> rules.isWrittenAfter(holder, read)).forEach(found::add);
+      }
+      return found;
     }
 
     /** Too many holders are returned only once. */
-    List<VersionAt> take(VersionAt source) {
-      if (isExhausted) {
+    private List<VersionAt> take(Lookup lookup) {
+      Holders holders = verified(lookup);
+      if (holders.isExhausted) {
         return List.of();
       }
-      List<VersionAt> holders = verified(source);
-      if (holders.size() > MAX_COPIES) {
-        isExhausted = true;
+      holders.isExhausted = holders.versions.size() > MAX_COPIES;
+      if (holders.isExhausted && lookup.filter != Filter.SETTINGS) {
         gaps.addTruncated(source.path());
+      }
+      return holders.versions;
+    }
+
+    private Holders verified(Lookup lookup) {
+      Holders holders = holdersByLookup.get(lookup);
+      if (holders != null) {
+        return holders;
+      }
+      holders = new Holders();
+      Zone zone = lookup.zone;
+      Predicate<VersionAt> isMatch = holder -> (zone != null || rules.mayRead(holder))
+          && match(holder).filter(match -> !match.keys(lookup.filter != Filter.CREDENTIALS).isEmpty()).isPresent();
+      int[] ids = index.find(lookup.probe, lookup.filter);
+      for (int i = 0; i < ids.length && holders.versions.size() <= MAX_COPIES; i++) {
+        Candidate candidate = index.candidate(ids[i]);
+        if (zone == null || rules.zonesOf(candidate.origin()).contains(zone)) {
+          eligibleVersion(candidate).filter(isMatch).ifPresent(holders.versions::add);
+        }
+      }
+      // Most values have one or two holders, and a large text has very many lookups.
+      if (ids.length > 2) {
+        holdersByLookup.put(lookup, holders);
       }
       return holders;
     }
 
-    List<VersionAt> verified(VersionAt loaded) {
-      if (verified == null) {
-        verified = candidates.stream()
-            .map(each -> each.sequence() == loaded.sequence() ? loaded : secrets.writtenAt(each.sequence()))
-            .filter(each -> onlyCurrent
-                ? each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())
-                : each.secret().version(each.number()).isPresent())
-            .filter(each -> keysByValue(each).containsKey(digest)).limit(MAX_COPIES + 1).toList();
-      }
-      return verified;
+    private Optional<ValueMatch> match(VersionAt holder) {
+      return matches.computeIfAbsent(holder.sequence(), _ -> comparer.compareCandidate(source, known, holder));
     }
   }
 }

@@ -14,9 +14,23 @@ final class CopyGaps {
 
   void addNotCompared(String tenant) {
     add(AuditGap.VALUES_NOT_COMPARED, tenant,
-        "some secrets of " + (tenant.isEmpty() ? "the system tenant" : "tenant " + tenant)
+        "some secrets of " + describe(tenant)
             + " were not compared with others, because a match could reveal a value that you may not read;"
             + " have an administrator who may read them run the query");
+  }
+
+  void addTextNotSearched(String tenant) {
+    add(AuditGap.TEXT_NOT_SEARCHED, tenant, "credentials inside URLs, files and encoded text were not searched for in "
+        + describe(tenant) + ", because that needs read access; have an administrator who may read its secrets run the query");
+  }
+
+  void addTextTooLarge(String path) {
+    add(AuditGap.COPIES_TRUNCATED, TenantPath.tenantOfPrefix(path), "the text of some secrets, such as " + path
+        + ", is too large or too deeply encoded to be searched for credentials; check it by hand, or increase the nodes' heap");
+  }
+
+  private static String describe(String tenant) {
+    return tenant.isEmpty() ? "the system tenant" : "tenant " + tenant;
   }
 
   void addRemoved(VersionAt version) {

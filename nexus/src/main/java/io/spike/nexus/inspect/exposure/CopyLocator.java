@@ -29,8 +29,9 @@ final class CopyLocator {
    * A version that serves the values under {@code keys}.
    *
    * @param isAssumed whether the link was inferred from a move
+   * @param isSetting whether only ordinary settings match, so that it is to be counted and not listed
    */
-  record Holder(VersionAt version, Set<String> keys, boolean isAssumed) {}
+  record Holder(VersionAt version, Set<String> keys, boolean isAssumed, boolean isSetting) {}
 
   /**
    * Decrypts nothing until there is a version to follow.
@@ -52,7 +53,7 @@ final class CopyLocator {
     List<Holder> holders = new ArrayList<>();
     for (CopyFinder.Copy copy : isAssumed ? copiesAfterMove(known) : copiesOf(known)) {
       if (!copy.version().path().equals(known.path()) && secrets.isServed(copy.version())) {
-        holders.add(new Holder(copy.version(), copy.keys(), isAssumed));
+        holders.add(new Holder(copy.version(), copy.keys(), isAssumed, copy.isSetting()));
       }
     }
     holders.addAll(ruleSecretsBehind(known));
@@ -62,7 +63,7 @@ final class CopyLocator {
   /** The secrets whose unrevoked credentials a version may reveal through its derived keys. */
   List<Holder> ruleSecretsBehind(VersionAt known) {
     return exposure.liveDerivations(known).stream().flatMap(derived -> secrets.currentOf(derived.sourcePath())
-        .map(source -> new Holder(source, rotatedKeys(derived.credentials()), false)).stream()).toList();
+        .map(source -> new Holder(source, rotatedKeys(derived.credentials()), false, false)).stream()).toList();
   }
 
   static Set<String> rotatedKeys(LiveCredentials credentials) {
@@ -76,7 +77,7 @@ final class CopyLocator {
     while (next.isPresent() && !secrets.hasValue(next.get())) {
       VersionAt moved = next.get();
       secrets.currentOf(moved.path()).filter(_ -> !exposure.isReplacedByRotation(moved))
-          .ifPresent(current -> copies.add(new CopyFinder.Copy(current, Set.of(), Set.of())));
+          .ifPresent(current -> copies.add(new CopyFinder.Copy(current, Set.of(), Set.of(), false)));
       next = moves.findDestination(moved).map(secrets::writtenAt);
     }
     next.ifPresent(moved -> copies.addAll(copiesOf(moved)));

@@ -1,17 +1,15 @@
 package io.spike.nexus.inspect.exposure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.AuditGap;
 import io.spike.api.SecretUse;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
-import io.spike.store.EventStore;
-import io.spike.store.crypto.Crypto;
+import io.spike.nexus.inspect.value.ValueMatch;
 import io.spike.store.secret.Secret;
+import io.spike.store.tenant.TenantPath;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -41,14 +39,10 @@ public final class ExposedValues {
    */
   public record Copy(String path, long entry, boolean isAssumed) {}
 
-  private final EventStore store;
-  private final ValueSplitter splitter;
   private final ValueComparison comparison;
   private final SecretLookup secrets;
 
-  ExposedValues(EventStore store, ValueSplitter splitter, ValueComparison comparison) {
-    this.store = store;
-    this.splitter = splitter;
+  ExposedValues(ValueComparison comparison) {
     this.comparison = comparison;
     this.secrets = comparison.secrets;
   }
@@ -59,16 +53,18 @@ public final class ExposedValues {
     ValueExposureCheck.VersionExposure found = comparison.exposure.check(version);
     SecretUse.Carried carried = found.carried();
     if (found.state() != SecretUse.State.CURRENT) {
-      return replaced(version);
+      return replaced(version, found.sharesOnlySettings());
     }
+    comparison.settingMatches.exclude(version.path());
     return carried == null
         ? new Status(State.SERVED, version.number(), List.of())
         : new Status(carried.assumed() ? State.UNKNOWN : State.SERVED, carried.version(), carried.keys());
   }
 
   /**
-   * Whether a copy's secret still serves a value of the source version. If the source's value is gone, this is the
-   * status of the copy's own version. Does not use the index.
+   * Whether a copy's secret still serves a value of the source version. If the source's value is gone, or the two may
+   * not be compared, this is the status of the copy's own version. Does not use the index. A caller who may not read both
+   * gets {@code REPLACED} and a gap for a value inside a text.
    */
   public Status statusOfCopy(long sourceEntry, long copyEntry) {
     VersionAt source = secrets.writtenAt(sourceEntry);
@@ -81,50 +77,64 @@ public final class ExposedValues {
     if (!secrets.hasValue(source)) {
       return statusOf(copyEntry);
     }
+    boolean sharesSettings = false;
     for (VersionAt served : secrets.servedVersions(copy)) {
-      if (!secrets.hasValue(served)) {
+      // Otherwise whoever may write the copy could test guesses of the source's other values.
+      if (!comparison.rules.mayCompare(source, served, () -> comparison.locator.readsOf(source))) {
+        comparison.gaps.addNotCompared(TenantPath.tenantOfPrefix(copy.path()));
         return statusOf(copyEntry);
       }
-      List<String> keys = comparison.exposure.keysWithValuesOf(source, served);
-      if (!keys.isEmpty()) {
-        return new Status(State.SERVED, served.number(), keys);
+      ValueMatch match = comparison.comparer.compare(source, served).orElse(null);
+      if (match == null) {
+        return statusOf(copyEntry);
       }
+      if (!match.keys(false).isEmpty()) {
+        comparison.settingMatches.exclude(copy.path());
+        return new Status(State.SERVED, served.number(), List.copyOf(match.keys(false).ofHolder()));
+      }
+      sharesSettings |= !match.keys(true).isEmpty();
     }
-    return replaced(copy);
+    return replaced(copy, sharesSettings);
   }
 
-  private Status replaced(VersionAt version) {
+  private Status replaced(VersionAt version, boolean sharesSettings) {
+    if (sharesSettings) {
+      comparison.settingMatches.add(version.path());
+    }
     return new Status(State.REPLACED, secrets.current(version.secret()).map(Secret.Version::number).orElse(0L),
         List.of());
   }
 
   /** The other secrets that serve a value of a version now. The first call may wait for the index. */
   public List<Copy> copiesOf(long entry) {
-    return comparison.locator.holdersOf(secrets.writtenAt(entry)).stream()
-        .map(holder -> new Copy(holder.version().path(), holder.version().sequence(), holder.isAssumed())).distinct()
-        .toList();
+    Set<Copy> copies = new LinkedHashSet<>();
+    for (CopyLocator.Holder holder : comparison.locator.holdersOf(secrets.writtenAt(entry))) {
+      String path = holder.version().path();
+      if (holder.isSetting()) {
+        comparison.settingMatches.add(path);
+      } else {
+        comparison.settingMatches.exclude(path);
+        copies.add(new Copy(path, holder.version().sequence(), holder.isAssumed()));
+      }
+    }
+    return List.copyOf(copies);
   }
 
   /** A version's keys that are neither marked nor ordinary settings; empty if its value is gone. */
   public Optional<Set<String>> sensitiveKeys(long entry) {
-    Set<String> ignored = secrets.ignoredKeys(secrets.writtenAt(entry).path());
-    return new ValueFingerprints(store, splitter).of(entry).map(values -> {
-      Set<String> keys = new TreeSet<>();
-      values.forEach(value -> keys.add(value.key()));
-      keys.removeAll(ignored);
+    return comparison.comparer.sideOf(secrets.writtenAt(entry)).map(side -> {
+      Set<String> keys = side.values().sensitiveKeys();
+      keys.removeAll(side.ignoredKeys());
       return keys;
     });
   }
 
-  /** Gives a version's whole values and credential-like words, also decoded ones and those of marked keys. */
+  /**
+   * Gives a version's whole values and credential-like words, also decoded ones and those of marked keys, whatever the
+   * caller may read. May give one more than once.
+   */
   public void forEachCredential(long entry, Consumer<String> each) {
-    store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).ifPresent(json -> {
-      try {
-        splitter.forEach(json, (_, text) -> each.accept(new String(text, UTF_8)));
-      } finally {
-        Crypto.wipe(json);
-      }
-    });
+    comparison.fingerprints.forEachCredential(entry, each);
   }
 
   /** Whether the caller may read the values of the secret at a full path. */
@@ -134,7 +144,7 @@ public final class ExposedValues {
 
   /** The number of secrets that were left out so far because only ordinary settings match. */
   public int settingMatches() {
-    return 0;
+    return comparison.settingMatches.count();
   }
 
   /** Why results so far may be incomplete. A removed value is not among the reasons; see {@link #sensitiveKeys}. */

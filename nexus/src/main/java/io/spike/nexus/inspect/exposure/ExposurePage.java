@@ -94,7 +94,7 @@ final class ExposurePage {
         new MoveFinder(store, indexReader, tenant), () -> sources.valueIndexes.get(tenant, isFirst), this::usesInRange);
     this.secrets = comparison.secrets;
     this.exposure = comparison.exposure;
-    this.copies = new CopyExposure(store, comparison);
+    this.copies = new CopyExposure(store, comparison, this::wouldList);
   }
 
   /** The page's uses that match the request's path, actor and login, together with {@code exported}. */
@@ -129,7 +129,17 @@ final class ExposurePage {
     if (uses.isEmpty() && !request.login().isEmpty() && request.after().isEmpty()) {
       UnknownIdentity.findGapForLogin(store, indexReader, tenant, request.login()).ifPresent(gaps::add);
     }
-    return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies());
+    return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies(),
+        copies.settingMatches(uses));
+  }
+
+  /** Unlike the reports' own conditions, it adds no gap: a match on a setting must not make a result incomplete. */
+  private boolean wouldList(SecretUseSummary use, String path) {
+    if (!request.path().isEmpty()) {
+      return use.newestRecord().isRead() || use.newestRecord().isExport();
+    }
+    return !request.actor().isEmpty() || !request.login().isEmpty()
+        || callerOf(use).filter(caller -> mayRead(caller.principal(), path)).isEmpty();
   }
 
   List<SecretUseSummary> usesInRange(String path) {
@@ -191,6 +201,9 @@ final class ExposurePage {
     AccessRecord newest = use.newestRecord().access();
     String path = copy == null ? newest.path() : copy.path();
     boolean exported = use.newestRecord().isExport();
+    if (exposed.sharesOnlySettings()) {
+      copies.countSetting(use, path);
+    }
     SecretUse.Carried reusedValues = exposed.carried();
     // Key names are part of a secret's content, which auditors do not get.
     if (reusedValues != null && !mayRead(call.principal(), path)) {

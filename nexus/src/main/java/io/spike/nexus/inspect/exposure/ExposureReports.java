@@ -66,7 +66,7 @@ public final class ExposureReports {
       Predicate<String> disregardsMarks) {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
-    return new ExposedValues(store, sources.values(),
+    return new ExposedValues(
         new ValueComparison(sources, call.principal(), sources.rules().evaluator(call, view),
             ComparisonOptions.ofScan(disregardsMarks), new MoveFinder(store, indexReader, tenant),
             () -> sources.valueIndexes().await(tenant),

@@ -4,6 +4,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.secret.LiveCredentials;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
@@ -12,10 +13,13 @@ import io.spike.store.metadata.StoredDerivedKey;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Loads secrets and their non-secret keys for one exposure query. Not thread-safe. */
 final class SecretLookup {
@@ -23,9 +27,16 @@ final class SecretLookup {
   private final EventStore store;
   private final MetadataReader.Snapshot metadata;
   private final ComparisonOptions options;
+  private final Map<String, Set<String>> ignoredKeysByPath = new HashMap<>();
 
   /** A version of the secret at a full path, and the entry that wrote it. */
-  record VersionAt(String path, Secret secret, long number, long sequence) {}
+  record VersionAt(String path, Secret secret, long number, long sequence) {
+
+    /** Another version of the same secret. */
+    VersionAt sibling(Secret.Version version) {
+      return new VersionAt(path, secret, version.number(), version.sequence());
+    }
+  }
 
   /** A derived key, with the full path and the credentials of the secret that has its rule. */
   record Derivation(String sourcePath, LiveCredentials credentials, StoredDerivedKey stored) {}
@@ -61,8 +72,9 @@ final class SecretLookup {
 
   /** Those of the same secret, newest first. */
   List<VersionAt> servedVersions(VersionAt any) {
-    return any.secret().versions().reversed().stream()
-        .map(version -> new VersionAt(any.path(), any.secret(), version.number(), version.sequence()))
+    Stream<VersionAt> kept = any.secret().versions().reversed().stream().map(any::sibling);
+    // Its credential can outlast a version's place in the list.
+    return (any.secret().version(any.number()).isPresent() ? kept : Stream.concat(kept, Stream.of(any)))
         .filter(this::isServed).toList();
   }
 
@@ -70,10 +82,12 @@ final class SecretLookup {
     return store.log().hasPayload(version.sequence(), PayloadType.VALUE);
   }
 
-  /** Whether the secret's own attributes allow the read; roles and policies must allow it too. */
-  boolean isReadableBy(Principal caller, String path) {
+  /** Whether the secret itself allows reading a version, 0 for the current one; roles and policies must allow it too. */
+  boolean isReadableBy(Principal caller, String path, long version) {
     TenantPath at = TenantPath.parse(path);
-    return tenantOf(at).filter(tenant -> metadata.secret(tenant, at.path()).isReadableBy(caller)).isPresent();
+    return tenantOf(at).map(tenant -> metadata.secret(tenant, at.path())).filter(secret -> secret.isReadableBy(caller))
+        .flatMap(secret -> secret.version(VersionSelection.CURRENT, version)).filter(SecretState.Version::isReadable)
+        .isPresent();
   }
 
   /** Whether a rule's target may still accept this version's credential, so that it counts as current. */
@@ -115,6 +129,10 @@ final class SecretLookup {
 
   /** The keys whose values do not count: those that the request names, and those that the secret stores. */
   Set<String> ignoredKeys(String path) {
+    return ignoredKeysByPath.computeIfAbsent(path, this::loadIgnoredKeys);
+  }
+
+  private Set<String> loadIgnoredKeys(String path) {
     Set<String> keys = new HashSet<>(options.ignoredKeys());
     if (!options.disregardsMarks().test(path)) {
       TenantPath at = TenantPath.parse(path);

@@ -1,7 +1,5 @@
 package io.spike.nexus.inspect.exposure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.DerivedKey;
 import io.spike.api.PendingPaths;
 import io.spike.api.RotationCopiesResponse;
@@ -11,6 +9,9 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.value.ValueMatch;
+import io.spike.nexus.inspect.value.ValueMatch.Side;
+import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.LiveCredentials;
@@ -20,26 +21,19 @@ import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Finds the keys that a rotation would leave with a dead credential. It compares only what the caller may read. Thread-safe. */
 public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataReader metadata, ValueSplitter splitter) {
   private static final int MAX_COPIES = 100;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
-  private static final int MAX_SOUGHT_VALUES = 64;
-  /** Longer values are only compared whole, which bounds the time for one secret. */
-  private static final int MAX_EMBEDDED_BYTES = 1024;
+  private static final int MAX_SOUGHT_VERSIONS = 32;
 
   public Result<RotationCopiesResponse> find(Call call, String path) throws Exception {
     return reader.read(call, view -> {
@@ -57,14 +51,9 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
       if (!mayRead(call, path, secret)) {
         return new RotationCopiesResponse(List.of(), synced, "you cannot read the secret's values", null);
       }
-      List<byte[]> sought = rotatedValues(credentials);
-      try {
-        Set<UnmanagedCopy> copies = new LinkedHashSet<>();
-        String incomplete = search(call, view, at, secret.related(), sought, copies);
-        return new RotationCopiesResponse(copies.stream().limit(MAX_COPIES).toList(), synced, incomplete, null);
-      } finally {
-        sought.forEach(Crypto::wipe);
-      }
+      Set<UnmanagedCopy> copies = new LinkedHashSet<>();
+      String incomplete = search(call, view, at, credentials, copies);
+      return new RotationCopiesResponse(copies.stream().limit(MAX_COPIES).toList(), synced, incomplete, null);
     });
   }
 
@@ -74,22 +63,20 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
   }
 
   /** Includes revoked ones, whose copies are already broken. */
-  private List<byte[]> rotatedValues(LiveCredentials credentials) {
-    List<String> keys = credentials.stored().rule().keys();
-    Set<ByteBuffer> values = new HashSet<>();
-    credentials.secret().versions(VersionSelection.CURRENT).reversed().stream().filter(SecretState.Version::isReadable)
-        .limit(MAX_SOUGHT_VALUES).forEach(version -> forEachValue(version, (key, text) -> {
-          if (keys.contains(key) && text.length > 0 && values.size() < MAX_SOUGHT_VALUES) {
-            values.add(ByteBuffer.wrap(text.clone()));
-            values.add(ByteBuffer.wrap(DerivedKey.percentEncode(new String(text, UTF_8)).getBytes(UTF_8)));
-          }
-        }));
-    return values.stream().map(ByteBuffer::array).toList();
+  private static VersionValues rotatedValues(ValueFingerprints fingerprints, LiveCredentials credentials) {
+    return fingerprints.ofCredentials(
+        credentials.secret().versions(VersionSelection.CURRENT).reversed().stream()
+            .filter(SecretState.Version::isReadable).limit(MAX_SOUGHT_VERSIONS)
+            .map(version -> version.stored().sequence()).toList(),
+        credentials.stored().rule().keys());
   }
 
   /** Returns why the search is incomplete; empty if it is not. */
-  private String search(Call call, ReadView view, TenantPath source, RelatedRecords tenant, List<byte[]> sought,
+  private String search(Call call, ReadView view, TenantPath source, LiveCredentials credentials,
       Set<UnmanagedCopy> copies) {
+    ValueFingerprints fingerprints = new ValueFingerprints(store, splitter);
+    Side sought = new Side(rotatedValues(fingerprints, credentials), Set.of());
+    RelatedRecords tenant = credentials.secret().related();
     String root = DerivedKey.tenantRoot(source.fullPath());
     long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
     Optional<String> next = view.firstPath(root, root);
@@ -106,12 +93,10 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
       }
       SecretState other = tenant.secret(at.path());
       if (mayRead(call, path, other) && !at.path().startsWith(PendingPaths.FOLDER)) {
-        forEachValue(other.version(VersionSelection.CURRENT, 0).orElseThrow(), (key, text) -> {
-          if (sought.stream().anyMatch(value -> containsWord(text, value))
-              && !source.fullPath().equals(other.managedKeys(path).get(key))) {
-            copies.add(new UnmanagedCopy(path, key));
-          }
-        });
+        fingerprints.of(other.version(VersionSelection.CURRENT, 0).orElseThrow().stored().sequence()).stream()
+            .flatMap(values -> new ValueMatch(sought, new Side(values, Set.of()), true, false).keys(false).ofHolder().stream())
+            .filter(key -> !source.fullPath().equals(other.managedKeys(path).get(key)))
+            .forEach(key -> copies.add(new UnmanagedCopy(path, key)));
       }
       next = view.firstPath(root, path + "\0");
     }
@@ -119,33 +104,5 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
         && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
             ? ""
             : "only the secrets that you may read were searched";
-  }
-
-  private void forEachValue(SecretState.Version version, BiConsumer<String, byte[]> action) {
-    store.secrets().value(version.stored()).ifPresent(json -> {
-      try {
-        splitter.forEach(json, action);
-      } finally {
-        Crypto.wipe(json);
-      }
-    });
-  }
-
-  /** A match inside a word would let a caller spell out another secret, letter by letter and without an audited read. */
-  private static boolean containsWord(byte[] text, byte[] word) {
-    if (word.length > MAX_EMBEDDED_BYTES) {
-      return Arrays.equals(text, word);
-    }
-    for (int start = 0, end = word.length; end <= text.length; start++, end++) {
-      if (isSeparator(text, start - 1) && isSeparator(text, end)
-          && Arrays.equals(text, start, end, word, 0, word.length)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isSeparator(byte[] text, int index) {
-    return index < 0 || index == text.length || " \t\r\n\"'=:@&;,<>/?".indexOf(text[index]) >= 0;
   }
 }

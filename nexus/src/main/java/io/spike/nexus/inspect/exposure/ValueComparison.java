@@ -12,8 +12,11 @@ import java.util.function.Supplier;
 final class ValueComparison {
 
   final CopyGaps gaps = new CopyGaps();
+  final SettingMatches settingMatches = new SettingMatches();
   final SecretLookup secrets;
   final ComparisonRules rules;
+  final ValueFingerprints fingerprints;
+  final VersionComparer comparer;
   final ValueExposureCheck exposure;
   final CopyLocator locator;
 
@@ -23,8 +26,10 @@ final class ValueComparison {
     EventStore store = sources.rules().store();
     secrets = new SecretLookup(store, sources.metadata(), options);
     rules = new ComparisonRules(store, sources.rules().authorizer(), access, caller, secrets);
-    exposure = new ValueExposureCheck(store, sources.values(), secrets);
+    fingerprints = new ValueFingerprints(store, sources.values());
+    comparer = new VersionComparer(fingerprints, secrets, rules, gaps);
+    exposure = new ValueExposureCheck(store, comparer, secrets, options.countsSettings());
     locator = new CopyLocator(secrets, exposure, moves,
-        () -> new CopyFinder(store, index.get(), rules, secrets, gaps, options.findsOnlyCurrent()), usesOfPath);
+        () -> new CopyFinder(store, index.get(), rules, secrets, gaps, options), usesOfPath);
   }
 }

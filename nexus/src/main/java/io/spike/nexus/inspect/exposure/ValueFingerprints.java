@@ -1,22 +1,23 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.ScalarConsumer;
+import io.spike.nexus.inspect.value.KeyedHash;
+import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.secret.Secret;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Computes salted digests of stored values. The salt is random and never stored. Thread-safe. */
+/** Decrypts versions and hashes their values. The key of the hashes is random and never stored. Thread-safe. */
 final class ValueFingerprints {
 
   private final EventStore store;
   private final ValueSplitter splitter;
-  private final byte[] salt = Crypto.random(Crypto.KEY_BYTES);
-
-  /** The digest of one string or number below a top-level key. */
-  record Fingerprint(String key, ByteBuffer digest) {}
+  private final KeyedHash hash = KeyedHash.withRandomKey();
 
   ValueFingerprints(EventStore store, ValueSplitter splitter) {
     this.store = store;
@@ -24,19 +25,37 @@ final class ValueFingerprints {
   }
 
   /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
-  Optional<List<Fingerprint>> of(long entry) {
+  Optional<VersionValues> of(long entry) {
+    return decrypt(entry, json -> VersionValues.of(hash, each -> splitter.forEach(json, each), false));
+  }
+
+  /** Of only these keys in several versions, as credentials whatever their names are. */
+  VersionValues ofCredentials(List<Long> entries, Collection<String> keys) {
+    return VersionValues.of(hash, each -> entries.forEach(entry -> forEachValue(entry, (key, name, text) -> {
+      if (keys.contains(key)) {
+        each.accept(key, name, text);
+      }
+    })), true);
+  }
+
+  void forEachCredential(long entry, Consumer<String> action) {
+    forEachValue(entry, (key, name, text) -> VersionValues.forEachCredential(key, name, text, action));
+  }
+
+  private void forEachValue(long entry, ScalarConsumer action) {
+    decrypt(entry, json -> {
+      splitter.forEach(json, action);
+      return true;
+    });
+  }
+
+  private <T> Optional<T> decrypt(long entry, Function<byte[], T> action) {
     return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
-      List<Fingerprint> found = new ArrayList<>();
       try {
-        splitter.forEach(json, (key, text) -> {
-          if (text.length > 0) {
-            found.add(new Fingerprint(key, ByteBuffer.wrap(Crypto.sha256(salt, text))));
-          }
-        });
+        return action.apply(json);
       } finally {
         Crypto.wipe(json);
       }
-      return found;
     });
   }
 }

@@ -1,7 +1,9 @@
 package io.spike.nexus.inspect.exposure;
 
-import io.spike.nexus.inspect.exposure.ValueFingerprints.Fingerprint;
 import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
+import io.spike.nexus.inspect.value.Probe;
+import io.spike.nexus.inspect.value.ValueMatch;
+import io.spike.nexus.inspect.value.ValueTable;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogReads;
@@ -9,23 +11,23 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretEvent;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Finds the versions that may contain a value, by 32 bits of its fingerprint. A candidate counts only once its stored
- * value is compared, so no result depends on a value that was removed. Lives in memory. Thread-safe.
+ * Finds the versions that may contain a value. A candidate counts only once its stored value is compared, so no result
+ * depends on a value that was removed. Lives in memory. Thread-safe.
  */
 final class ValueIndex {
 
   private static final int ENTRIES_PER_READ = 256;
+  private static final long MAX_NANOS_WITHOUT_YIELD = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final EventStore store;
   private final Set<Integer> tenants;
@@ -33,10 +35,11 @@ final class ValueIndex {
   private final ValueFingerprints fingerprints;
   private final List<Candidate> versions = new ArrayList<>();
   private final Map<Origin, Origin> origins = new HashMap<>();
-  /** Sorted. The high half is from a digest, and the low half is an index into {@link #versions}. */
-  private long[] slots = new long[16];
-  private int size;
+  /** Its IDs are indexes into {@link #versions}, which is in log order and so the same on every node. */
+  private final ValueTable table = new ValueTable(Runtime.getRuntime().maxMemory() / 16);
+  private final List<Candidate> withoutText = new ArrayList<>();
   private long indexedUpTo;
+  private long lastYield = System.nanoTime();
   private boolean hasDestroyedValues;
 
   /** The version that the entry at {@code sequence} wrote. */
@@ -51,6 +54,7 @@ final class ValueIndex {
     this.clusterEpoch = state.position().clusterEpoch();
     this.indexedUpTo = state.sequence();
     VersionOrigins finder = new VersionOrigins(store);
+    List<Candidate> kept = new ArrayList<>();
     for (int tenant : tenants) {
       for (int partition = 0; partition < LogReads.PARTITIONS; partition++) {
         LongStream.Builder firstEntries = LongStream.builder();
@@ -59,11 +63,13 @@ final class ValueIndex {
         firstEntries.build().sorted().forEach(first -> {
           Secret secret = secretOf(store.log().requireEntry(first).header());
           secret.versions().stream().filter(version -> version.hasValue() && version.sequence() <= state.sequence())
-              .forEach(version -> add(version.sequence(), finder.of(secret, version.sequence())));
+              .forEach(version -> kept.add(candidate(finder, secret, version.sequence())));
         });
       }
     }
-    Arrays.sort(slots, 0, size);
+    kept.sort(Comparator.comparingLong(Candidate::sequence));
+    kept.forEach(this::add);
+    table.sort();
   }
 
   boolean isFor(Set<Integer> requested) {
@@ -73,7 +79,6 @@ final class ValueIndex {
   /** Adds the versions written since the last call, so that a secret that is moved between two pages is found. */
   synchronized void catchUp() {
     long end = store.state().sequence();
-    int sorted = size;
     VersionOrigins finder = new VersionOrigins(store);
     try {
       while (indexedUpTo < end) {
@@ -83,7 +88,7 @@ final class ValueIndex {
           if (tenants.contains(header.tenant())) {
             hasDestroyedValues |= stored.entry().event() instanceof SecretEvent.SecretDestroyed;
             if (stored.entry().event() instanceof SecretEvent.VersionAdded) {
-              add(header.sequence(), finder.of(secretOf(header), header.sequence()));
+              add(candidate(finder, secretOf(header), header.sequence()));
             }
           }
           indexedUpTo = header.sequence();
@@ -93,9 +98,7 @@ final class ValueIndex {
         }
       }
     } finally {
-      if (size != sorted) {
-        Arrays.sort(slots, 0, size);
-      }
+      table.sort();
     }
   }
 
@@ -103,36 +106,43 @@ final class ValueIndex {
     return store.log().secret(header.tenant(), header.stream()).orElseThrow();
   }
 
-  private void add(long sequence, Origin origin) {
-    for (Fingerprint each : fingerprints.of(sequence).orElse(List.of())) {
-      if (size == slots.length) {
-        slots = Arrays.copyOf(slots, size + size / 2);
-      }
-      slots[size++] = firstSlot(each.digest()) | versions.size();
+  private Candidate candidate(VersionOrigins finder, Secret secret, long sequence) {
+    yieldPeriodically();
+    return new Candidate(sequence, origins.computeIfAbsent(finder.of(secret, sequence), origin -> origin));
+  }
+
+  private void add(Candidate version) {
+    yieldPeriodically();
+    if (!fingerprints.of(version.sequence()).map(values -> table.add(versions.size(), values)).orElse(true)) {
+      withoutText.add(version);
     }
-    versions.add(new Candidate(sequence, origins.computeIfAbsent(origin, _ -> origin)));
-    if (versions.size() % ENTRIES_PER_READ == 0) {
-      // Virtual threads are not preempted.
+    versions.add(version);
+  }
+
+  /** Virtual threads are not preempted. */
+  private void yieldPeriodically() {
+    if (System.nanoTime() - lastYield > MAX_NANOS_WITHOUT_YIELD) {
       Thread.yield();
+      lastYield = System.nanoTime();
     }
   }
 
-  private static long firstSlot(ByteBuffer digest) {
-    return (long) digest.getInt(0) << Integer.SIZE;
+  synchronized Set<Probe> probesOf(ValueMatch.Side source, boolean searchesText) {
+    return table.probesOf(source, searchesText);
   }
 
-  /** In log order, which is the same on every node. */
-  synchronized List<Candidate> find(ByteBuffer digest) {
-    long first = firstSlot(digest);
-    int found = Arrays.binarySearch(slots, 0, size, first);
-    List<Candidate> candidates = new ArrayList<>();
-    for (int i = found < 0 ? -found - 1 : found; i < size && (slots[i] ^ first) >>> Integer.SIZE == 0; i++) {
-      if (candidates.isEmpty() || slots[i] != slots[i - 1]) {
-        candidates.add(versions.get((int) slots[i]));
-      }
-    }
-    candidates.sort(Comparator.comparingLong(Candidate::sequence));
-    return candidates;
+  /** The IDs of the candidates, in log order. */
+  synchronized int[] find(Probe probe, ValueTable.Filter filter) {
+    return table.find(probe, filter);
+  }
+
+  synchronized Candidate candidate(int id) {
+    return versions.get(id);
+  }
+
+  /** The versions that can be found only by their whole values, because of a limit. */
+  synchronized List<Candidate> withoutText() {
+    return List.copyOf(withoutText);
   }
 
   synchronized List<Origin> origins() {

@@ -1,10 +1,10 @@
 package io.spike.nexus.inspect.exposure;
 
-import java.util.function.BiConsumer;
+import io.spike.api.ScalarConsumer;
 
 /** Splits the stored form of a version into its values. */
 @FunctionalInterface
 public interface ValueSplitter {
-  /** Gives each string and number, at any depth, as UTF-8 text with its top-level key. */
-  void forEach(byte[] stored, BiConsumer<String, byte[]> each);
+  /** Gives each string and number, at any depth, as UTF-8 text, and wipes it afterwards. */
+  void forEach(byte[] stored, ScalarConsumer each);
 }
