@@ -142,6 +142,8 @@ public final class Routes {
   public static final String AUDIT_RECORDING = "/v1/audit/recording";
   /** {@code POST}, extension: the retention of a tenant's access records and denials. */
   public static final String AUDIT_RETENTION = "/v1/audit/retention";
+  /** {@code POST}, extension: the keys that exposure reports ignore in all secrets of a tenant. */
+  public static final String AUDIT_NON_SECRET_KEYS = "/v1/audit/non-secret-keys";
   /** {@code POST}, extension: the size limit and archive of the audit log. */
   public static final String AUDIT_STORAGE = "/v1/audit/storage";
   /** {@code POST}, extension: unused secrets and policies. */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies, @OmitEmpty long settingMatches) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies,
+    @OmitEmpty long settingMatches) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);

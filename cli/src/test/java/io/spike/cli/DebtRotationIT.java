@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Rotation;
+import io.spike.api.RotationCopiesResponse.UnmanagedCopy;
 import io.spike.api.RotationReportRequest;
 import io.spike.cli.line.ExitCode;
 import java.nio.file.Path;
@@ -63,15 +64,47 @@ class DebtRotationIT {
     assertThat(requests(bystander)).isZero();
     assertThat(requests(copy)).isOne();
     assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
-    assertThat(result.out()).contains(bystander);
-    assertThat(result.err()).contains(
-        "did not rotate " + bystander + ": its rule does not change the exposed keys: port",
-        "needs a rule with a target");
+    assertThat(result.out()).doesNotContain(bystander);
+    assertThat(result.err()).contains("needs a rule with a target")
+        .containsPattern("not listed: at least \\d+ secrets? .* ordinary settings.*--all-keys");
+
+    Shell.Result withSettings = nexus.shell().run(ROTATE + " --all-keys");
+    assertThat(requests(bystander)).isZero();
+    assertThat(withSettings.out()).contains(bystander);
+    assertThat(withSettings.err()).doesNotContain("ordinary settings")
+        .contains("did not rotate " + bystander + ": its rule does not change the exposed keys: port");
+  }
+
+  @Test
+  void passwordInsideReadUrlIsRotated() {
+    String path = create("tenants/inside/db", "password=p@ss:w/rd username=shop_a");
+    nexus.run("secret put tenants/inside/app DATABASE_URL=postgres://shop_a:p%40ss%3Aw%2Frd@db/shop");
+    assertThat(nexus.admin.rotations().copies(path).copies())
+        .containsExactly(new UnmanagedCopy("tenants/inside/app", "DATABASE_URL"));
+    nexus.expose("inside", "tenants/inside/app");
+
+    nexus.shell().run(ROTATE);
+    assertThat(requests(path)).isOne();
+  }
+
+  @Test
+  void tenantWideMarkClearsUnchangedKey() {
+    String path = "tenants/marks/db";
+    nexus.run("secret put " + path + " password=marks build=k3Jx9QmZ2pLw");
+    nexus.expose("marks", path);
+    nexus.run("secret patch " + path + " --generate password");
+    assertThat(nexus.shell().run("audit rotation-debt").out()).contains(path);
+
+    assertThat(nexus.shell().run("audit non-secret-keys marks --add build --add commit").out()).contains("build",
+        "commit");
+    assertThat(nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
+    nexus.run("audit non-secret-keys marks --remove commit");
+    assertThat(nexus.shell().run("audit non-secret-keys marks").out()).contains("build").doesNotContain("commit");
   }
 
   @Test
   void laterRunsDoNotRevokeAgain() {
-    String path = create("tenants/again/db", "password=again username=again_a");
+    String path = create("tenants/again/db", "password=again api_key=unchanged");
     nexus.expose("again", path);
     nexus.shell().run(ROTATE);
     complete(path);
@@ -82,6 +115,19 @@ class DebtRotationIT {
     nexus.run("secret destroy " + path + " -v 1");
     assertThat(nexus.shell().run(ROTATE).out()).containsPattern(path + ".*assumed");
     assertThat(requests(path)).isOne();
+  }
+
+  @Test
+  void unchangedSettingsLeaveNoDebtAfterRotation() {
+    String path = create("tenants/settings/db", "password=settings username=settings_a port=5432");
+    nexus.expose("settings", path);
+    nexus.shell().run(ROTATE);
+    complete(path);
+    assertThat(nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
+
+    nexus.run("secret destroy " + path + " -v 1");
+    assertThat(nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
+    assertThat(nexus.shell().run("audit rotation-debt --all-keys").out()).containsPattern(path + ".*assumed");
   }
 
   @Test

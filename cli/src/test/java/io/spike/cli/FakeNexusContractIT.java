@@ -113,7 +113,8 @@ class FakeNexusContractIT {
         policy history p2 | 4
         policy get p1 --version 1 | 0 | ^tenants/db/.*$
         secret patch tenants/db/a password=2
-        audit rotation-debt | 0 | still in version 2: user
+        audit rotation-debt | 0 | not listed: at least 1 secret that shares only ordinary settings
+        audit rotation-debt --all-keys | 0 | still in version 2: user
         audit blast-radius spiffe://spike.ist/app --ignore-key user | 0 | no secrets need rotation
         audit blast-radius spiffe://a/b | 9 | INCOMPLETE
         audit who-read tenants/db/a | 0 | policy p1 version 1

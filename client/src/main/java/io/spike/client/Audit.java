@@ -7,6 +7,7 @@ import io.spike.api.AuditRecord;
 import io.spike.api.AuditStorageRequest;
 import io.spike.api.AuditStorageResponse;
 import io.spike.api.EmptyRequest;
+import io.spike.api.NonSecretKeysRequest;
 import io.spike.api.Recording;
 import io.spike.api.Retention;
 import io.spike.api.SecretUse;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +43,16 @@ public final class Audit {
   private final SpikeClient client;
   private final Consumer<AuditGap> gapListener;
   private final Consumer<AuditPage> pageListener;
+  private final LongConsumer settingsListener;
 
   Audit(SpikeClient client) {
     this(client, gap -> System.getLogger(Audit.class.getName()).log(System.Logger.Level.WARNING,
-        "an audit result is incomplete: {0}", gap.message()), page -> {});
+        "an audit result is incomplete: {0}", gap.message()), page -> {}, count -> {});
   }
 
-  private Audit(SpikeClient client, Consumer<AuditGap> gapListener, Consumer<AuditPage> pageListener) {
+  private Audit(SpikeClient client, Consumer<AuditGap> gapListener, Consumer<AuditPage> pageListener,
+      LongConsumer settingsListener) {
+    this.settingsListener = settingsListener;
     this.pageListener = pageListener;
     this.client = client;
     this.gapListener = gapListener;
@@ -55,12 +60,17 @@ public final class Audit {
 
   /** Returns a copy that reports gaps to {@code listener}. Every page of a result repeats its gaps. */
   public Audit onGap(Consumer<AuditGap> listener) {
-    return new Audit(client, listener, pageListener);
+    return new Audit(client, listener, pageListener, settingsListener);
   }
 
   /** Returns a copy that passes each page of a query to {@code listener}, empty ones included, to show progress. */
   public Audit onPage(Consumer<AuditPage> listener) {
-    return new Audit(client, gapListener, listener);
+    return new Audit(client, gapListener, listener, settingsListener);
+  }
+
+  /** Returns a copy that passes the {@link SecretUsesAnswer#settingMatches} of each page of uses to {@code listener}. */
+  public Audit onSettingMatches(LongConsumer listener) {
+    return new Audit(client, gapListener, pageListener, listener);
   }
 
   /** One page of records, newest first. */
@@ -129,6 +139,7 @@ public final class Audit {
         break;
       }
       page.gaps().forEach(gapListener);
+      settingsListener.accept(page.settingMatches());
       if (request.followsCopies() && !page.copies())
         gapListener.accept(new AuditGap(AuditGap.VALUES_NOT_COMPARED, "",
             "the responding node does not follow values into other secrets; upgrade it, or use --no-copies"));
@@ -140,6 +151,13 @@ public final class Audit {
       next = page.next();
     } while (!next.isEmpty());
     return uses.values().stream().sorted((a, b) -> b.last().compareTo(a.last())).toList();
+  }
+
+  /** Changes the keys that exposure reports ignore in a whole tenant, if the request names any, and returns them all. */
+  public List<String> nonSecretKeys(NonSecretKeysRequest request) {
+    return client
+        .call(request.isEmpty() ? AuditEndpoints.GET_NON_SECRET_KEYS : AuditEndpoints.UPDATE_NON_SECRET_KEYS, request)
+        .keys();
   }
 
   /**

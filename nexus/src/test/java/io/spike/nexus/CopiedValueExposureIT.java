@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.spike.api.AuditGap;
+import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.SecretEndpoints;
@@ -145,6 +146,39 @@ class CopiedValueExposureIT {
     assertThat(tenant.mark(tenant.pilot(), "db", "build", false)).isEqualTo(200);
     assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), "", true));
     assertThat(tenant.pilot().uses("{'allKeys':true}").uses()).hasSize(101);
+  }
+
+  @Test
+  void tenantWideMarkAppliesToEverySecretOfTenant() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-marks");
+    ExposureTenant other = ExposureTenant.create(cluster, "copy-marks-other");
+    String build = "{'build':'" + UUID.randomUUID() + "'}";
+    tenant.leak("db", build);
+    tenant.put("db", build);
+    tenant.put("copy", build);
+    other.leak("db", leaked.replace("password", "build"));
+    other.put("db", leaked.replace("password", "build"));
+
+    tenant.grant("writer", ".*");
+    AuditCaller writer = tenant.workload("writer");
+    assertThat(tenant.markAll(writer, "build", false)).isEqualTo(401);
+    assertThat(tenant.markAll(tenant.auditor(), "build", false)).isEqualTo(401);
+    assertThat(tenant.markAll(other.pilot(), "build", false)).isEqualTo(401);
+    assertThat(tenant.markAll(tenant.pilot(), "", false)).isEqualTo(400);
+    assertThat(tenant.admin().post(Routes.AUDIT_NON_SECRET_KEYS, "{'tenant':'copy-typo','add':['build']}").status())
+        .isEqualTo(404);
+    assertThat(tenant.markAll(tenant.pilot(), "build", false)).isEqualTo(200);
+    assertThat(tenant.pilot().uses("{}").uses()).isEmpty();
+    assertThat(toRotate(tenant.pilot().uses("{'allKeys':true}"))).hasSize(2);
+    assertThat(toRotate(other.pilot().uses("{}"))).hasSize(1);
+
+    assertThat(writer.client().post("/v1/secret/config", "{\"max_versions\":7}",
+        "X-Vault-Namespace: " + tenant.name()).status()).isEqualTo(204);
+    assertThat(tenant.auditor().ok(Routes.AUDIT_NON_SECRET_KEYS + "?action=get", "{'tenant':'copy-marks'}").body())
+        .contains("[\"build\"]");
+
+    assertThat(tenant.markAll(writer, "build", true)).isEqualTo(200);
+    assertThat(toRotate(tenant.pilot().uses("{}"))).hasSize(2);
   }
 
   @Test

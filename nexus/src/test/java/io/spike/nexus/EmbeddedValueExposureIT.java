@@ -152,7 +152,8 @@ class EmbeddedValueExposureIT {
   @Test
   void matchesOnSettingsAreCountedAndListedOnRequest() throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "text-noise");
-    tenant.leak("dev", "{'port':'5432','log':'info','host':'db.internal','password':'letmein','region':'k3Jx9QmZ2pLw7Rt'}");
+    tenant.leak("dev",
+        "{'port':'5432','log':'info','host':'db.internal','password':'letmein','region':'k3Jx9QmZ2pLw7Rt'}");
     tenant.put("port", "{'p':'5432'}");
     tenant.put("log", "{'level':'info','password':'unrelated'}");
     tenant.put("url", values("url", "postgres://db.internal/shop"));
@@ -160,7 +161,8 @@ class EmbeddedValueExposureIT {
     tenant.put("innocent", "{'zone':'k3Jx9QmZ2pLw7Rt'}");
     assertThat(debt(tenant)).containsExactlyInAnyOrder("dev", "weak [password]", "innocent [zone]");
     assertThat(tenant.pilot().ok("/v1/audit/uses", "{}").body()).contains("\"settingMatches\":3");
-    assertThat(rows(tenant.pilot().uses("{'allKeys':true}"))).hasSize(6).contains("port [p]", "log [level]", "url [url]");
+    assertThat(rows(tenant.pilot().uses("{'allKeys':true}"))).hasSize(6).contains("port [p]", "log [level]",
+        "url [url]");
     assertThat(tenant.pilot().ok("/v1/audit/uses", "{'allKeys':true}").body()).doesNotContain("settingMatches");
   }
 
@@ -185,7 +187,8 @@ class EmbeddedValueExposureIT {
         .toList();
     SecretUsesAnswer debt = tenant.pilot().uses("{}");
     List<String> listed = debt.uses().stream().filter(use -> use.source() != null).map(SecretUse::path).toList();
-    System.out.printf("%d copies, %d rows, %d matches on settings%n", copies.size(), listed.size(), debt.settingMatches());
+    System.out.printf("%d copies, %d rows, %d matches on settings%n", copies.size(), listed.size(),
+        debt.settingMatches());
     assertThat(copies).isNotEmpty();
     assertThat(listed).containsAll(copies);
     assertThat(listed.size() - copies.size()).isLessThanOrEqualTo(listed.size() / 10);

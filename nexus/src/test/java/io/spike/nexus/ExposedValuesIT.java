@@ -151,6 +151,12 @@ class ExposedValuesIT {
     assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
         .contains(Set.of("password", "salt"));
 
+    assertThat(tenant.markAll(tenant.pilot(), "password", false)).isEqualTo(200);
+    assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
+        .contains(Set.of("salt"));
+    assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("")::equals).sensitiveKeys(entry))
+        .contains(Set.of("password"));
+
     List<String> credentials = new ArrayList<>();
     scanAsPilot(tenant).forEachCredential(entry, credentials::add);
     assertThat(credentials).contains(password, "k3Jx9QmZ2pLw");

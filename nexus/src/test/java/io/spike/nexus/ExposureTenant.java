@@ -1,5 +1,7 @@
 package io.spike.nexus;
 
+import io.spike.api.Routes;
+
 /** A tenant for exposure tests, whose reads are in the log when they return. Paths are relative to it. */
 record ExposureTenant(String name, AuditCaller admin, AuditCaller pilot, AuditCaller auditor) {
 
@@ -59,6 +61,11 @@ record ExposureTenant(String name, AuditCaller admin, AuditCaller pilot, AuditCa
 
   void destroy(String secret) throws Exception {
     pilot.ok("/v1/secrets/destroy", "{'path':'" + path(secret) + "','versions':[1]}");
+  }
+
+  int markAll(AuditCaller caller, String key, boolean isSecret) throws Exception {
+    return caller.post(Routes.AUDIT_NON_SECRET_KEYS,
+        "{'tenant':'" + name + "','" + (isSecret ? "remove" : "add") + "':['" + key + "']}").status();
   }
 
   int mark(AuditCaller caller, String secret, String key, boolean isSecret) throws Exception {

@@ -95,8 +95,10 @@ final class LifecycleCases {
         t.pilot().ok(RotationEndpoints.REPORT_ROTATION_TEST.target(),
             report + ",'observation':{'login':{'outcome':'rejected','version':1},'intervalSeconds':60}}");
       }, LifecycleCases::hasRotationTest, Suspended.UNUSABLE, "", "");
-      case RecordKind.TenantDefaults _ -> new Expectation(t -> t.write("secret/config", "{'max_versions':7}"),
-          t -> t.shows("GET secret/config", "\"max_versions\":7"), Suspended.IN_EFFECT, "defaults", "");
+      case RecordKind.TenantDefaults _ -> new Expectation(t -> {
+        t.pilot().ok(Routes.AUDIT_NON_SECRET_KEYS, "{'tenant':'life','add':['build']}");
+        t.write("secret/config", "{'max_versions':7}");
+      }, LifecycleCases::hasDefaults, Suspended.IN_EFFECT, "defaults", "");
       case RecordKind.Mounts _ ->
         new Expectation(t -> t.holderOf(CREATOR).ok(Routes.MOUNTS, "{'path':'kv','folder':''}"),
             t -> t.shows("GET kv/data/db", "s3cret"), Suspended.UNUSABLE, "mount", "mount alias");
@@ -151,6 +153,13 @@ final class LifecycleCases {
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
     };
+  }
+
+  private static boolean hasDefaults(LifecycleTenant t) throws Exception {
+    RawHttps.Response marks = t.pilot().post(Routes.AUDIT_NON_SECRET_KEYS + "?action=get", "{'tenant':'life'}");
+    // A suspended tenant serves only its Vault configuration.
+    return t.shows("GET secret/config", "\"max_versions\":7")
+        && (marks.status() != 200 || marks.body().contains("build"));
   }
 
   /** A restore keeps the record, but asks for a new test. */

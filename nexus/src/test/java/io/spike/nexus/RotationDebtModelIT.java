@@ -137,7 +137,8 @@ class RotationDebtModelIT {
   }
 
   private List<String> secretValues(String secret, Version version) {
-    return KEYS.stream().filter(key -> !key.equals("token") || !withPublicToken.contains(secret)).map(version.values::get)
+    return KEYS.stream().filter(key -> !key.equals("token") || !withPublicToken.contains(secret))
+        .map(version.values::get)
         .toList();
   }
 

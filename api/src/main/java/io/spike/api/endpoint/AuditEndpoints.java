@@ -13,6 +13,8 @@ import io.spike.api.DiffRequest;
 import io.spike.api.EmptyRequest;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogRequest;
+import io.spike.api.NonSecretKeysRequest;
+import io.spike.api.NonSecretKeysResponse;
 import io.spike.api.ProveRequest;
 import io.spike.api.Recording;
 import io.spike.api.Retention;
@@ -54,6 +56,15 @@ public final class AuditEndpoints {
    */
   public static final Endpoint<SecretUsesRequest, SecretUsesAnswer> AUDIT_USES = Endpoint
       .read(Routes.AUDIT_USES, SecretUsesRequest.class, SecretUsesAnswer.class, "audit query");
+
+  /** List the keys that exposure reports ignore in all secrets of a tenant. */
+  public static final Endpoint<NonSecretKeysRequest, NonSecretKeysResponse> GET_NON_SECRET_KEYS = Endpoint
+      .read(Routes.AUDIT_NON_SECRET_KEYS, NonSecretKeysRequest.class, NonSecretKeysResponse.class, "secret metadata")
+      .withAction(Routes.ACTION_GET);
+
+  /** Add or remove keys that exposure reports ignore in all secrets of a tenant. A tenant can have 64. */
+  public static final Endpoint<NonSecretKeysRequest, NonSecretKeysResponse> UPDATE_NON_SECRET_KEYS = Endpoint
+      .write(Routes.AUDIT_NON_SECRET_KEYS, NonSecretKeysRequest.class, NonSecretKeysResponse.class, "tenant terms");
 
   /** List who can access a secret, now or at an earlier time. */
   public static final Endpoint<WhoCanRequest, WhoCanAnswer> AUDIT_WHO_CAN = Endpoint

@@ -22,6 +22,7 @@ public final class AuditCommands {
         .add("who-can", () -> new AuditWhoCan())
         .add("blast-radius", () -> AuditExposureReport.blastRadiusCommand())
         .add("rotation-debt", () -> AuditExposureReport.rotationDebt())
+        .add("non-secret-keys", () -> new AuditNonSecretKeys())
         .add("unused", () -> new AuditUnused())
         .add("recording", () -> new AuditRecording())
         .add("retention", () -> new AuditRetention())

@@ -107,7 +107,7 @@ public final class AuditExposureReport extends ClusterVerb {
     return new AuditExposureReport(() -> DebtRotation.addTo(DebtFilter.addTo(TimeRangeFlags
         .addSinceTo(Command.named("rotation-debt", "",
             "List secrets to rotate because an identity that knows them has lost access.",
-            "A secret leaves the list once a new version changes all of the exposed values.",
+            "A secret leaves the list once a new version changes all of the exposed credentials.",
             "On a terminal, --rotate prints its plan and prompts first.",
             "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))),
         0,
@@ -209,7 +209,7 @@ public final class AuditExposureReport extends ClusterVerb {
     return RowPrinter.addTo(command.get()
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
             .repeatable())
-        .with(Flag.toggle("also count keys that a secret stores as not secret", ALL_KEYS))
+        .with(Flag.toggle("also count ordinary settings, and keys that are marked as not secret", ALL_KEYS))
         .with(Flag.toggle(
             "follow values into other secrets (default); also makes who-read exit with 9 if some may be missing",
             COPIES))
@@ -235,7 +235,7 @@ public final class AuditExposureReport extends ClusterVerb {
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
     Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
     BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(
-        client.audit().onGap(gaps), gaps,
+        gaps.listenTo(client.audit()), gaps,
         console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS));
     if (isDebt())
       return debtCall(contexts, DebtFilter.of(parsed), DebtRotation.of(parsed, console), format);
@@ -271,7 +271,7 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
     AuditGapCollector gaps = new AuditGapCollector();
-    List<SecretUse> uses = client.audit().onGap(gaps)
+    List<SecretUse> uses = gaps.listenTo(client.audit())
         .uses(new SecretUsesRequest("", "", null, null, "", List.of(), login));
     return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
   }

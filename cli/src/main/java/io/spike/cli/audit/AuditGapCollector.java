@@ -4,6 +4,7 @@ import io.spike.api.AuditGap;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Format;
+import io.spike.client.Audit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,13 @@ import java.util.function.Consumer;
 public final class AuditGapCollector implements Consumer<AuditGap> {
 
   private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
+  /** The highest count of a page, because pages can count the same secrets. */
+  private long settingMatches;
+
+  /** Returns a copy that also reports how many matches on settings an exposure report leaves out. */
+  Audit listenTo(Audit audit) {
+    return audit.onGap(this).onSettingMatches(count -> settingMatches = Math.max(settingMatches, count));
+  }
 
   @Override
   public void accept(AuditGap gap) {
@@ -49,6 +57,10 @@ public final class AuditGapCollector implements Consumer<AuditGap> {
 
   /** Reports only on standard error, and returns the exit code. */
   int printNotices(Console console) {
+    if (settingMatches > 0)
+      console.notice("not listed: at least " + settingMatches
+          + (settingMatches == 1 ? " secret that shares" : " secrets that share")
+          + " only ordinary settings, such as a port or host name; see them with --all-keys");
     all().forEach(gap -> console.notice("incomplete: " + gap.message()));
     return isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
   }

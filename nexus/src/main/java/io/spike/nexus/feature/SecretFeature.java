@@ -4,6 +4,7 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.CacheWatchRoutes;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
+import io.spike.nexus.api.spike.NonSecretKeyRoutes;
 import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SecretEditRoutes;
 import io.spike.nexus.api.spike.SecretMetadataRoutes;
@@ -60,6 +61,7 @@ public final class SecretFeature {
       routes.addAll(CacheWatchRoutes.of(watches));
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
+      routes.addAll(NonSecretKeyRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));

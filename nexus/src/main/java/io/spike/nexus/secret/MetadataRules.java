@@ -39,8 +39,9 @@ public final class MetadataRules {
         || keys.stream()
             .anyMatch(key -> key.isEmpty() || key.getBytes(UTF_8).length > MAX_KEY_BYTES || !isPrintable(key)))) {
       throw Failure
-          .badRequest("a secret can have at most " + MAX_KEYS + " non-secret keys, each of 1 to " + MAX_KEY_BYTES
-              + " bytes of printable text");
+          .badRequest(
+              "a secret or tenant can have at most " + MAX_KEYS + " non-secret keys, each of 1 to " + MAX_KEY_BYTES
+                  + " bytes of printable text");
     }
     List<String> violations = next.customMetadata().equals(old.customMetadata())
         ? List.of()

@@ -26,8 +26,8 @@ record MetadataWrite(MetadataUpdate update, byte[] argumentsDigest, boolean isDe
   /** A writer could otherwise hide the values that it knows from exposure reports. */
   @Override
   public void authorize(Call call, SecretState secret, LogState state) throws DeniedException, Failure {
-    if (!isDefaults && !call.principal().isAdministrator()
-        && !secret.metadata().nonSecretKeys().containsAll(update.apply(secret.metadata()).nonSecretKeys())) {
+    MetadataFields old = isDefaults ? secret.defaults() : secret.metadata();
+    if (!call.principal().isAdministrator() && !old.nonSecretKeys().containsAll(update.apply(old).nonSecretKeys())) {
       throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may mark a key as not secret");
     }
   }

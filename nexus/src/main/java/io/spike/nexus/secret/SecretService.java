@@ -258,6 +258,12 @@ public final class SecretService {
         view -> view.tenantNumber(tenant).map(metadata.snapshotFor(call, view)::defaults).orElse(MetadataFields.NONE));
   }
 
+  /** Like {@link #defaults}, but fails if there is no such tenant. */
+  public Result<MetadataFields> requireDefaults(Call call, String tenant) throws Exception {
+    return reader.read(call,
+        view -> metadata.snapshotFor(call, view).defaults(view.tenantNumber(tenant).orElseThrow(Tenants::notFound)));
+  }
+
   // ---- writes
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */

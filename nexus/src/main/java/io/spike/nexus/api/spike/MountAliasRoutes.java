@@ -44,7 +44,7 @@ public final class MountAliasRoutes {
     return new TenantPath(tenant, RecordKind.MOUNTS.name()).fullPath();
   }
 
-  private static @Nullable String validationError(String tenant) {
+  static @Nullable String validationError(String tenant) {
     return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches()
         ? null
         : "invalid tenant name: use 1 to 63 "

@@ -81,7 +81,8 @@ final class ComparisonRules {
     Origin origin = originOf(source);
     List<Zone> holderZones = zonesOf(originOf(holder));
     return !Collections.disjoint(zonesOf(origin), holderZones) || reads.get().stream()
-        .anyMatch(read -> holderZones.contains(writtenBy(read.identity(), origin.tenant())) && isWrittenAfter(holder, read));
+        .anyMatch(
+            read -> holderZones.contains(writtenBy(read.identity(), origin.tenant())) && isWrittenAfter(holder, read));
   }
 
   boolean isWrittenAfter(VersionAt version, SecretUseSummary read) {

@@ -21,7 +21,8 @@ final class CopyGaps {
 
   void addTextNotSearched(String tenant) {
     add(AuditGap.TEXT_NOT_SEARCHED, tenant, "credentials inside URLs, files and encoded text were not searched for in "
-        + describe(tenant) + ", because that needs read access; have an administrator who may read its secrets run the query");
+        + describe(tenant)
+        + ", because that needs read access; have an administrator who may read its secrets run the query");
   }
 
   void addTextTooLarge(String path) {

@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.DerivedKey;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.secret.LiveCredentials;
 import io.spike.nexus.secret.MetadataReader;
@@ -127,19 +128,22 @@ final class SecretLookup {
         store.log().secret(header.tenant(), header.stream()).orElseThrow(), header.version(), sequence);
   }
 
-  /** The keys whose values do not count: those that the request names, and those that the secret stores. */
+  /** The keys whose values do not count: those that the request names, and those that the secret and its tenant store. */
   Set<String> ignoredKeys(String path) {
     return ignoredKeysByPath.computeIfAbsent(path, this::loadIgnoredKeys);
   }
 
   private Set<String> loadIgnoredKeys(String path) {
     Set<String> keys = new HashSet<>(options.ignoredKeys());
-    if (!options.disregardsMarks().test(path)) {
-      TenantPath at = TenantPath.parse(path);
-      tenantOf(at)
-          .ifPresent(
-              tenant -> keys.addAll(metadata.secretWithoutVersions(tenant, at.path()).metadata().nonSecretKeys()));
-    }
+    TenantPath at = TenantPath.parse(path);
+    settings(at).ifPresent(secret -> {
+      if (!options.disregardsMarks().test(path)) {
+        keys.addAll(secret.metadata().nonSecretKeys());
+      }
+      if (!options.disregardsMarks().test(DerivedKey.tenantRoot(path))) {
+        keys.addAll(secret.defaults().nonSecretKeys());
+      }
+    });
     return keys;
   }
 

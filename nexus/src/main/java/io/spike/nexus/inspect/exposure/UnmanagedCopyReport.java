@@ -94,7 +94,8 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
       SecretState other = tenant.secret(at.path());
       if (mayRead(call, path, other) && !at.path().startsWith(PendingPaths.FOLDER)) {
         fingerprints.of(other.version(VersionSelection.CURRENT, 0).orElseThrow().stored().sequence()).stream()
-            .flatMap(values -> new ValueMatch(sought, new Side(values, Set.of()), true, false).keys(false).ofHolder().stream())
+            .flatMap(values -> new ValueMatch(sought, new Side(values, Set.of()), true, false).keys(false).ofHolder()
+                .stream())
             .filter(key -> !source.fullPath().equals(other.managedKeys(path).get(key)))
             .forEach(key -> copies.add(new UnmanagedCopy(path, key)));
       }

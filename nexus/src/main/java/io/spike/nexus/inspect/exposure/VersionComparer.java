@@ -69,7 +69,8 @@ final class VersionComparer {
   /** Reports no gap to a caller who may not read both, because it would reveal that there is a candidate. */
   Optional<ValueMatch> compareCandidate(VersionAt source, Side known, VersionAt holder) {
     boolean searchesText = rules.mayRead(source) && rules.mayRead(holder);
-    Optional<ValueMatch> match = sideOf(holder).map(side -> new ValueMatch(known, side, searchesText, source.path().equals(holder.path())));
+    Optional<ValueMatch> match = sideOf(holder)
+        .map(side -> new ValueMatch(known, side, searchesText, source.path().equals(holder.path())));
     if (match.filter(each -> !each.isComplete()).isPresent()) {
       gaps.addTextTooLarge((known.values().isComplete() ? holder : source).path());
     }

@@ -188,7 +188,9 @@ final class FieldScanner {
   private int scanWithoutOperator(Slice name) {
     int start = range.skip(ByteSet.BLANKS, name.to);
     int close = closingQuote(start);
-    Slice value = close >= 0 ? range.range(start + 1, close) : range.range(start, range.find(ByteSet.WHITESPACE, start));
+    Slice value = close >= 0
+        ? range.range(start + 1, close)
+        : range.range(start, range.find(ByteSet.WHITESPACE, start));
     boolean isLast = Syntax.LINE_END.has(range.at(range.skip(ByteSet.BLANKS, value.to)));
     if (isComment || value.length() < MIN_UNASSIGNED_VALUE || value.at(value.from) == '-'
         || !(close >= 0 || isLast || name.at(name.from) == '-')) {

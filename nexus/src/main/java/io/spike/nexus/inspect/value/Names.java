@@ -15,11 +15,9 @@ final class Names {
   private static final Map<Long, Meaning> MEANINGS = new HashMap<>();
 
   private enum Meaning {
-    NONE,
-    CREDENTIAL,
+    NONE, CREDENTIAL,
     /** A credential, unless the word before it says otherwise. */
-    KEY,
-    ID,
+    KEY, ID,
     /** A setting, also of a credential: {@code token_ttl}. */
     ATTRIBUTE,
     /** A setting. After a credential, it may also say whose that is: {@code password_user}. */
@@ -31,8 +29,7 @@ final class Names {
     /** Before {@code key}, no credential. */
     LOOKUP,
     /** As the first word, the name of a switch. */
-    SWITCH,
-    PUBLIC
+    SWITCH, PUBLIC
   }
 
   static {
@@ -114,7 +111,8 @@ final class Names {
       case ID -> previous == Meaning.OWNER ? NameKind.PUBLIC : hasCredential ? NameKind.OTHER : NameKind.SETTING;
       case PUBLIC -> hasCredential ? NameKind.CREDENTIAL : NameKind.PUBLIC;
       case CONTEXT, OWNER -> hasCredential ? NameKind.CREDENTIAL : NameKind.SETTING;
-      case CREDENTIAL, KEY, NONE, LOOKUP, SWITCH -> hasCredential && !isQualified ? NameKind.CREDENTIAL : NameKind.OTHER;
+      case CREDENTIAL, KEY, NONE, LOOKUP, SWITCH ->
+        hasCredential && !isQualified ? NameKind.CREDENTIAL : NameKind.OTHER;
     };
   }
 

@@ -83,7 +83,8 @@ final class Shapes {
   }
 
   private static boolean isPasswordLike(Slice value) {
-    if ((value.length() > MAX_SETTING && !value.contains(",")) || (value.length() >= 20 && matches(PASSPHRASE, value))) {
+    if ((value.length() > MAX_SETTING && !value.contains(","))
+        || (value.length() >= 20 && matches(PASSPHRASE, value))) {
       return true;
     }
     return value.length() >= 6 && value.hasAny(ByteSet.LETTERS) && !value.hasAny(ByteSet.WHITESPACE)

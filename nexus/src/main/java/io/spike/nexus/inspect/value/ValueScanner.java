@@ -118,7 +118,9 @@ final class ValueScanner implements AutoCloseable {
       return inner;
     }
     // An encoding makes any text look random.
-    Sensitivity sensitivity = inner == null ? own : name == NameKind.CREDENTIAL ? own.max(inner.sensitivity()) : inner.sensitivity();
+    Sensitivity sensitivity = inner == null
+        ? own
+        : name == NameKind.CREDENTIAL ? own.max(inner.sensitivity()) : inner.sensitivity();
     if (name != NameKind.NONE || sensitivity.isSensitive()) {
       text.addTerm(value, sensitivity);
     }

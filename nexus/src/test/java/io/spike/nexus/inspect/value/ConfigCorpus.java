@@ -100,26 +100,29 @@ public final class ConfigCorpus {
   }
 
   private List<Field> options(String app) {
-    List<Field> all = new ArrayList<>(List.of(setting("app name", app), setting("app env", "production", "staging", "dev"),
-        setting("log level", "info", "debug", "WARN"), setting("port", "8080", "3000", "8443"),
-        setting("debug", "false", "0"), setting("tz", "UTC", "Europe/Berlin"),
-        setting("base url", "https://" + app + ".example.org"), setting("web concurrency", "4", "8"),
-        setting("cors allowed origins", "https://example.org,https://www.example.org", "*"),
-        setting("java opts", "-Xms256m -Xmx1g -XX:+UseG1GC"), setting("session same site", "lax", "strict"),
-        setting("feature new checkout", "true", "false"), setting("default locale", "en_US", "de"),
-        setting("max upload bytes", "10485760"), setting("cleanup cron", "0 3 * * *"),
-        setting("git sha", shared("sha", 30, () -> text(HEX, 40))), setting("company", "Example Corp"),
-        setting("image", "registry.example.org/" + app + ":1.24.3"), setting("static root", "/var/www/static"),
-        setting("log pattern", "%d{ISO8601} %-5level %logger{36} - %msg%n"), setting("support contact", "help@example.org"),
-        setting("django settings module", app + ".settings.production"), setting("compression", "gzip", "zstd"),
-        setting("ga measurement id", shared("ga", 3, () -> "G-" + text(BASE62, 10).toUpperCase(Locale.ROOT)))));
+    List<Field> all = new ArrayList<>(
+        List.of(setting("app name", app), setting("app env", "production", "staging", "dev"),
+            setting("log level", "info", "debug", "WARN"), setting("port", "8080", "3000", "8443"),
+            setting("debug", "false", "0"), setting("tz", "UTC", "Europe/Berlin"),
+            setting("base url", "https://" + app + ".example.org"), setting("web concurrency", "4", "8"),
+            setting("cors allowed origins", "https://example.org,https://www.example.org", "*"),
+            setting("java opts", "-Xms256m -Xmx1g -XX:+UseG1GC"), setting("session same site", "lax", "strict"),
+            setting("feature new checkout", "true", "false"), setting("default locale", "en_US", "de"),
+            setting("max upload bytes", "10485760"), setting("cleanup cron", "0 3 * * *"),
+            setting("git sha", shared("sha", 30, () -> text(HEX, 40))), setting("company", "Example Corp"),
+            setting("image", "registry.example.org/" + app + ":1.24.3"), setting("static root", "/var/www/static"),
+            setting("log pattern", "%d{ISO8601} %-5level %logger{36} - %msg%n"),
+            setting("support contact", "help@example.org"),
+            setting("django settings module", app + ".settings.production"), setting("compression", "gzip", "zstd"),
+            setting("ga measurement id", shared("ga", 3, () -> "G-" + text(BASE62, 10).toUpperCase(Locale.ROOT)))));
     Collections.shuffle(all, random);
     return all.subList(0, 1 + random.nextInt(6));
   }
 
   private List<Field> database(String app, boolean isUrl) {
-    String host = shared("db", 6, () -> pick(List.of("db" + random.nextInt(9) + ".internal", "10.0.3." + random.nextInt(99),
-        "main." + text(LOWER + "0123456789", 12) + ".eu-west-1.rds.amazonaws.com", "postgres")));
+    String host = shared("db", 6,
+        () -> pick(List.of("db" + random.nextInt(9) + ".internal", "10.0.3." + random.nextInt(99),
+            "main." + text(LOWER + "0123456789", 12) + ".eu-west-1.rds.amazonaws.com", "postgres")));
     String user = pick(List.of(app, app + "_rw", "postgres", "app", "admin"));
     String password = credential("db", this::password);
     if (!isUrl) {
@@ -146,9 +149,11 @@ public final class ConfigCorpus {
   }
 
   private List<Field> mail() {
-    return List.of(setting("mail mailer", "smtp"), setting("smtp host", "smtp.sendgrid.net"), setting("smtp port", "587"),
+    return List.of(setting("mail mailer", "smtp"), setting("smtp host", "smtp.sendgrid.net"),
+        setting("smtp port", "587"),
         setting("smtp user", "apikey"), setting("mail encryption", "tls", "starttls"),
-        new Field("smtp password", credential("mail", () -> "SG." + text(BASE62 + "-_", 22) + "." + text(BASE62 + "-_", 43)),
+        new Field("smtp password",
+            credential("mail", () -> "SG." + text(BASE62 + "-_", 22) + "." + text(BASE62 + "-_", 43)),
             each -> each),
         setting("mail from address", "no-reply@example.org"));
   }
@@ -181,7 +186,8 @@ public final class ConfigCorpus {
   private List<Field> broker(String app) {
     String password = credential("broker", this::password);
     return random.nextBoolean()
-        ? List.of(new Field("amqp url", password, each -> "amqps://" + app + ":" + encode(each) + "@mq.internal:5671/prod"),
+        ? List.of(
+            new Field("amqp url", password, each -> "amqps://" + app + ":" + encode(each) + "@mq.internal:5671/prod"),
             setting("queue", app + ".events"), setting("prefetch", "10"))
         : List.of(setting("kafka bootstrap servers", "kafka-1:9092,kafka-2:9092"), setting("kafka acks", "all"),
             setting("security protocol", "SASL_SSL"), setting("sasl mechanism", "SCRAM-SHA-512"),
@@ -205,8 +211,9 @@ public final class ConfigCorpus {
     return random.nextBoolean()
         ? List.of(new Field(pick(List.of("jwt secret", "secret key base", "session signing")),
             credential("jwt", () -> text(HEX, 64)), each -> each), setting("jwt algorithm", "HS256"))
-        : List.of(new Field("tls key", credential("tls", () -> "MIIEvQIBADANBgkqhkiG9w0BAQEFAASC" + text(BASE62 + "+/", 608)),
-            each -> pem("PRIVATE KEY", each)),
+        : List.of(
+            new Field("tls key", credential("tls", () -> "MIIEvQIBADANBgkqhkiG9w0BAQEFAASC" + text(BASE62 + "+/", 608)),
+                each -> pem("PRIVATE KEY", each)),
             setting("ca cert", shared("ca", 1, () -> pem("CERTIFICATE", "MIID" + text(BASE62 + "+/", 700)))));
   }
 
@@ -258,7 +265,8 @@ public final class ConfigCorpus {
       case BASE64_ENV -> file("data", Base64.getMimeEncoder().encodeToString(env(values).getBytes(UTF_8)));
       case JSON -> file("appsettings.json", object(values, ConfigCorpus::camelCase).replace("\",\"", "\",\n  \""));
       case YAML -> file("values.yaml", "# Managed by the platform team\napp:\n" + values.entrySet().stream()
-          .map(each -> "  " + camelCase(each.getKey()) + ": " + yaml(each.getValue()) + "\n").collect(Collectors.joining()));
+          .map(each -> "  " + camelCase(each.getKey()) + ": " + yaml(each.getValue()) + "\n")
+          .collect(Collectors.joining()));
       case PROPERTIES -> file("application.properties", values.entrySet().stream()
           .map(each -> each.getKey().replace(' ', '.') + "=" + each.getValue().replace("\n", "\\n") + "\n")
           .collect(Collectors.joining()));

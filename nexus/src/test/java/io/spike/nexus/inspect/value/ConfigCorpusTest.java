@@ -21,7 +21,8 @@ class ConfigCorpusTest {
   private final KeyedHash hash = KeyedHash.withRandomKey();
 
   private Side side(String json) {
-    return new Side(VersionValues.of(hash, each -> ValuesJson.forEachScalar(json.getBytes(UTF_8), each), false), Set.of());
+    return new Side(VersionValues.of(hash, each -> ValuesJson.forEachScalar(json.getBytes(UTF_8), each), false),
+        Set.of());
   }
 
   private static Set<String> exposedKeys(Side source, Side holder, boolean isSameSecret) {
@@ -69,7 +70,8 @@ class ConfigCorpusTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void onlyChangedCredentialsClearSecret(long seed) {
-    List<Config> configs = ConfigCorpus.generate(seed).stream().filter(config -> !config.credentials().isEmpty()).toList();
+    List<Config> configs = ConfigCorpus.generate(seed).stream().filter(config -> !config.credentials().isEmpty())
+        .toList();
     assertThat(configs).noneMatch(config -> exposedKeys(side(config.values()), side(config.edited()), true).isEmpty());
     List<Config> stuck = configs.stream()
         .filter(config -> !exposedKeys(side(config.values()), side(config.rotated()), true).isEmpty()).toList();

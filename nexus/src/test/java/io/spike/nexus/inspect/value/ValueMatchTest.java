@@ -49,7 +49,8 @@ class ValueMatchTest {
       pw -> "next=" + percent("amqp://shop:" + percent(pw) + "@mq/prod") + "&mode=fast",
       pw -> "apiVersion: v1\ndata:\n  username: " + base64("shop") + "\n  password: " + base64(pw) + "\n",
       pw -> base64(PADDING + "PASSWORD=" + pw + "\n"),
-      pw -> "data: |\n  " + wrapped(PADDING + "PASSWORD=" + pw + "\n" + PADDING).replace("\n", "\n  ") + "\nlog: info\n",
+      pw -> "data: |\n  " + wrapped(PADDING + "PASSWORD=" + pw + "\n" + PADDING).replace("\n", "\n  ")
+          + "\nlog: info\n",
       pw -> "LOG=info\nCONFIG=" + wrapped(PADDING + "PASSWORD=" + pw + "\n") + "\nEMPTY=\n",
       pw -> "https://example.org/setup?state="
           + Base64.getUrlEncoder().withoutPadding().encodeToString(("log=???>>>\npassword=" + pw).getBytes(UTF_8)),
@@ -72,7 +73,7 @@ class ValueMatchTest {
   }
 
   private static String wrapped(String text) {
-    return Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(text.getBytes(UTF_8));
+    return Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(text.getBytes(UTF_8));
   }
 
   private Side side(String key, String value) {
@@ -137,9 +138,11 @@ class ValueMatchTest {
   @Test
   void withoutTextSearchOnlyEqualValuesMatch() {
     Side password = side("password", "sunshine");
-    assertThat(new ValueMatch(password, side("v", "sunshine"), false, false).keys(false).ofHolder()).containsExactly("v");
+    assertThat(new ValueMatch(password, side("v", "sunshine"), false, false).keys(false).ofHolder())
+        .containsExactly("v");
     assertThat(new ValueMatch(password, side("v", "sunshine\n"), false, false).keys(true).isEmpty()).isTrue();
-    assertThat(new ValueMatch(side("port", "5432"), side("v", "db://h:1/?p=5432"), false, false).keys(true).isEmpty()).isTrue();
+    assertThat(new ValueMatch(side("port", "5432"), side("v", "db://h:1/?p=5432"), false, false).keys(true).isEmpty())
+        .isTrue();
   }
 
   @ParameterizedTest
@@ -173,7 +176,8 @@ class ValueMatchTest {
   void equalValueCountsUnlessItIsSetting(String key, String value, boolean isCredential) {
     assertThat(exposes(side(key, value), side(key, value))).isEqualTo(isCredential);
     assertThat(side(key, value).values().sensitiveKeys().isEmpty()).isNotEqualTo(isCredential);
-    assertThat(new ValueMatch(side(key, value), side(key, value), false, false).keys(true).ofHolder()).containsExactly(key);
+    assertThat(new ValueMatch(side(key, value), side(key, value), false, false).keys(true).ofHolder())
+        .containsExactly(key);
   }
 
   @Test
@@ -246,8 +250,10 @@ class ValueMatchTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a ", "a:", "a://", "password=", "password ", " 'a", "\"a\":", "\\", "%25", "<a>", "-----BEGIN ",
-      "a:b@", "x://a:@;", "x://a:b@/;aa=", "QUFBQUFBQUFBQUFB\n", "AAAAAAAAAAAAAAA/\n", "; ", "a.", "a=b;", "arn:", "pw=a b\n",
+  @ValueSource(strings = {"a ", "a:", "a://", "password=", "password ", " 'a", "\"a\":", "\\", "%25", "<a>",
+      "-----BEGIN ",
+      "a:b@", "x://a:@;", "x://a:b@/;aa=", "QUFBQUFBQUFBQUFB\n", "AAAAAAAAAAAAAAA/\n", "; ", "a.", "a=b;", "arn:",
+      "pw=a b\n",
       "key ", "token:"})
   void repetitiveTextOfMaxSizeTakesLinearTime(String unit) {
     String text = unit.repeat(MAX_VALUE / unit.length()) + "\npassword=k3Jx9QmZ2pLw7RtB";
@@ -273,7 +279,8 @@ class ValueMatchTest {
 
   @Test
   void arbitraryTextIsScannedWithoutFailure() {
-    List<String> pieces = List.of("password", "user", "=", ":", ": ", "://", "@", "/", "\\", "\\n", "\\u00", "\"", "'", "\n",
+    List<String> pieces = List.of("password", "user", "=", ":", ": ", "://", "@", "/", "\\", "\\n", "\\u00", "\"", "'",
+        "\n",
         "\r", " ", "%", "%40", "+", "&", ";", "?", "<", ">", "</", "[", "]", "{", "|", ".", "-----BEGIN ", "-----",
         "-----END ", "QUJDREVGR0hJSktM", "arn:", "value", "é", "\0", "#", "80");
     Random random = new Random(1);
