@@ -129,9 +129,14 @@ final class Shapes {
       return length > 13;
     }
     boolean hasDigit = run.hasAny(ByteSet.DIGITS);
-    return (segments >= 4 && 3 * segments > length) || (hasDigit && length >= 12 && run.skip(HEX, run.from) == run.to)
-        || (hasDigit && length >= 16 && segments >= 3 && 5 * segments > length)
-        || (run.hasAny(ByteSet.LOWER) != run.hasAny(ByteSet.UPPER) && isUnpronounceable(run));
+    boolean isLong = length >= 2 * MIN_RANDOM;
+    // The longer a name is, the less likely all its words are short.
+    int wordLength = !isLong ? 3 : hasDigit ? 6 : 4;
+    // Abbreviations make a short name in camel case unpronounceable too.
+    boolean needsVowels = length >= 20 || run.hasAny(ByteSet.LOWER) != run.hasAny(ByteSet.UPPER);
+    return (segments >= 4 && wordLength * segments > length)
+        || (hasDigit && length >= MIN_RANDOM_PIECE && run.skip(HEX, run.from) == run.to)
+        || (hasDigit && length >= 24 && segments >= 3) || (needsVowels && isUnpronounceable(run));
   }
 
   /** Counts the words of camel case and the numbers. Random text has many short ones. */

@@ -180,6 +180,19 @@ class ValueMatchTest {
         .containsExactly(key);
   }
 
+  @ParameterizedTest
+  @CsvSource({"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789, 24",
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_, 32", "0123456789abcdef, 32",
+      "abcdefghijklmnopqrstuvwxyz0123456789, 32"})
+  void generatedTokenIsCredentialUnderInnocentKey(String alphabet, int length) {
+    Random random = new Random(1);
+    List<String> missed = IntStream.range(0, 10_000)
+        .mapToObj(_ -> random.ints(length, 0, alphabet.length()).mapToObj(i -> alphabet.substring(i, i + 1))
+            .collect(Collectors.joining()))
+        .filter(token -> side("host", token).values().sensitiveKeys().isEmpty()).toList();
+    assertThat(missed).hasSizeLessThan(5);
+  }
+
   @Test
   void weakPasswordDoesNotMatchSettingOfSameSpelling() {
     Side password = side("password", "postgres");
