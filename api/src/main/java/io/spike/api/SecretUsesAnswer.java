@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param gaps what the result leaves out; empty if it is complete
  * @param login the request's login filter, which an older node ignores and does not repeat
  * @param copies whether values were followed into other secrets, which earlier versions never do
+ * @param settingMatches how many secrets the page leaves out because only ordinary settings match, such as a port. Counting
+ *     stops early for common settings, and another page may count a secret again
  * @param openIncidents the IDs of the open incidents: all for the rotation debt, and those about the identity for its uses
  * @param notes the gaps that an administrator has acknowledged
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies,
-    @OmitEmpty List<String> openIncidents, @OmitEmpty List<String> notes) {
+    @OmitEmpty long settingMatches, @OmitEmpty List<String> openIncidents, @OmitEmpty List<String> notes) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
@@ -29,14 +31,21 @@ public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable Erro
 
   /** A result without incidents. */
   public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
-      boolean copies) {
-    this(uses, next, err, gaps, login, copies, List.of(), List.of());
+      boolean copies, long settingMatches) {
+    this(uses, next, err, gaps, login, copies, settingMatches, List.of(), List.of());
   }
 
   /** Returns a copy with what incidents change. */
   public SecretUsesAnswer with(List<SecretUse> otherUses, String otherNext, List<AuditGap> otherGaps,
       List<String> incidents, List<String> otherNotes) {
-    return new SecretUsesAnswer(otherUses, otherNext, err, otherGaps, login, copies, incidents, otherNotes);
+    return new SecretUsesAnswer(otherUses, otherNext, err, otherGaps, login, copies, settingMatches, incidents,
+        otherNotes);
+  }
+
+  /** A result that leaves out no matches on settings. */
+  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
+      boolean copies) {
+    this(uses, next, err, gaps, login, copies, 0);
   }
 
   /** A result without copies. */

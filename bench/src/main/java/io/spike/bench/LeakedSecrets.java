@@ -45,8 +45,9 @@ final class LeakedSecrets implements AutoCloseable {
 
   void write() throws BenchException, InterruptedException {
     forEachSecret(1, number -> put(path(number), number));
-    client.putPolicy(new PutPolicyRequest("leaver", "^" + LEAVER.replace(".", "\\.") + "$", "^apps/.*$", List.of("read"),
-        OptionalLong.empty()));
+    client
+        .putPolicy(new PutPolicyRequest("leaver", "^" + LEAVER.replace(".", "\\.") + "$", "^apps/.*$", List.of("read"),
+            OptionalLong.empty()));
     DevFile dev = cluster.devFile().orElseThrow();
     try (ControlClient control = ControlClient.connect(dev);
         Cluster asLeaver = RunningCluster.ofDev(dev, dev.addresses(),

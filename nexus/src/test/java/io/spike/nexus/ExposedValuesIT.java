@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditGap;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
@@ -16,6 +17,7 @@ import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.issuer.RoleDirectory;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
@@ -62,14 +64,20 @@ class ExposedValuesIT {
     return scan(tenant, AuditCaller.SCOPED + tenant.name(), _ -> false);
   }
 
+  private ExposedValues scanAsAuditor(ExposureTenant tenant) throws Exception {
+    return scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false);
+  }
+
   private ExposedValues scan(ExposureTenant tenant, String caller, Predicate<String> disregardsMarks) throws Exception {
     LogReader reader = new LogReader(store, node.raft()::confirmRead, Instant::now);
     MetadataReader metadata = new MetadataReader(store, Instant::now);
     IssuerRegistry issuers = new IssuerRegistry(store, cluster.roles, Instant::now);
-    GroupDirectory groups = new GroupDirectory(store, new LogWriter(store, node.raft()::submit, Instant::now), issuers);
+    LogWriter writer = new LogWriter(store, node.raft()::submit, Instant::now);
     AccessRules rules = new AccessRules(store,
         new Authorizer(cluster.roles, store.policies()::findAllowingPolicy, store.tenants()::number),
-        new KnownCallers(issuers, groups, cluster.roles, Instant::now), new SecretBindingLookup(store, metadata));
+        new KnownCallers(issuers, new GroupDirectory(store, writer, issuers),
+            new RoleDirectory(store, writer, issuers, Instant::now), cluster.roles, Instant::now),
+        new SecretBindingLookup(store, metadata));
     ExposureReports reports = new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata,
         ValuesJson::forEachScalar);
     Call call = new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(caller, Operation.AUDIT_QUERY, "");
@@ -146,9 +154,53 @@ class ExposedValuesIT {
     assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
         .contains(Set.of("password", "salt"));
 
+    assertThat(tenant.markAll(tenant.pilot(), "password", false)).isEqualTo(200);
+    assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
+        .contains(Set.of("salt"));
+    assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("")::equals).sensitiveKeys(entry))
+        .contains(Set.of("password"));
+
     List<String> credentials = new ArrayList<>();
     scanAsPilot(tenant).forEachCredential(entry, credentials::add);
     assertThat(credentials).contains(password, "k3Jx9QmZ2pLw");
+  }
+
+  @Test
+  void credentialInsideTextIsFollowedAndSettingsAreCounted() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-text");
+    long source = put(tenant, "app", "{'url':'postgres://shop:" + password + "@db/shop','port':'5432'}");
+    long copy = put(tenant, "db", "{'password':'" + password + "','port':'5432'}");
+    put(tenant, "other", "{'port':'5432'}");
+    ExposedValues values = scanAsPilot(tenant);
+    assertThat(values.copiesOf(source)).containsExactly(new Copy(tenant.path("db"), copy, false));
+    assertThat(values.statusOfCopy(source, copy)).isEqualTo(new Status(State.SERVED, 1, List.of("password")));
+    assertThat(values.settingMatches()).isEqualTo(1);
+    assertThat(values.sensitiveKeys(source)).contains(Set.of("url"));
+    List<String> credentials = new ArrayList<>();
+    values.forEachCredential(source, credentials::add);
+    assertThat(credentials).contains(password);
+
+    ExposedValues audited = scanAsAuditor(tenant);
+    assertThat(audited.copiesOf(source)).isEmpty();
+    assertThat(audited.statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+    assertThat(audited.gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.TEXT_NOT_SEARCHED);
+
+    put(tenant, "db", "{'password':'rotated','port':'5432'}");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+  }
+
+  @Test
+  void writerOfCopyCannotTestGuess() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-guess");
+    long source = put(tenant, "db", "{'password':'" + password + "','pin':'4711'}");
+    long copy = put(tenant, "copy", leaked);
+    tenant.grant("spy", "copy");
+    tenant.workload("spy").put(tenant.path("copy"), "{'pin':'4711'}");
+    tenant.read(tenant.pilot(), "copy");
+    assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.SERVED);
+    ExposedValues audited = scanAsAuditor(tenant);
+    assertThat(audited.statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+    assertThat(audited.gaps()).extracting(AuditGap::reason).contains(AuditGap.VALUES_NOT_COMPARED);
   }
 
   @Test
@@ -156,8 +208,6 @@ class ExposedValuesIT {
     ExposureTenant tenant = ExposureTenant.create(cluster, "scan-auditor");
     put(tenant, "db", leaked);
     assertThat(scanAsPilot(tenant).mayRead(tenant.path("db"))).isTrue();
-    assertThat(
-        scan(tenant, AuditCaller.SCOPED + tenant.name() + "/role/auditor", _ -> false).mayRead(tenant.path("db")))
-        .isFalse();
+    assertThat(scanAsAuditor(tenant).mayRead(tenant.path("db"))).isFalse();
   }
 }

@@ -69,11 +69,13 @@ public final class KnownCallers {
         .filter(found -> directory.isActive(id, login.tenant(), found, upTo))
         .filter(found -> issuer.flatMap(each -> each.role(found.role(), id).filter(role -> each.isAmong(lost, role)))
             .isEmpty());
+    Instant lastLogin = membership.map(GroupMembership::confirmedAt).orElse(Instant.EPOCH);
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
         issuer.filter(each -> each.canYield(id) && !each.isBlocked(login.name())
             && !each.hasLostId(id, login.name(), lost)).isPresent(),
-        membership.filter(found -> found.confirmedAt().plus(CONFIRMED_FOR).isAfter(clock.instant())).isPresent());
+        lastLogin.plus(CONFIRMED_FOR).isAfter(clock.instant()),
+        lastLogin.plus(LONG_ABSENCE).isAfter(clock.instant()) ? null : lastLogin);
   }
 
   public boolean isBlocked(String recordedLogin) {

@@ -76,9 +76,9 @@ public final class ExposureReports {
       Predicate<String> disregardsMarks) {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
-    return new ExposedValues(store, sources.values(),
-        new ValueComparison(sources, viewer, sources.rules().evaluator(view),
-            ComparisonOptions.ofScan(disregardsMarks), new MoveFinder(store, indexReader, tenant),
+    return new ExposedValues(
+        new ValueComparison(sources, viewer, sources.rules().evaluator(view), ComparisonOptions.ofScan(disregardsMarks),
+            new MoveFinder(store, indexReader, tenant),
             () -> sources.valueIndexes().await(tenant),
             path -> Stream.concat(indexReader.usesOf(path).stream(), exports.of(path, _ -> true).stream()).toList()));
   }
