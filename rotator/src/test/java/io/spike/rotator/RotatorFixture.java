@@ -101,6 +101,17 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   SpikeClient clientOf(String id) throws IOException {
+    Workload workload = workloadOf(id);
+    SpiffeId nexus = new SpiffeId("spike.ist", "/spike/nexus");
+    SpikeClient client = SpikeClient
+        .open(ClientSettings.of(List.of(workload.address), workload.identity, peer -> peer.isAtOrBelow(nexus)));
+    cleanUps.add(client::close);
+    return client;
+  }
+
+  record Workload(SvidSource identity, String address) {}
+
+  Workload workloadOf(String id) throws IOException {
     Process holder = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
         "echo $SPIFFE_ENDPOINT_SOCKET; echo $SPIKE_ADDR; exec cat").start();
     cleanUps.add(() -> {
@@ -109,11 +120,7 @@ final class RotatorFixture implements AutoCloseable {
     });
     SvidSource identity = WorkloadSvidSource.open(holder.inputReader().readLine(), Duration.ofSeconds(30), _ -> true);
     cleanUps.add(identity::close);
-    SpiffeId nexus = new SpiffeId("spike.ist", "/spike/nexus");
-    SpikeClient client = SpikeClient.open(
-        ClientSettings.of(List.of(holder.inputReader().readLine()), identity, peer -> peer.isAtOrBelow(nexus)));
-    cleanUps.add(client::close);
-    return client;
+    return new Workload(identity, holder.inputReader().readLine());
   }
 
   Spike.Result cli(String... arguments) {
