@@ -9,6 +9,7 @@ import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
@@ -35,7 +36,8 @@ final class StubContract {
 
   private static final List<Endpoint<?, ?>> ENDPOINTS = Stream
       .of(AuditEndpoints.class, AuthEndpoints.class, CipherEndpoints.class,
-          MountEndpoints.class, OperatorEndpoints.class, PolicyEndpoints.class, RotationEndpoints.class,
+          IncidentEndpoints.class, MountEndpoints.class, OperatorEndpoints.class, PolicyEndpoints.class,
+          RotationEndpoints.class,
           SecretEndpoints.class, TenantEndpoints.class)
       .flatMap(table -> Stream.of(table.getFields())).filter(field -> field.getType() == Endpoint.class)
       .<Endpoint<?, ?>>map(StubContract::endpointIn).toList();

@@ -155,15 +155,15 @@ public final class NexusNode implements AutoCloseable {
    * @throws IOException naming the directory, file or address at fault; nothing is left running
    */
   public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream) throws IOException {
-    return start(config, identity, auditStream, FeatureLevel.NEWEST, settings -> settings);
+    return start(config, identity, auditStream, FeatureLevel.NEWEST, settings -> settings, InstantSource.system());
   }
 
   /** For tests, in which a lower {@code maxFeatureLevel} stands for an earlier release. */
   static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
-      UnaryOperator<RaftSettings> adjustSettings) throws IOException {
+      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock) throws IOException {
     StartedComponents components = new StartedComponents();
     try {
-      return new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, components);
+      return new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, clock, components);
     } catch (IOException | RuntimeException e) {
       components.close();
       throw e;
@@ -171,8 +171,8 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
-      UnaryOperator<RaftSettings> adjustSettings,
-      StartedComponents components) throws IOException {
+      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock, StartedComponents components)
+      throws IOException {
     this.components = components;
     ClusterMember self = config.self();
     String id = identity.current().id().toString();
@@ -199,7 +199,6 @@ public final class NexusNode implements AutoCloseable {
     requireFreePorts(config);
     Optional<SegmentArchive> archive = AuditArchives.open(config);
     archive.ifPresent(store.auditLog()::useArchive);
-    InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
     state.setUpgradeSettings(maxFeatureLevel, config.upgradeHold());
 
@@ -226,8 +225,10 @@ public final class NexusNode implements AutoCloseable {
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
         clock);
+    // Deadlines always follow the system's clock.
     LogWriter writer = new LogWriter(store,
-        (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock,
+        (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)),
+        InstantSource.system(),
         reader::catchUp);
     WriteAdmission admission = new WriteAdmission(store, reader::catchUp, growth, state::quorumDiskSpace);
     writer.setGate(admission);

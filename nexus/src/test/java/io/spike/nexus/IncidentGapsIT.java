@@ -18,11 +18,9 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -52,19 +50,6 @@ class IncidentGapsIT {
     assertThat(sam.client().octets(Routes.BACKUP_SAVE, new byte[0]).status()).isEqualTo(200);
   }
 
-  /** Returns once the size limit has deleted every record so far. */
-  private static void trimRecords(TestCluster cluster, AuditCaller admin) throws Exception {
-    TestCluster.await("the records are in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
-    long last = cluster.leaderStore().state().sequence();
-    admin.ok(Routes.AUDIT_STORAGE, "{'sizeLimit':65536}");
-    Random random = new Random(1);
-    byte[] name = new byte[200];
-    while (cluster.leaderStore().log().storage().trimmedUpTo() < last) {
-      random.nextBytes(name);
-      admin.post(Routes.SECRETS + "?action=get", "{'path':'" + HexFormat.of().formatHex(name) + "'}");
-    }
-  }
-
   @Test
   @Timeout(180)
   void factsSurviveSizeLimit() throws Exception {
@@ -77,7 +62,7 @@ class IncidentGapsIT {
       t.read(t.logInWith(t.createSecretId(sam)), "db");
       String recover = "spiffe://spike.ist/spike/pilot/role/recover";
       new AuditCaller(cluster, recover).ok(Routes.OPERATOR_RECOVER, "{}");
-      trimRecords(cluster, t.admin);
+      t.trimRecords();
 
       Responder responder = new Responder(t.admin);
       assertThat(responder.unresolved(responder.open(SAM))).containsExactly("exposed svid " + SAM,
@@ -107,7 +92,7 @@ class IncidentGapsIT {
       assertThat(Responder.unresolved(t.responder.preview("sso:sam"))).containsExactly(
           "exposed secret-ids tenants/acme/approle:web", "exposed transit-key acme/transit/keys/orders");
 
-      trimRecords(cluster, t.admin);
+      t.trimRecords();
       t.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
       assertThat(t.responder.unresolved(t.block("sam")))
           .containsExactly("exposed secret-ids tenants/acme/approle:web", "unknown gap records_trimmed");
@@ -192,8 +177,8 @@ class IncidentGapsIT {
       assertThat(auditor.resolve(id, _ -> true, true).status()).isEqualTo(401);
 
       new AuditCaller(cluster, AuditCaller.SCOPED + "billing").tenant("close", "billing");
-      assertThat(admin.unresolved(id)).containsExactly("exposed secret tenants/acme/shared/key",
-          "unknown gap values_not_compared billing");
+      assertThat(admin.unresolved(id)).contains("unknown copy in tenant billing",
+          "unknown gap text_not_searched billing").noneMatch(item -> item.contains("/env"));
     }
   }
 

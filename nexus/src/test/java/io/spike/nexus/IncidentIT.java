@@ -228,12 +228,12 @@ class IncidentIT {
     t.put("shared/key");
     t.pilot.ok("/v1/secrets/destroy", "{'path':'" + t.path("shared/key") + "','versions':[1]}");
 
-    assertThat(t.responder.unresolved(id)).containsExactly("replaced secret " + t.path("shared/key"),
+    assertThat(t.responder.unresolved(id)).containsExactly("unknown secret " + t.path("shared/key"),
         "exposed copy " + t.path("billing"));
     assertThat(t.responder.debt()).contains(t.path("billing"));
 
     t.put("billing");
-    t.responder.confirm(id, REPLACED);
+    t.responder.confirm(id, REPLACED, UNKNOWN);
     assertThat(t.responder.debt()).isEmpty();
     assertThat(t.responder.debtGaps()).isEmpty();
   }

@@ -3,6 +3,8 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import java.util.HexFormat;
+import java.util.Random;
 import java.util.UUID;
 
 /**
@@ -105,5 +107,18 @@ final class IncidentTenant {
     put(secret, value);
     assertThat(read(logIn("default", "ann"), secret)).isEqualTo(200);
     return block("ann");
+  }
+
+  /** Returns once the size limit has deleted every record so far. */
+  void trimRecords() throws Exception {
+    TestCluster.await("the records are in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
+    long last = cluster.leaderStore().state().sequence();
+    admin.ok(Routes.AUDIT_STORAGE, "{'sizeLimit':65536}");
+    Random random = new Random(1);
+    byte[] name = new byte[200];
+    while (cluster.leaderStore().log().storage().trimmedUpTo() < last) {
+      random.nextBytes(name);
+      admin.post(Routes.SECRETS + "?action=get", "{'path':'" + HexFormat.of().formatHex(name) + "'}");
+    }
   }
 }

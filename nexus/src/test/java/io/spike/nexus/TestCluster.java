@@ -86,6 +86,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
   private volatile long requiredFreeBytes;
   private volatile Duration clockOffset = Duration.ZERO;
+  private volatile Duration nodeClockOffset = Duration.ZERO;
   /** The node that cannot reach any Keeper and so stays sealed, or -1. */
   private int sealedNode = -1;
   /** The number of nodes in every node's member list. Each further node adds only itself. */
@@ -221,6 +222,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     clockOffset = clockOffset.plus(time);
   }
 
+  /** Also advances the clock of tokens, logins and audit records. */
+  void advanceAllClocks(Duration time) {
+    nodeClockOffset = nodeClockOffset.plus(time);
+    advanceClock(time);
+  }
+
   /** Sets the free disk space that nodes started from now on require. */
   void requireFreeSpace(long bytes) {
     requiredFreeBytes = bytes;
@@ -266,7 +273,8 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit, maxFeatureLevel,
         settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
-            .withHalt((message, cause) -> halted(index, message, cause))));
+            .withHalt((message, cause) -> halted(index, message, cause)),
+        () -> Instant.now().plus(nodeClockOffset)));
   }
 
   /**

@@ -41,7 +41,8 @@ final class IncidentResponder {
         continue;
       }
       assertThat(item.kind()).as("%s: %s", item.name(), item.detail()).isNotEqualTo("gap");
-      if (item.state() == IncidentItem.State.REPLACED) {
+      if (item.state() == IncidentItem.State.REPLACED
+          || (item.isSecret() && item.state() == IncidentItem.State.UNKNOWN)) {
         revoked.addAll(team.usersByPath.getOrDefault(item.name(), Set.of()));
         commands.add("spike incident resolve " + id + " " + item.id() + " --reason REASON");
         continue;

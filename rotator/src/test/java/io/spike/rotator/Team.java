@@ -162,7 +162,7 @@ final class Team {
       }
       case DESTROY -> {
         List<Long> older = versions(source).stream().skip(1).toList();
-        if (!older.isEmpty() && !isManaged) {
+        if (!older.isEmpty() && !isManaged && !users.isEmpty()) {
           spike.admin.destroy(source, older);
           destroyed.addAll(users);
         }

@@ -125,13 +125,18 @@ public final class StoredMetadata {
     return entries.reversed();
   }
 
-  /** The entry after {@code after} in which this request wrote the named record, unless it has been removed. */
-  public Optional<Header> findWrite(int tenant, String name, long after, String requestId) {
-    BlindedName request = SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId);
+  /** The entries of any record, newest first, up to one that compaction has removed. */
+  public Stream<Header> recentEntries(int tenant, String name) {
     return Stream
         .iterate(log.entry(sequence(tenant, name)), Optional::isPresent,
             entry -> log.entry(entry.orElseThrow().header().previousSequence()))
-        .map(entry -> entry.orElseThrow().header()).takeWhile(header -> header.sequence() > after)
+        .map(entry -> entry.orElseThrow().header());
+  }
+
+  /** The entry after {@code after} in which this request wrote the named record, unless it has been removed. */
+  public Optional<Header> findWrite(int tenant, String name, long after, String requestId) {
+    BlindedName request = SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId);
+    return recentEntries(tenant, name).takeWhile(header -> header.sequence() > after)
         .filter(header -> header.request().equals(request)).findFirst();
   }
 

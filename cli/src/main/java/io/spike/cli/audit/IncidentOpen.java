@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
+import io.spike.api.BlockLoginRequest;
 import io.spike.api.IncidentItem;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
@@ -76,7 +77,7 @@ final class IncidentOpen extends ClusterVerb {
         scan = calls.get(opened.id());
         List<String> logins = loginsToBlock(parsed, console, scan);
         for (String login : logins)
-          isBlocked &= block(client, console, login);
+          isBlocked &= block(client, console, login, opened.id());
         scan = logins.isEmpty() ? scan : calls.get(opened.id());
       }
       printer.print(scan, false);
@@ -100,9 +101,11 @@ final class IncidentOpen extends ClusterVerb {
   }
 
   /** One refusal must not leave the other logins open. */
-  private static boolean block(SpikeClient client, Console console, String login) {
+  private static boolean block(SpikeClient client, Console console, String login, String incident) {
     try {
-      client.call(AuthEndpoints.BLOCK, LoginBlocking.requestFor(login)).warnings()
+      BlockLoginRequest named = LoginBlocking.requestFor(login);
+      client.call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
+          .warnings()
           .forEach(warning -> console.notice("warning: " + warning));
       console.notice("blocked " + login);
       return true;

@@ -11,6 +11,9 @@ import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.entry.EntryKind;
+import io.spike.store.incident.Finding;
+import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.metadata.SecretIdCreation;
 import io.spike.store.metadata.StoredSecretId;
 import java.util.Collections;
@@ -22,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
 record AccessStatus(ScanContext scan) {
+
+  private static final String EXPIRED = "the tokens have expired";
 
   /** With more, the item advises blocking their role. */
   private static final int MAX_REVOKE_COMMANDS = 20;
@@ -68,6 +73,10 @@ record AccessStatus(ScanContext scan) {
         ? List.of()
         : scan.issuers().secretIds(issuer, then.role().id()).stream().filter(each -> isKnown(item, each))
             .map(StoredSecretId.Details::accessor).toList();
+    if (accessors.isEmpty() && canCreateUnseen(item)) {
+      return Status.exposed(name, detail + "; none is valid, but it can create more until its own access has ended",
+          "spike incident get " + scan.idInCommands());
+    }
     if (accessors.isEmpty()) {
       // The time comes after the check, because a secret ID may have been revoked during the scan.
       return Status.resolved(name, detail, scan.evidence("none of these secret IDs is valid",
@@ -80,6 +89,12 @@ record AccessStatus(ScanContext scan) {
             ? List.of("spike auth block " + name, "spike auth unblock " + name)
             : accessors.stream().map(accessor -> "spike auth secret-id revoke " + then.issuer().name() + " "
                 + then.role().name() + " " + accessor + tenant).toList());
+  }
+
+  /** One entry covers the creations of a day. */
+  private boolean canCreateUnseen(Item item) {
+    return !scan.incident().items(Kind.LOGIN, Kind.SVID).stream().allMatch(Item::isResolved)
+        && creations(item).stream().anyMatch(entry -> scan.names().timeOf(entry) + creationPeriod() > scan.now());
   }
 
   private List<Long> creations(Item item) {
@@ -134,7 +149,7 @@ record AccessStatus(ScanContext scan) {
         ? Long.MAX_VALUE
         : issuedUntil + Tokens.MAX_TTL.toNanos() + ScanContext.CLOCK_SKEW_NANOS;
     if (expiry < Math.min(revoked, scan.now())) {
-      return Status.resolved(name, detail, scan.evidence("the tokens have expired", expiry));
+      return Status.resolved(name, detail, scan.evidence(EXPIRED, expiry));
     }
     if (revoked != Long.MAX_VALUE) {
       return Status.resolved(name, detail, scan.evidence("the tokens were revoked", revoked));
@@ -143,6 +158,11 @@ record AccessStatus(ScanContext scan) {
       return Status.resolved(name, detail, scan.evidence("the tokens' login is blocked or deleted", scan.now()));
     }
     return Status.exposed(name, detail, "spike auth revoke-tokens " + ShellWord.of(name));
+  }
+
+  /** No token becomes valid again, but the subject may have got later ones. */
+  static boolean coversTokens(Evidence evidence, Finding tokens) {
+    return evidence.endedAt() >= tokens.last() + (evidence.text().equals(EXPIRED) ? Tokens.MAX_TTL.toNanos() : 0);
   }
 
   /** A token keeps its type when its role changes. */

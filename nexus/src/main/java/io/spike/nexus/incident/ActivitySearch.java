@@ -39,8 +39,13 @@ final class ActivitySearch {
 
     /** Adds who did it, when and how often. */
     Finding describe(Finding finding) {
-      return finding.addOrigin(trail.origin()).addOperation(operation.auditName()).addUses(uses.firstTime(),
-          uses.newestRecord().position().time(), uses.count(), access().actor());
+      return finding.addOrigin(trail.origin()).addOperation(operation.auditName()).addUses(uses.firstTime(), lastTime(),
+          uses.count(), access().actor());
+    }
+
+    /** A row of the summary can go on after the trail has ended. */
+    long lastTime() {
+      return Math.min(uses.newestRecord().position().time(), trail.until());
     }
   }
 

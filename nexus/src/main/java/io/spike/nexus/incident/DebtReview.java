@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,30 +31,32 @@ final class DebtReview {
   /** A version whose item is resolved, in an incident that covers the paths under {@code root}. */
   private record Resolved(String root, boolean isAccepted, String actor) {}
 
-  private final List<SecretUse> rows = new ArrayList<>();
+  /** By path and identity. */
+  private final Map<List<String>, SecretUse> rows = new LinkedHashMap<>();
   private final List<String> openIncidents = new ArrayList<>();
-  private final Map<SecretUse.Source, List<Resolved>> resolved = new HashMap<>();
+  private final Map<SecretUse.Source, Set<Resolved>> resolved = new HashMap<>();
   private final Set<String> settledGaps = new HashSet<>();
   /** The paths that earlier pages have listed, alone and with each identity. */
   private final Set<List<String>> listed = ConcurrentHashMap.newKeySet();
 
   private DebtReview() {}
 
-  static DebtReview of(List<IncidentScan.Result> scans, EntryNames names, boolean coversAllTenants) {
+  static DebtReview of(Stream<IncidentScan.Result> scans, EntryNames names, boolean coversAllTenants) {
     DebtReview review = new DebtReview();
-    for (IncidentScan.Result scan : scans) {
+    scans.forEach(scan -> {
       if (scan.summary().isOpen()) {
         review.openIncidents.add(scan.summary().id());
       }
       scan.items().forEach((id, item) -> {
         Finding finding = scan.incident().item(id).orElseThrow().finding;
         if (item.state() == State.EXPOSED) {
-          review.rows.add(row(scan.summary(), item, finding));
+          SecretUse row = row(scan.summary(), item, finding);
+          review.rows.putIfAbsent(List.of(row.path(), row.actor()), row);
         } else if (item.state() == State.RESOLVED && item.isSecret() && names.hasKeys(finding.tenant())) {
           review.settle(scan.incident().id, item, finding, names, coversAllTenants);
         }
       });
-    }
+    });
     return review;
   }
 
@@ -64,7 +67,7 @@ final class DebtReview {
     LongStream.concat(finding.entries().stream().mapToLong(entry -> entry),
         finding.copies().stream().mapToLong(Finding.Copy::holder))
         .forEach(entry -> resolved
-            .computeIfAbsent(new SecretUse.Source(item.name(), names.header(entry).version()), _ -> new ArrayList<>())
+            .computeIfAbsent(new SecretUse.Source(item.name(), names.header(entry).version()), _ -> new HashSet<>())
             .add(resolution));
     // A revoked value is harmless wherever it is. One that is only accepted may have copies that a pilot cannot see.
     if (!resolution.isAccepted || incident.scope() == null || !coversAllTenants) {
@@ -89,7 +92,7 @@ final class DebtReview {
   boolean isSettled(SecretUse use) {
     boolean isAssumed = use.carried() != null && use.carried().assumed();
     return Stream.of(new SecretUse.Source(use.path(), use.version()), use.source()).filter(Objects::nonNull)
-        .flatMap(version -> resolved.getOrDefault(version, List.of()).stream())
+        .flatMap(version -> resolved.getOrDefault(version, Set.of()).stream())
         .anyMatch(
             each -> use.path().startsWith(each.root) && (each.isAccepted ? use.actor().equals(each.actor) : isAssumed));
   }
@@ -107,11 +110,13 @@ final class DebtReview {
       listed.add(List.of(use.path(), use.actor()));
       listed.add(List.of(use.path(), ""));
     });
-    Set<List<String>> added = new HashSet<>();
+
     return !isLast
         ? page
-        : Stream.concat(page.stream(), rows.stream().filter(row -> !listed.contains(List.of(row.path(), row.actor()))
-            && added.add(List.of(row.path(), row.actor())))).toList();
+        : Stream
+            .concat(page.stream(),
+                rows.entrySet().stream().filter(row -> !listed.contains(row.getKey())).map(Map.Entry::getValue))
+            .toList();
   }
 
   List<String> openIncidents() {

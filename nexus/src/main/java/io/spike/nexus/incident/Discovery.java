@@ -1,11 +1,10 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.EscapedIds;
-import io.spike.nexus.access.Credential;
+import io.spike.api.Issuer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.issuer.IssuerHistory;
-import io.spike.nexus.token.Token;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
@@ -18,17 +17,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Adds to an incident what its subject did, and what the credentials that it created or found then did. Not thread-safe. */
 final class Discovery {
-
-  /** SPIKE accepts no shorter token or secret ID. */
-  private static final int MIN_CREDENTIAL_LENGTH = 16;
 
   private final ScanContext scan;
   private final StoredIncident incident;
@@ -36,9 +31,7 @@ final class Discovery {
   private final Suspects suspects;
   private final ItemAssessor assessor;
   private final ActivitySearch activity;
-  private final Set<Long> searchedVersions = new HashSet<>();
   private final Map<String, Long> firstLogins = new HashMap<>();
-  private @Nullable Function<String, Optional<IssuerHistory.FoundSecretId>> secretIdFinder;
 
   Discovery(ScanContext scan, Suspects suspects, ItemAssessor assessor, ActivitySearch activity) {
     this.scan = scan;
@@ -53,9 +46,11 @@ final class Discovery {
   void findActivity() {
     addNamedItems();
     Set<Trail> followed = new HashSet<>();
+    StoredCredentials inValues = new StoredCredentials(scan);
     while (true) {
-      findCredentialsInValues();
-      incident.items(Kind.LOGIN, Kind.SVID, Kind.SECRET_IDS, Kind.ISSUER, Kind.ROLE).forEach(assessor::assess);
+      inValues.addNew();
+      incident.items(Kind.LOGIN, Kind.SVID).forEach(assessor::assess);
+      incident.items(Kind.SECRET_IDS, Kind.ISSUER, Kind.ROLE).forEach(assessor::assess);
       incident.items(Kind.SECRET_IDS).forEach(this::addTokensOf);
       incident.items(Kind.TOKENS).forEach(assessor::assess);
       List<Trail> trails = suspects.trails().stream().filter(followed::add).toList();
@@ -78,7 +73,7 @@ final class Discovery {
   private void addNamedItems() {
     Opening opening = scan.opening();
     switch (opening.type()) {
-      case LOGIN -> addLogin(opening.name());
+      case LOGIN -> Stream.of(opening.name()).filter(this::isInScope).forEach(this::addLogin);
       case ADDRESS -> addLoginsOf(opening.name());
       case PATH -> addLeakedVersions(opening);
       case SPIFFE_ID -> {
@@ -86,20 +81,37 @@ final class Discovery {
     }
   }
 
+  /** A tenant's incident says nothing about a system issuer's logins, unless its own records name them. */
+  private boolean isInScope(String login) {
+    return incident.id.scope() == null
+        || IssuerScopedName.parse(login).orElseThrow().tenant().equals(incident.id.tenantName());
+  }
+
   /** With the other addresses of its account. */
   private void addLogin(String name) {
     IssuerScopedName login = IssuerScopedName.parse(name).orElseThrow();
-    List<String> others = scan.issuers().current(login.tenant(), login.issuer())
+    List<String> others = scan.issuers().current(login.tenant(), login.issuer()).filter(_ -> isInScope(name))
         .map(issuer -> scan.issuers().otherSubjects(issuer, login.name())).orElse(List.of());
     Stream.concat(Stream.of(login.name()), others.stream())
         .map(subject -> new IssuerScopedName(login.tenant(), login.issuer(), subject).toString())
         .forEach(each -> incident.add(Item.newFinding(Kind.LOGIN, each).addOrigin(Finding.DIRECT)));
   }
 
-  /** An issuer for people admits the address even if it has never logged in there. */
+  /**
+   * An issuer for people admits the address even if it has never logged in there. Other tenants' providers are left out,
+   * because a block would tell each of them the address.
+   */
   private void addLoginsOf(String address) {
-    scan.issuers().list(incident.id.tenant()).stream().filter(IssuerHistory::hasPersonalSubjects)
-        .forEach(issuer -> addLogin(new IssuerScopedName(issuer.tenant(), issuer.name(), address).toString()));
+    List<Issuer> issuers = names.tenantsIn(incident.id.scope()).stream().map(scan.issuers()::list).flatMap(List::stream)
+        .filter(IssuerHistory::hasPersonalSubjects).toList();
+    Function<Issuer, String> loginAt = issuer -> new IssuerScopedName(issuer.tenant(), issuer.name(), address)
+        .toString();
+    Set<String> used = activity.identities().stream().map(record -> record.access().login().toLowerCase(Locale.ROOT))
+        .collect(Collectors.toSet());
+    Set<String> providers = issuers.stream().filter(issuer -> issuer.tenant().equals(incident.id.tenantName())
+        || used.contains(loginAt.apply(issuer).toLowerCase(Locale.ROOT))).map(Issuer::issuer)
+        .collect(Collectors.toSet());
+    issuers.stream().filter(issuer -> providers.contains(issuer.issuer())).map(loginAt).forEach(this::addLogin);
     // Where the subject is an opaque ID, only the SPIFFE ID has the address.
     String segment = "/" + address.toLowerCase(Locale.ROOT);
     activity.identities().stream().map(IndexedRecord::access).filter(access -> !access.login().isEmpty()
@@ -155,45 +167,6 @@ final class Discovery {
       incident.add(Item.newFinding(Kind.TOKENS, login).addOrigin(secretIds.finding.id())
           .addUses(secretIds.finding.first(), validUntil, 0, secretIds.finding.actor()));
     }
-  }
-
-  /** Overwriting a secret does not revoke a token or secret ID in it, and the cluster can tell whether they work. */
-  private void findCredentialsInValues() {
-    for (Item item : scan.isAuthoritative() ? incident.items(Kind.SECRET) : List.<Item>of()) {
-      if (names.hasKeys(item.finding.tenant()) && item.decision().filter(Item.Decision::isAccepted).isEmpty()) {
-        item.finding.entries().stream().filter(searchedVersions::add)
-            .filter(entry -> scan.values().mayRead(names.fullPath(entry))).toList()
-            .forEach(entry -> scan.values().forEachCredential(entry, text -> addCredential(text, item, entry)));
-      }
-    }
-  }
-
-  private void addCredential(String text, Item source, long version) {
-    if (text.length() < MIN_CREDENTIAL_LENGTH) {
-      return;
-    }
-    long knownFrom = source.finding.first() == 0 ? names.timeOf(version) : source.finding.first();
-    String actor = source.finding.actor();
-    String tenant = incident.id.tenantName();
-    scan.services().tokens().parse(text)
-        .filter(token -> token.maxExpiresAt() > knownFrom && (tenant.isEmpty() || tenant.equals(token.tenant())))
-        .ifPresent(token -> incident.add(Item.newFinding(Kind.TOKENS, holderOf(token)).addOrigin(source.finding.id())
-            // Its children are issued later, but only until the token itself expires.
-            .addUses(knownFrom, Math.min(scan.openedAt(), Math.max(knownFrom, token.maxExpiresAt())), 0, actor)));
-    if (secretIdFinder == null) {
-      secretIdFinder = scan.issuers().secretIdFinder(names.tenantsIn(incident.id.scope()));
-    }
-    secretIdFinder.apply(text).ifPresent(found -> incident
-        .add(new SecretIdRole(found.issuer(), found.role()).newFinding(scan.issuers(), names)
-            .addAccessor(found.details().accessor()).addOrigin(source.finding.id())
-            .addUses(knownFrom, knownFrom, 0, actor)));
-  }
-
-  private static String holderOf(Token token) {
-    Credential.Login login = token.login();
-    return login == null
-        ? token.id().toString()
-        : new IssuerScopedName(token.tenant(), login.issuer(), login.subject()).toString();
   }
 
   /** A value that a person has accepted as known is not followed further. */

@@ -106,7 +106,7 @@ final class FindingCollector {
 
   private static void addTimes(Finding finding, Activity activity, String actor) {
     finding.addOrigin(Finding.DIRECT).addUses(activity.uses().firstTime(),
-        activity.uses().newestRecord().position().time(), activity.uses().count(), actor);
+        activity.lastTime(), activity.uses().count(), actor);
   }
 
   /** A block or a deletion ends the tokens of a JWT, and {@link Discovery} adds those of a secret ID. */

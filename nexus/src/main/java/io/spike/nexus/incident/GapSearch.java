@@ -26,6 +26,9 @@ final class GapSearch {
   static final String OUTSIDE_TENANT = "outside_tenant";
   static final String ITEMS_TRUNCATED = "items_truncated";
 
+  /** Only a decision resolves it, because a later scan may no longer have the value. */
+  static final String CREDENTIAL_UNKNOWN = "credential_unknown";
+
   private final ScanContext scan;
   private final Map<Long, AuditGap> present = new HashMap<>();
   private boolean hasSearched;
@@ -127,6 +130,12 @@ final class GapSearch {
   Status statusOf(Item item) {
     int tenant = item.finding.tenant();
     String name = item.finding.name() + (tenant == 0 ? "" : " " + scan.names().tenantName(tenant));
+    if (item.finding.name().equals(CREDENTIAL_UNKNOWN)) {
+      return Status.of(State.UNKNOWN, name,
+          "it knows a token or secret ID that is outside this incident's tenant, or no"
+              + " longer stored; revoke the tokens of its identity, and check what that has read",
+          List.of());
+    }
     AuditGap gap = present.get(item.finding.id());
     if (gap != null) {
       // Reports advise a later start, which would only hide what the subject did.

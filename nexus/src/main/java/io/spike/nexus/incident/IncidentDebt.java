@@ -92,8 +92,9 @@ public final class IncidentDebt {
   }
 
   private DebtReview review(Principal viewer, @Nullable Integer scope, SecretUsesRequest request) throws Exception {
-    return DebtReview.of(scanner.viewAll(scope, incident -> isDebt(request) || isAbout(incident, request), viewer,
-        request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE), names, scope == null);
+    return scanner.viewAll(scope, incident -> isDebt(request) || isAbout(incident, request), viewer,
+        request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE,
+        scans -> DebtReview.of(scans, names, scope == null));
   }
 
   private static boolean isDebt(SecretUsesRequest request) {

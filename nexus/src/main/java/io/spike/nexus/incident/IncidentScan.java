@@ -73,12 +73,13 @@ final class IncidentScan {
     ScanContext scan = contexts.get();
     ActivitySearch activity = new ActivitySearch(scan, depth == Depth.COMPLETE);
     if (depth.compareTo(Depth.RECORDS) >= 0) {
-      new Discovery(scan, suspects, new ItemAssessor(scan, evidence, new GapSearch(scan)), activity).findActivity();
+      new Discovery(scan, suspects, new ItemAssessor(scan, suspects, evidence, new GapSearch(scan)), activity)
+          .findActivity();
       authors.set(suspects.authors());
       scan = contexts.get();
     }
     GapSearch gaps = new GapSearch(scan);
-    ItemAssessor assessor = new ItemAssessor(scan, evidence, gaps);
+    ItemAssessor assessor = new ItemAssessor(scan, suspects, evidence, gaps);
     if (depth != Depth.STATE && !incident.isClosed()) {
       new Discovery(scan, suspects, assessor, activity).findCopies();
     }

@@ -6,8 +6,10 @@ import io.spike.store.proposal.Refusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs scans on current state, and stores their findings. They can take minutes. Thread-safe. */
@@ -50,18 +52,24 @@ final class IncidentScanner {
         .runAsNode((indexReader, view) -> IncidentScan.run(services, incident.get(), request, indexReader, view));
   }
 
-  /** The stored items of many incidents, with their present state. */
-  List<IncidentScan.Result> viewAll(@Nullable Integer scope, Predicate<StoredIncident> selection, Principal viewer,
-      IncidentScan.Depth depth) throws Exception {
+  /**
+   * The stored items of many incidents, with their present state.
+   *
+   * @param reduce keeps what it needs, because all scans together may not fit into memory
+   */
+  <T> T viewAll(@Nullable Integer scope, Predicate<StoredIncident> selection, Principal viewer,
+      IncidentScan.Depth depth,
+      Function<Stream<IncidentScan.Result>, T> reduce) throws Exception {
     // One that was just opened has no items yet, and its subject's last requests may still be in a journal.
     if (records.list(scope).stream().anyMatch(records::isUnscanned)) {
       flushJournals.get();
     }
-    return services.trail().runAsNode((indexReader, view) -> records.list(scope).stream().map(records::load)
-        .filter(selection)
-        .map(incident -> IncidentScan.run(services, incident, new IncidentScan.Request(viewer,
-            incident.wasScanned() ? depth : IncidentScan.Depth.RECORDS, List.of(), _ -> true), indexReader, view))
-        .toList());
+    return services.trail()
+        .runAsNode((indexReader, view) -> reduce.apply(records.list(scope).stream().map(records::load)
+            .filter(selection)
+            .map(incident -> IncidentScan.run(services, incident, new IncidentScan.Request(viewer,
+                incident.wasScanned() ? depth : IncidentScan.Depth.RECORDS, List.of(), _ -> true), indexReader,
+                view))));
   }
 
   /** @param depth at least that of records, so that evidence is never stored without what follows from it */

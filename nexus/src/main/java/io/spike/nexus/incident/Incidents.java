@@ -47,6 +47,8 @@ import java.util.stream.Stream;
 public final class Incidents {
 
   private static final int MAX_OPEN_PER_TENANT = 1000;
+  /** Every listing searches the records for these, and they cost their tenant no stored bytes. */
+  private static final int MAX_UNSCANNED_PER_TENANT = 100;
   private static final int MAX_REASON_LENGTH = 500;
   private static final Pattern ID = Pattern.compile("(?:([^/]+)/)?([1-9][0-9]{0,8})");
 
@@ -87,16 +89,23 @@ public final class Incidents {
   /**
    * For a login that the caller has just blocked.
    *
+   * @param chosen the incident for which the caller blocked it; empty for none
    * @param wasBlocked whether it already was, so that a closed incident about it is enough
    */
-  public String openForBlock(Call call, IssuerScopedName login, boolean wasBlocked) throws Exception {
+  public String openForBlock(Call call, IssuerScopedName login, String chosen, boolean wasBlocked) throws Exception {
+    if (!chosen.isEmpty()) {
+      return require(call, chosen).toString();
+    }
     long item = Item.newFinding(Kind.LOGIN, login.toString()).id();
     Opening opening = new Opening(SubjectType.LOGIN, login.toString(), 0, 0, 0, 0);
     return open(call, requireTenant(call, ""), opening, "the login was blocked", id -> {
-      if (subjects.isSameSubject(opening, records.opening(id))) {
-        return wasBlocked || isStillCollecting(id);
+      Opening other = records.opening(id);
+      if (other.since() != 0 || other.until() != 0 || other.type() == SubjectType.SPIFFE_ID) {
+        return false;
       }
-      return isStillCollecting(id) && records.load(id).item(item).isPresent();
+      return subjects.isSameSubject(opening, other)
+          ? wasBlocked || isStillCollecting(id)
+          : other.type() != SubjectType.PATH && isStillCollecting(id) && records.load(id).item(item).isPresent();
     }).value().id();
   }
 
@@ -126,6 +135,11 @@ public final class Incidents {
       if (all.size() >= MAX_OPEN_PER_TENANT
           && all.stream().filter(id -> !records.isClosed(id)).count() >= MAX_OPEN_PER_TENANT) {
         throw Failure.badRequest("a tenant is limited to " + MAX_OPEN_PER_TENANT + " open incidents; close some first");
+      }
+      if (all.size() >= MAX_UNSCANNED_PER_TENANT
+          && all.stream().filter(records::isUnscanned).count() >= MAX_UNSCANNED_PER_TENANT) {
+        throw Failure.badRequest(MAX_UNSCANNED_PER_TENANT + " incidents have no stored items yet; retry in a minute, or"
+            + " see what 'spike incident get' says about them");
       }
       IncidentId id = records.id(tenant, all.size() + 1L);
       return plan(new OpenIncidentResponse(id.toString(), false, null), call, id, 0, opening, "opened", reason);
@@ -190,9 +204,8 @@ public final class Incidents {
     Integer scope = tenant == 0 ? null : tenant;
     String job = ScanJobs.idOf(request.after());
     return new Result<>(jobs.poll(call.principal(), job, ListIncidentsRequest.class, false, ListIncidentsResponse.class,
-        () -> new ListIncidentsResponse(
-            scanner.viewAll(scope, _ -> true, call.principal(), IncidentScan.Depth.STATE).stream()
-                .map(IncidentScan.Result::summary).toList(),
+        () -> new ListIncidentsResponse(scanner.viewAll(scope, _ -> true, call.principal(), IncidentScan.Depth.STATE,
+            scans -> scans.map(IncidentScan.Result::summary).toList()),
             scope == null ? new AuditCoverage(store).sealedTenants() : List.of(), "", null))
         .orElseGet(() -> new ListIncidentsResponse(List.of(), List.of(), job, null)), store.state().position());
   }

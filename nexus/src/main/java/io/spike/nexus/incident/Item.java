@@ -8,6 +8,7 @@ import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,9 @@ final class Item {
 
   /** Twelve hexadecimal digits. They are not consecutive, because that would reveal hidden items. */
   private static final long ID_MASK = (1L << 48) - 1;
+
+  /** The expiry of tokens is computed from their last login, but storing each would cost an entry for each scan. */
+  private static final long MAX_UNSTORED_LOGIN_NANOS = Duration.ofHours(1).toNanos();
 
   /** @param isAccepted whether the item was still exposed */
   record Decision(long entry, long time, boolean isAccepted) {}
@@ -101,7 +105,14 @@ final class Item {
   }
 
   Optional<Finding> unstoredFacts() {
-    return stored == null ? Optional.of(finding) : finding.without(stored);
+    if (stored == null) {
+      return Optional.of(finding);
+    }
+    Finding added = finding.without(stored);
+    long newer = finding.last() - stored.last();
+    return Optional.of(added)
+        .filter(_ -> added.size() > 0 || (newer > 0 && (isReopened || unstoredEvidence().isPresent()))
+            || (kind() == Kind.TOKENS && newer > MAX_UNSTORED_LOGIN_NANOS));
   }
 
   Optional<Evidence> unstoredEvidence() {

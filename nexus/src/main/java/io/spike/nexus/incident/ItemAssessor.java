@@ -9,6 +9,7 @@ import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compares items with today's state: records evidence, and reopens those whose resolution no longer holds. Not thread-safe. */
@@ -18,7 +19,10 @@ final class ItemAssessor {
   private final SecretStatus secrets;
   private final GapSearch gaps;
 
-  ItemAssessor(ScanContext scan, SecretEvidence evidence, GapSearch gaps) {
+  private final Predicate<Item.Decision> isSubjectsDecision;
+
+  ItemAssessor(ScanContext scan, Suspects suspects, SecretEvidence evidence, GapSearch gaps) {
+    this.isSubjectsDecision = suspects.decisions();
     this.scan = scan;
     this.secrets = new SecretStatus(scan, evidence);
     this.gaps = gaps;
@@ -33,7 +37,7 @@ final class ItemAssessor {
   }
 
   boolean isVisible(Item item) {
-    return item.kind() != Kind.COPY || !secrets.visibleCopies(item).isEmpty();
+    return item.kind() != Kind.COPY || scan.isAuthoritative() || !secrets.visibleCopies(item).isEmpty();
   }
 
   /** Updates the resolution of a visible item, and returns what the state says. */
@@ -62,10 +66,12 @@ final class ItemAssessor {
   private boolean resolutionHolds(Item item, Status status) {
     Item.Decision decision = item.decision().orElse(null);
     if (decision == null) {
-      // No token becomes valid again, but the subject may have got later ones.
       return item.kind() == Kind.TOKENS
-          ? item.endedAt().orElse(0) >= item.finding.last()
+          ? AccessStatus.coversTokens(item.evidence().orElseThrow(), item.finding)
           : status.state() != State.EXPOSED && !gaps.isPresent(item);
+    }
+    if (isSubjectsDecision.test(decision)) {
+      return false;
     }
     return decision.isAccepted() || switch (item.kind()) {
       case LOGIN, SECRET_IDS, TOKENS, EXPORT, SECRET, COPY -> status.state() != State.EXPOSED;

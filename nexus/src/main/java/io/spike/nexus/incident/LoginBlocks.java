@@ -26,7 +26,7 @@ public record LoginBlocks(Issuers issuers, IssuerHistory history, Incidents inci
     Result<BlockLoginResponse> blocked = issuers.setBlocked(call, request, true);
     try {
       // A block that changes nothing writes no entry.
-      String incident = incidents.openForBlock(call, login, !call.audit().isRecordedByEntry());
+      String incident = incidents.openForBlock(call, login, request.incident(), !call.audit().isRecordedByEntry());
       return new Result<>(with(blocked.value(), incident, List.of()), blocked.position());
     } catch (InterruptedException e) {
       throw e;

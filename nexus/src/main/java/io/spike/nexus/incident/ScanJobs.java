@@ -6,8 +6,10 @@ import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Failure;
 import io.spike.store.crypto.Crypto;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,6 +35,7 @@ final class ScanJobs implements AutoCloseable {
   /** For a job whose client has stopped asking. Also bounds how long a result outlasts a permission or a tenant's keys. */
   private static final Duration IDLE_LIFETIME = Duration.ofSeconds(20);
   private static final int MAX_UNFINISHED_PER_TENANT = 8;
+  private static final int MAX_RESULTS_PER_TENANT = 16;
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
   /** So that only one job of each tenant waits for the next. */
@@ -96,11 +99,20 @@ final class ScanJobs implements AutoCloseable {
           .filter(each -> !each.getValue().result.isDone()).count() >= MAX_UNFINISHED_PER_TENANT) {
         throw Failure.notReady(Reason.OVERLOADED, "too many incidents are being scanned; retry later");
       }
+      dropOldResults(key.tenant);
       job = new Job(threads.submit(() -> runInTurn(key.tenant, work)));
       jobs.put(key, job);
     }
     job.lastPoll = System.nanoTime();
     return job;
+  }
+
+  /** A client whose result is gone starts its scan again. */
+  private void dropOldResults(String tenant) {
+    List<Key> finished = jobs.entrySet().stream()
+        .filter(each -> each.getKey().tenant.equals(tenant) && each.getValue().result.isDone())
+        .sorted(Comparator.comparingLong(each -> each.getValue().lastPoll)).map(Map.Entry::getKey).toList();
+    finished.stream().limit(Math.max(0, finished.size() - MAX_RESULTS_PER_TENANT)).forEach(jobs::remove);
   }
 
   private Object runInTurn(String tenant, Callable<?> work) throws Exception {

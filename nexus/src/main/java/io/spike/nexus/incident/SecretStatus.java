@@ -58,11 +58,14 @@ final class SecretStatus {
         && scan.values().sensitiveKeys(entries.next()).filter(each.managedKeys()::containsAll).isPresent())) {
       return Status.resolved(path, detail, revoked(revocations)).withVersion(newest, List.of());
     }
-    return replaced(path, detail, found).withVersion(newest, List.of());
+    return changed(item, path, detail, found).withVersion(newest, List.of());
   }
 
-  /** The viewer may see at least one of its copies. */
+  /** The viewer may see one of its copies, or is an administrator, who must not close the incident without it. */
   Status ofCopy(Item item) {
+    if (visibleCopies(item).isEmpty()) {
+      return hidden(item);
+    }
     List<Finding.Copy> copies = visibleCopies(item).stream()
         .filter(copy -> names.hasKeys(names.header(copy.source()).tenant())).toList();
     Finding.Copy first = copies.isEmpty() ? visibleCopies(item).getFirst() : copies.getFirst();
@@ -79,6 +82,9 @@ final class SecretStatus {
     if (found.stream().anyMatch(SecretStatus::isServed)) {
       return served(path, detail, found);
     }
+    if (scan.isAuthoritative() && copies.size() < item.finding.copies().size()) {
+      return hidden(item);
+    }
     long version = names.header(first.holder()).version();
     List<SecretEvidence.Revocation> own = copies.stream().map(copy -> evidence.revocationOf(copy.holder())).toList();
     if (own.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && rule(path).isPresent()) {
@@ -92,7 +98,13 @@ final class SecretStatus {
         .item(Item.newFinding(Kind.SECRET, names.header(copy.source())).id()).flatMap(Item::evidence)).toList();
     return (ofSources.stream().allMatch(Optional::isPresent)
         ? Status.resolved(path, detail, ofSources.getLast().orElseThrow())
-        : replaced(path, detail, found)).withVersion(version, List.of());
+        : changed(item, path, detail, found)).withVersion(version, List.of());
+  }
+
+  private Status hidden(Item item) {
+    return Status.of(State.UNKNOWN, "in " + names.describeTenant(item.finding.tenant()),
+        "a copy that was found with access that you do not have; have its tenant's pilot check it, or break the glass",
+        List.of(scan.resolveCommand(item)));
   }
 
   /** A match that needed the right to read both secrets would reveal a value to anyone else. */
@@ -173,12 +185,15 @@ final class SecretStatus {
         rotate);
   }
 
-  private Status replaced(String path, String detail, List<ExposedValues.Status> found) {
-    boolean isUncompared = found.stream().anyMatch(each -> each.state() == ExposedValues.State.UNKNOWN);
-    return Status.of(State.REPLACED, path, detail + (isUncompared
-        ? ", which is destroyed, so it cannot be compared or searched for"
-        : stateOf(path).currentVersionNumber() == 0 ? "; now deleted" : "; now changed")
-        + "; revoke the old value at its provider", List.of());
+  private Status changed(Item item, String path, String detail, List<ExposedValues.Status> found) {
+    if (found.stream().anyMatch(each -> each.state() == ExposedValues.State.UNKNOWN)) {
+      return Status.of(State.UNKNOWN, path, detail + ", which is destroyed, so it cannot be compared or searched for;"
+          + " make sure that this secret and its copies no longer have the value, and revoke it at its provider",
+          List.of(scan.resolveCommand(item)));
+    }
+    return Status.of(State.REPLACED, path, detail + (stateOf(path).currentVersionNumber() == 0
+        ? "; now deleted"
+        : "; now changed") + "; revoke the old value at its provider", List.of());
   }
 
   private Evidence revoked(List<SecretEvidence.Revocation> revocations) {

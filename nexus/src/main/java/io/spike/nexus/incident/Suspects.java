@@ -9,8 +9,10 @@ import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.projection.DecryptedDescriptor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -59,13 +61,25 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
   /** The period lasts until the subject has lost its access, or a person has accepted that it keeps it. */
   private long subjectEnd() {
     List<Item> access = incident.items(Kind.LOGIN, Kind.SVID);
-    long end = access.stream().allMatch(Item::isResolved)
-        ? afterSkew(access.stream().flatMapToLong(item -> item.endedAt().stream()).max())
-        : Trail.OPEN;
-    if (incident.isClosed()) {
-      end = Math.min(end, names.timeOf(incident.closingEntry()));
+    long end = Trail.OPEN;
+    if (!dependsOnConfirmedSvid(incident)) {
+      if (access.stream().allMatch(Item::isResolved) && access.stream().anyMatch(item -> item.endedAt().isPresent())) {
+        end = afterSkew(access.stream().mapToLong(Suspects::resolvedAt).max());
+      }
+      end = incident.isClosed() ? Math.min(end, names.timeOf(incident.closingEntry())) : end;
     }
     return incident.opening.until() == 0 ? end : Math.min(end, incident.opening.until());
+  }
+
+  /** A person's word does not end a certificate, so its next use must be seen. */
+  static boolean dependsOnConfirmedSvid(StoredIncident incident) {
+    return incident.items(Kind.SVID).stream()
+        .anyMatch(item -> item.decision().filter(decision -> !decision.isAccepted()).isPresent());
+  }
+
+  private static long resolvedAt(Item item) {
+    return item.endedAt().orElseGet(() -> item.decision().map(Item.Decision::time)
+        .orElseGet(() -> item.evidence().orElseThrow().time()));
   }
 
   private static long afterSkew(OptionalLong end) {
@@ -104,6 +118,18 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
   Predicate<DecryptedDescriptor> authors() {
     List<Trail.Who> all = trails().stream().map(Trail::who).distinct().toList();
     return entry -> all.stream().anyMatch(who -> Trail.matches(who, entry.actor(), entry.presenter(), entry.login()));
+  }
+
+  /** Tests whether a decision was made with a credential that has since turned out to be the subject's. */
+  Predicate<Item.Decision> decisions() {
+    List<Trail> trails = trails();
+    Map<Long, Boolean> byEntry = new HashMap<>();
+    return decision -> byEntry.computeIfAbsent(decision.entry(), entry -> {
+      DecryptedDescriptor author = names.descriptor(entry);
+      // The margin for clocks would void the next decision of an administrator who has just logged in again.
+      return trails.stream().anyMatch(trail -> trail.overlaps(decision.time() + ScanContext.CLOCK_SKEW_NANOS,
+          decision.time()) && Trail.matches(trail.who(), author.actor(), author.presenter(), author.login()));
+    });
   }
 
   /** Why a caller may be the subject; empty if nothing suggests that. */

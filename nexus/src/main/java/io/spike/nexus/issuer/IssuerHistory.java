@@ -3,13 +3,18 @@ package io.spike.nexus.issuer;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredSecretId;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +38,12 @@ public final class IssuerHistory {
     }
   }
 
-  /** A valid secret ID of a role of the issuer. */
-  public record FoundSecretId(Issuer issuer, IssuerRole role, StoredSecretId.Details details) {}
+  /**
+   * A secret ID of a role of the issuer.
+   *
+   * @param validUntil no earlier than its end, in nanoseconds since 1970
+   */
+  public record FoundSecretId(Issuer issuer, IssuerRole role, StoredSecretId.Details details, long validUntil) {}
 
   public IssuerHistory(EventStore store, LogWriter writer, IssuerRegistry registry, InstantSource clock) {
     this.store = store;
@@ -91,18 +100,35 @@ public final class IssuerHistory {
         .map(StoredSecretId::details).toList();
   }
 
-  /** Tests texts against the valid secret IDs of these tenants. Not thread-safe. */
+  /** Tests texts against the secret IDs of these tenants' roles, also earlier ones that the log still has. Not thread-safe. */
   public Function<String, Optional<FoundSecretId>> secretIdFinder(List<Integer> tenants) {
     List<AppRole> roles = tenants.stream().flatMap(tenant -> list(tenant).stream()).flatMap(this::appRoles).toList();
-    Map<List<Object>, List<StoredSecretId>> buckets = new HashMap<>();
+    Map<List<Object>, Map<String, FoundSecretId>> buckets = new HashMap<>();
     return text -> roles.stream().flatMap(role -> {
       byte[] hash = role.hash(text);
       int bucket = StoredSecretId.bucketOf(hash);
-      return buckets
-          .computeIfAbsent(List.of(role.tenant(), role.bucketKey(bucket)), _ -> secretIds.bucket(role, bucket))
-          .stream().filter(each -> each.hasHash(hash))
-          .map(each -> new FoundSecretId(role.issuer().definition(), role.role(), each.details()));
+      return Stream.ofNullable(buckets
+          .computeIfAbsent(List.of(role.tenant(), role.bucketKey(bucket)), _ -> allInBucket(role, bucket))
+          .get(HexFormat.of().formatHex(hash)));
     }).findFirst();
+  }
+
+  /** By their hashes. */
+  private Map<String, FoundSecretId> allInBucket(AppRole role, int bucket) {
+    Map<String, FoundSecretId> found = new HashMap<>();
+    long replacedAt = Long.MAX_VALUE;
+    for (Header entry : store.metadata()
+        .recentEntries(role.tenant(), RecordKind.SECRET_IDS.name(role.bucketKey(bucket)))
+        .takeWhile(header -> store.log().hasPayload(header.sequence(), PayloadType.VALUE)).toList()) {
+      for (StoredSecretId each : RecordKind.SECRET_IDS.decode(store.metadata().readContent(entry.sequence()))) {
+        Instant expiresAt = each.details().expiresAt();
+        found.putIfAbsent(HexFormat.of().formatHex(each.hash()),
+            new FoundSecretId(role.issuer().definition(), role.role(),
+                each.details(), Math.min(replacedAt, expiresAt == null ? Long.MAX_VALUE : Clocks.nanos(expiresAt))));
+      }
+      replacedAt = entry.logTime();
+    }
+    return found;
   }
 
   private Stream<AppRole> appRoles(Issuer issuer) {

@@ -105,15 +105,15 @@ public final class Finding {
     addUses(other.first, other.last, Math.max(0, other.count - count), other.actor);
   }
 
-  /** What {@code known} lacks; empty if that is only further uses. */
-  public Optional<Finding> without(Finding known) {
+  /** The facts that {@code known} lacks, with all uses. */
+  public Finding without(Finding known) {
     Finding added = new Finding(id, kind, tenant, name, role).addUses(first, last, count, actor);
     entries.stream().filter(each -> !known.entries.contains(each)).forEach(added::addEntry);
     accessors.stream().filter(each -> !known.accessors.contains(each)).forEach(added::addAccessor);
     copies.values().stream().filter(each -> !known.includes(each)).forEach(added::addCopy);
     origins.stream().filter(each -> !known.origins.contains(each)).forEach(added::addOrigin);
     operations.stream().filter(each -> !known.operations.contains(each)).forEach(added::addOperation);
-    return Optional.of(added).filter(each -> each.size() > 0);
+    return added;
   }
 
   private boolean includes(Copy copy) {

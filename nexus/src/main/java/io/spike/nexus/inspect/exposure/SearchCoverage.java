@@ -5,6 +5,7 @@ import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.nexus.inspect.exposure.ValueIndex.Candidate;
 import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
 import io.spike.store.EventStore;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reports what a search for a version's copies leaves out. No gap depends on a match. For one page; not thread-safe. */
 final class SearchCoverage {
@@ -25,7 +27,7 @@ final class SearchCoverage {
   /** The zones that contain every indexed version. */
   private final Set<Zone> commonZones = new HashSet<>();
   private final Map<Origin, Boolean> isCoveredByOrigin = new HashMap<>();
-  private final Optional<Origin> unreadable;
+  private final List<String> unreportedTenants;
   private final Optional<VersionAt> tooLarge;
 
   /** @param eligible loads a version, if the search would list it */
@@ -37,7 +39,8 @@ final class SearchCoverage {
     this.indexedOrigins = index.origins().stream().sorted(Comparator.comparingInt(Origin::tenant)).toList();
     indexedOrigins.stream().findFirst().map(rules::zonesOf).ifPresent(commonZones::addAll);
     indexedOrigins.forEach(origin -> commonZones.retainAll(rules.zonesOf(origin)));
-    this.unreadable = indexedOrigins.stream().filter(origin -> !rules.isReadable(origin)).findFirst();
+    this.unreportedTenants = indexedOrigins.stream().filter(origin -> !rules.isReadable(origin)).map(this::tenantOf)
+        .distinct().collect(Collectors.toCollection(ArrayList::new));
     this.tooLarge = index.withoutText().stream().filter(each -> rules.isReadable(each.origin())).map(eligible)
         .filter(Optional::isPresent).findFirst().flatMap(Function.identity());
   }
@@ -46,7 +49,9 @@ final class SearchCoverage {
   boolean check(VersionAt source, Origin origin) {
     boolean isCovered = isCoveredByOrigin.computeIfAbsent(origin, this::checkZones);
     if (rules.mayRead(source)) {
-      unreadable.ifPresent(each -> gaps.addTextNotSearched(tenantOf(each)));
+      // One for each tenant, so that a decision on one covers no other.
+      unreportedTenants.forEach(gaps::addTextNotSearched);
+      unreportedTenants.clear();
       tooLarge.ifPresent(each -> gaps.addTextTooLarge(each.path()));
     } else {
       gaps.addTextNotSearched(tenantOf(origin));
