@@ -7,6 +7,7 @@ import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,7 +43,7 @@ public final class InProcessApi {
   public HttpResponse post(String path, Map<String, String> query, byte[] body, SpiffeId peer) throws Failure {
     BufferedRequest in = new BufferedRequest(path, query, body, peer);
     RequestId id = RequestId.of(Optional.empty());
-    RequestContext context = new RequestContext(id);
+    RequestContext context = new RequestContext(id, Instant.now());
     HttpResponse response = pipeline.run(api, api.find(in, Optional.empty()), in, id, Call.deadlineFromNow(), context);
     auditStream.tell(context.auditLine(NODE, in, api.auditTarget(in), response));
     return response;

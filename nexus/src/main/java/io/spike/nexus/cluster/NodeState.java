@@ -20,6 +20,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -292,5 +293,9 @@ public final class NodeState {
   public boolean isServing() {
     return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
         && identityProblem.get().isEmpty();
+  }
+
+  public Instant now() {
+    return clock.instant();
   }
 }

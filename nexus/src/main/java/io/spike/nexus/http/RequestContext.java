@@ -2,8 +2,8 @@ package io.spike.nexus.http;
 
 import io.spike.api.AuditLine;
 import io.spike.identity.PeerRefusedException;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.call.Call;
@@ -26,7 +26,7 @@ final class RequestContext {
   private static final int MIN_ERROR_STATUS = 400;
 
   private final RequestId id;
-  private final Instant startTime = Instant.now();
+  private final Instant startTime;
   private final long startNanos = System.nanoTime();
   private @Nullable Access access;
   private @Nullable Operation operation;
@@ -38,8 +38,9 @@ final class RequestContext {
   private @Nullable Caller caller;
   private @Nullable Call call;
 
-  RequestContext(RequestId id) {
+  RequestContext(RequestId id, Instant startTime) {
     this.id = id;
+    this.startTime = startTime;
   }
 
   /** Records the caller and the access to be authorized. */

@@ -132,7 +132,7 @@ public final class Router extends Handler.Abstract {
       this.in = new JettyRequest(request, deadline);
       this.api = apiOf(in.path());
       this.id = RequestId.of(in.header(Headers.REQUEST_ID), api::newRequestId);
-      this.context = new RequestContext(id);
+      this.context = new RequestContext(id, node.now());
     }
 
     private RouteMatch<?> findRoute() throws Failure {

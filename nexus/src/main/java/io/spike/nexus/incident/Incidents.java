@@ -93,11 +93,14 @@ public final class Incidents {
    * @param wasBlocked whether it already was, so that a closed incident about it is enough
    */
   public String openForBlock(Call call, IssuerScopedName login, String chosen, boolean wasBlocked) throws Exception {
-    if (!chosen.isEmpty()) {
-      return require(call, chosen).toString();
-    }
     long item = Item.newFinding(Kind.LOGIN, login.toString()).id();
     Opening opening = new Opening(SubjectType.LOGIN, login.toString(), 0, 0, 0, 0);
+    if (!chosen.isEmpty()) {
+      StoredIncident incident = records.load(require(call, chosen));
+      if (subjects.isSameSubject(opening, incident.opening) || incident.item(item).isPresent()) {
+        return incident.id.toString();
+      }
+    }
     return open(call, requireTenant(call, ""), opening, "the login was blocked", id -> {
       Opening other = records.opening(id);
       if (other.since() != 0 || other.until() != 0 || other.type() == SubjectType.SPIFFE_ID) {
@@ -119,7 +122,7 @@ public final class Incidents {
         ? subjects.nameOf(incident.opening).map(subjects::secretsAt).orElse(List.of()).stream()
             .flatMap(path -> names.secretAt(path).stream())
             .allMatch(secret -> secret.versions().getLast().sequence() < incident.steps().getFirst())
-        : incident.items(Kind.LOGIN, Kind.SVID).stream().allMatch(item -> item.endedAt().isEmpty());
+        : Suspects.accessEnd(incident) == Trail.OPEN;
   }
 
   private Result<OpenIncidentResponse> open(Call call, int tenant, Opening opening, String reason,

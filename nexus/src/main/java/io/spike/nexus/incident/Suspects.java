@@ -58,17 +58,21 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
     return incident.item(item).filter(each -> each.kind() == Kind.SECRET_IDS).isPresent();
   }
 
-  /** The period lasts until the subject has lost its access, or a person has accepted that it keeps it. */
   private long subjectEnd() {
-    List<Item> access = incident.items(Kind.LOGIN, Kind.SVID);
-    long end = Trail.OPEN;
-    if (!dependsOnConfirmedSvid(incident)) {
-      if (access.stream().allMatch(Item::isResolved) && access.stream().anyMatch(item -> item.endedAt().isPresent())) {
-        end = afterSkew(access.stream().mapToLong(Suspects::resolvedAt).max());
-      }
-      end = incident.isClosed() ? Math.min(end, names.timeOf(incident.closingEntry())) : end;
+    long end = accessEnd(incident);
+    if (incident.isClosed() && !dependsOnConfirmedSvid(incident)) {
+      end = Math.min(end, names.timeOf(incident.closingEntry()));
     }
     return incident.opening.until() == 0 ? end : Math.min(end, incident.opening.until());
+  }
+
+  /** When the subject lost its access for good, or a person accepted that it keeps it. */
+  static long accessEnd(StoredIncident incident) {
+    List<Item> access = incident.items(Kind.LOGIN, Kind.SVID);
+    return !dependsOnConfirmedSvid(incident) && access.stream().allMatch(Item::isResolved)
+        && access.stream().anyMatch(item -> item.endedAt().isPresent())
+            ? afterSkew(access.stream().mapToLong(Suspects::resolvedAt).max())
+            : Trail.OPEN;
   }
 
   /** A person's word does not end a certificate, so its next use must be seen. */

@@ -192,7 +192,7 @@ class RequestPipelineTest {
         () -> LogState.EMPTY,
         _ -> steps.add("confirm"), () -> notReady, () -> diskFull);
     RequestId id = RequestId.of(Optional.empty());
-    return pipeline.run(API, new RouteMatch<>(route), in, id, deadline, new RequestContext(id));
+    return pipeline.run(API, new RouteMatch<>(route), in, id, deadline, new RequestContext(id, Instant.now()));
   }
 
   private static String body(HttpResponse response) {

@@ -1,0 +1,98 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.line.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The node is not shared, because an open incident appears in everyone's rotation debt. */
+@SuppressWarnings("NullAway.Init")
+class IncidentCommandsIT {
+
+  private static RealNexus nexus;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    nexus = new RealNexus(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    nexus.close();
+  }
+
+  private static int exitCode(String command) {
+    return nexus.shell().run(command).exitCode();
+  }
+
+  private static String open(String subject) {
+    return nexus.run("incident open " + subject).out().split(" ", 3)[1];
+  }
+
+  @Test
+  void checksFailUntilIncidentIsClosed(@TempDir Path directory) throws IOException {
+    String path = "tenants/shop/stripe";
+    nexus.run("secret put " + path + " key=sk_old");
+    nexus.expose("ann", path);
+    String id = open("spiffe://spike.ist/ann");
+
+    Shell.Result refused = nexus.shell().run("incident close " + id);
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(refused.out()).contains("spike secret patch " + path + " key=@FILE", "spire-server entry");
+    assertThat(exitCode("incident resolve " + id + " --kind secret --reason done")).isEqualTo(ExitCode.CONFLICT);
+    assertThat(exitCode("incident rotate " + id + " --wait 0")).isEqualTo(ExitCode.CHANGES);
+
+    nexus.run("secret patch " + path + " key=sk_new", "incident resolve " + id + " --kind svid --reason deleted");
+    assertThat(nexus.run("audit rotation-debt").err()).contains("open incident").doesNotContain("no secrets need");
+    assertThat(exitCode("audit rotation-debt --check")).isEqualTo(ExitCode.CHANGES);
+    assertThat(exitCode("incident get " + id + " --check")).isEqualTo(ExitCode.CHANGES);
+    assertThat(exitCode("incident list --check")).isEqualTo(ExitCode.CHANGES);
+
+    nexus.run("incident resolve " + id + " --replaced --reason revoked", "incident close " + id,
+        "incident get " + id + " --check");
+    Path report = directory.resolve("report.html");
+    String verify = "audit verify " + report + " --log-key " + nexus.run("audit key").out().strip();
+    assertThat(nexus.run("incident report " + id + " -o " + report, verify).out()).contains("is closed",
+        "resolved: revoked");
+    Files.writeString(report, Files.readString(report).replace("revoked", "checked"));
+    assertThat(exitCode(verify)).isEqualTo(ExitCode.VERIFICATION_FAILED);
+  }
+
+  @Test
+  void blockOpensIncident() {
+    nexus.run("auth issuer create approle --approle", "auth role put approle web --spiffe-id /web");
+
+    Shell.Result blocked = nexus.shell().run("auth block approle:web");
+
+    assertThat(blocked.exitCode()).as("no record names the login").isEqualTo(ExitCode.INCOMPLETE);
+    String id = blocked.err().replaceFirst("(?s).*spike incident get (\\d+).*", "$1");
+    assertThat(nexus.run("incident get " + id + " -f json").out()).contains("identity_unknown", "the login is blocked");
+    nexus.run("incident resolve " + id + " --kind gap --reason unused", "incident close " + id);
+  }
+
+  @Test
+  void dryRunStoresNothing() {
+    nexus.run("secret put tenants/dry/db password=dry-run-1");
+
+    assertThat(nexus.run("incident open tenants/dry/ --dry-run").out()).contains("would be open", "tenants/dry/db");
+    assertThat(nexus.run("incident list --all").out()).doesNotContain("tenants/dry/");
+    assertThat(exitCode("incident open nobody@example.org --dry-run")).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(exitCode("incident open tenants/dry/typo")).isEqualTo(ExitCode.NOT_FOUND);
+  }
+
+  @Test
+  void acknowledgedErasureNoLongerMakesDebtIncomplete() {
+    nexus.run("secret put tenants/gone/db password=gone-1", "tenant erase gone --confirm gone");
+    assertThat(exitCode("audit rotation-debt")).isEqualTo(ExitCode.INCOMPLETE);
+
+    nexus.run("audit rotation-debt --acknowledge sandbox");
+
+    assertThat(nexus.run("audit rotation-debt").err()).contains("tenant_erased", "acknowledged by", "sandbox");
+  }
+}
