@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revokedUntil the time of the revocation
  * @param otherSubjects the other subjects that the login's account has used, whose tokens are revoked too
+ * @param warnings why some tokens of the account may not be covered
  * @param err null on success
  */
 @Json
 public record RevokeTokensResponse(Instant revokedUntil, @OmitEmpty List<String> otherSubjects,
-    @Nullable ErrorCode err) {}
+    @OmitEmpty List<String> warnings, @Nullable ErrorCode err) {}

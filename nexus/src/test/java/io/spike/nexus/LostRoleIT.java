@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
 import io.spike.api.Difference;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.RawHttps.Response;
 import java.nio.charset.StandardCharsets;
@@ -190,6 +193,61 @@ class LostRoleIT {
   }
 
   @Test
+  void addedOrRenamedRoleDoesNotClearDebt(TestCluster cluster) throws Exception {
+    Sso sso = new Sso(cluster, "lost-added", PERSONAL, "");
+    sso.read(sso.logIn("admin", sso.jwt("sam", 0, "sre")), "pay/db");
+    sso.logIn("default", sso.jwt("sam", 1));
+    String onCall = sso.role("on-call", PERSONAL, "'groups':['on-call']");
+
+    sso.trust("email", sso.defaultRole(""), sso.role("admin", PERSONAL, "'groups':['sre']"), onCall);
+    assertThat(sso.people.rotationDebt(sso.adminId("sam"))).hasSize(1);
+    sso.trust("email", sso.defaultRole(""), onCall);
+    assertThat(sso.people.rotationDebt(sso.adminId("sam"))).hasSize(1);
+
+    sso.logIn("default", sso.jwt("sam", 2, "on-call"));
+    assertThat(sso.people.rotationDebt(sso.adminId("sam"))).isEmpty();
+  }
+
+  @Test
+  void rejectedLoginLosesOnlyRole(TestCluster cluster) throws Exception {
+    Sso sso = new Sso(cluster, "lost-only", PERSONAL, "");
+    sso.trust("sub", sso.role("admin", PERSONAL, "'groups':['sre']"));
+    AuditCaller admin = sso.logIn("admin", sso.jwt("sam", 5, "sre"));
+    sso.read(admin, "pay/db");
+
+    assertThat(sso.tryLogIn("admin", sso.jwt("sam", 4)).status()).isEqualTo(401);
+    assertThat(isValid(admin)).as("that JWT was older").isTrue();
+    for (String person : List.of("sam", "sam", "stranger")) {
+      assertThat(sso.tryLogIn("admin", sso.jwt(person, 10, "dev")).status()).isEqualTo(401);
+    }
+
+    assertThat(isValid(admin)).isFalse();
+    assertThat(sso.people.rotationDebt(sso.adminId("sam"))).containsExactly(sso.people.path("pay/db"));
+    sso.assertOutdated(sso.jwt("sam", 5, "sre"));
+    assertThat(sso.writtenKinds()).as("one gain and one loss").hasSize(2);
+  }
+
+  @Test
+  @Tag("nightly")
+  void acknowledgedGapOfSharedIdReturnsWithNextLoss(TestCluster cluster) throws Exception {
+    Sso sso = new Sso(cluster, "lost-busy", SHARED, "");
+    cluster.reuseConnections();
+    AuditCaller admin = sso.logIn("admin", sso.jwt("sam", 0, "sre"));
+    for (int i = 0; i <= 10_000; i++) {
+      sso.people.get(admin, "missing/" + i);
+    }
+    sso.read(admin, "pay/db");
+    Responder responder = new Responder(sso.people.pilot);
+    sso.people.pilot.ok(IncidentEndpoints.ACKNOWLEDGE_GAPS.target(),
+        "{'reason':'checked','ids':['" + responder.debtGaps().getFirst().ids().getFirst() + "']}");
+    assertThat(responder.debtGaps()).isEmpty();
+
+    sso.logIn("default", sso.jwt("bob", 1));
+
+    assertThat(responder.debtGaps()).extracting(AuditGap::reason).containsExactly(AuditGap.SHARED_IDENTITY);
+  }
+
+  @Test
   void olderJwtWithoutGroupDoesNotUndoGain(TestCluster cluster) throws Exception {
     Sso sso = new Sso(cluster, "lost-older", PERSONAL, "");
     sso.logIn("default", sso.jwt("regained", 0));
@@ -336,6 +394,9 @@ class LostRoleIT {
       sso.people.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
       sso.logIn("default", sso.jwt("sam", 1));
       assertThat(isValid(admin)).isFalse();
+      assertThat(PeopleFixture.call(sso.people.admin, AuthEndpoints.REVOKE_TOKENS,
+          "{'tenant':'acme','issuer':'acme','subject':'sam@x'}").warnings()).singleElement().asString()
+          .contains("a token from before the upgrade");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.spike.cli.auth;
 import io.spike.api.EscapedIds;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
+import io.spike.api.ShellWord;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -10,7 +11,6 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.api.ShellWord;
 import io.spike.identity.SpiffeId;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -75,6 +75,7 @@ final class RevokeTokens extends ClusterVerb {
       for (String subject : response.otherSubjects())
         console.out().println("The same account has used '" + login.substring(0, names.start(3)) + subject
             + "', whose tokens are revoked too.");
+      response.warnings().forEach(warning -> console.notice("warning: " + warning));
       console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
           + ShellWord.of(login) + "'.");
       return ExitCode.OK;

@@ -123,6 +123,9 @@ public final class Logins {
               + identity.role().name(),
           identity, null);
     } catch (InvalidJwtException e) {
+      if (e.claimed().isPresent()) {
+        roles.recordRejection(definition, e.claimed().get(), request.address());
+      }
       String reason = String.valueOf(e.getMessage());
       throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, reason);
     }

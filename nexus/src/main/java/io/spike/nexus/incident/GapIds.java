@@ -14,7 +14,7 @@ final class GapIds {
 
   /** These last as long as a setting does. */
   private static final Set<String> CONDITIONS = Set.of(AuditGap.RECORDS_EXPIRED, AuditGap.VALUES_NOT_COMPARED,
-      AuditGap.TEXT_NOT_SEARCHED, AuditGap.SHARED_IDENTITY);
+      AuditGap.TEXT_NOT_SEARCHED);
 
   private GapIds() {}
 

@@ -171,7 +171,7 @@ public final class AccountDirectory {
             subject -> !claim.equals("sub") && (!hasAccounts(issuer) || accountsOf(issuer, subject).names.isEmpty()))
         .toList();
     if (unknown.isEmpty()) {
-      return blocked.isEmpty() || claim.equals("sub") ? Optional.empty() : warningAboutOlderTokens(issuer);
+      return blocked.isEmpty() ? Optional.empty() : warningAboutOlderTokens(issuer);
     }
     String cause = !hasAccounts(issuer)
         ? "this issuer does not record accounts"
@@ -185,7 +185,10 @@ public final class AccountDirectory {
   }
 
   /** A token from before accounts were recorded may carry a name that is linked to none. */
-  private Optional<String> warningAboutOlderTokens(Issuer issuer) {
+  public Optional<String> warningAboutOlderTokens(Issuer issuer) {
+    if (!hasAccounts(issuer)) {
+      return Optional.empty();
+    }
     Header upgrade = recordingStart();
     boolean isRecent = store.state().logTime() - upgrade.logTime() < MAX_TOKEN_AGE.toNanos();
     List<String> roles = issuers.findReadable(issuer.tenant(), issuer.name(), upgrade.sequence()).stream()
@@ -197,7 +200,7 @@ public final class AccountDirectory {
         ? Optional.empty()
         : Optional.of("a token from before the upgrade to feature level " + FeatureLevel.LOGIN_ACCOUNTS
             + " stays valid if the account had another name then;"
-            + " block that name too, or delete and recreate these roles: " + String.join(", ", roles));
+            + " do the same for that name, or delete and recreate these roles: " + String.join(", ", roles));
   }
 
   private Header recordingStart() {

@@ -6,6 +6,7 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.store.metadata.GroupMembership;
+import io.spike.store.metadata.RoleStatus;
 import io.spike.store.policy.GroupGrantee;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,8 +64,9 @@ public final class KnownCallers {
       return new RecordedCaller(Principal.of(trustRoots, id), true, true, null);
     }
     Optional<TrustedIssuer> issuer = issuers.findReadable(login.tenant(), login.issuer(), upTo);
-    List<String> lost = issuer.filter(TrustedIssuer::bindsGroups).map(_ -> roles.lostRoles(login, upTo))
+    List<RoleStatus> statuses = issuer.filter(TrustedIssuer::bindsGroups).map(_ -> roles.statuses(login, upTo))
         .orElse(List.of());
+    List<String> lost = RoleStatus.lostRoles(statuses);
     Optional<GroupMembership> membership = directory.find(id, login.tenant(), login.issuer(), upTo)
         .filter(found -> directory.isActive(id, login.tenant(), found, upTo))
         .filter(found -> issuer.flatMap(each -> each.role(found.role(), id).filter(role -> each.isAmong(lost, role)))
@@ -73,7 +75,7 @@ public final class KnownCallers {
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
         issuer.filter(each -> each.canYield(id) && !each.isBlocked(login.name())
-            && !each.hasLostId(id, login.name(), lost)).isPresent(),
+            && !each.hasLostId(id, login.name(), statuses)).isPresent(),
         lastLogin.plus(CONFIRMED_FOR).isAfter(clock.instant()),
         lastLogin.plus(LONG_ABSENCE).isAfter(clock.instant()) ? null : lastLogin);
   }
@@ -86,7 +88,7 @@ public final class KnownCallers {
   /** Whether the login can no longer get this ID, because it lacks the group that a role binds. */
   public boolean hasLostRole(SpiffeId id, String recordedLogin) {
     return IssuerScopedName.parse(recordedLogin).flatMap(login -> issuerOf(login).filter(TrustedIssuer::bindsGroups)
-        .filter(issuer -> issuer.hasLostId(id, login.name(), roles.lostRoles(login, GroupDirectory.LATEST))))
+        .filter(issuer -> issuer.hasLostId(id, login.name(), roles.statuses(login, GroupDirectory.LATEST))))
         .isPresent();
   }
 

@@ -16,6 +16,7 @@ import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.TokenCutoff;
+import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,9 +49,12 @@ public final class RoleDirectory {
 
   /** The names of the roles whose groups the login lacked as of the entry at {@code upTo}. */
   List<String> lostRoles(IssuerScopedName login, long upTo) {
+    return RoleStatus.lostRoles(statuses(login, upTo));
+  }
+
+  List<RoleStatus> statuses(IssuerScopedName login, long upTo) {
     return issuers.readableTenant(login.tenant())
-        .flatMap(tenant -> read(tenant, login.issuer(), login.name(), upTo).value()).map(RoleStatus::lostRoles)
-        .orElse(List.of());
+        .flatMap(tenant -> read(tenant, login.issuer(), login.name(), upTo).value()).orElse(List.of());
   }
 
   private StoredRecord<List<RoleStatus>> read(int tenant, String issuer, String subject, long upTo) {
@@ -106,6 +110,20 @@ public final class RoleDirectory {
       return new Plan<>(cutoff, mutations,
           view -> new LogWriter.Authorized(tenant, call.permissions().authorize(view), true));
     }).value();
+  }
+
+  /** Records the losses that a rejected login shows, because the person may have no other role to log in with. */
+  public void recordRejection(Issuer issuer, TrustedIssuer.Identity login, String address) throws Exception {
+    if (!isRecording() || !login.roles().hasGroupsByRole().containsValue(false)) {
+      return;
+    }
+    Caller caller = new Caller(login.id().toString(), "a rejected login", address, "",
+        new IssuerScopedName(issuer.tenant(), issuer.name(), login.subject()).toString());
+    updater.update(Cause.sideEffect(Call.deadlineFromNow()), () -> {
+      RoleStatusUpdate update = prepare(issuer, login, accounts.earlierSubjects(issuer, login));
+      update.applyLosses();
+      return new Plan<>(true, update.mutations(), _ -> new LogWriter.Authorized(tenantOf(issuer), caller, true));
+    });
   }
 
   private RoleStatusUpdate prepare(Issuer issuer, TrustedIssuer.Identity login, Map<String, Boolean> earlierSubjects)

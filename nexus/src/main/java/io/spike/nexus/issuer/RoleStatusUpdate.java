@@ -90,22 +90,34 @@ final class RoleStatusUpdate {
       // The role has accepted the JWT, even if that otherwise shows nothing.
       hasGroupsByRole.put(role, true);
     }
-    hasGroupsByRole.forEach((name, hasGroups) -> {
-      RoleStatus target = target(name, hasGroups);
-      if (target != null) {
-        boolean isNewLoss = own.adopt(target);
-        ofAccount.forEach(draft -> draft.adopt(target));
-        if (isNewLoss && target.isLost()) {
-          reassigned.forEach(draft -> draft.adopt(target));
-        }
-      }
-    });
+    hasGroupsByRole.forEach(this::applyTo);
     RoleStatus status = canBeLost ? own.byRole.get(role) : null;
     if (status != null && (status.isLost() || login.roles().issuedAt().isBefore(status.lostAt()))) {
       throw new InvalidJwtException("a newer JWT of this login lacked the group that the role binds; get a new JWT")
           .withValidSignature(login.subject());
     }
     return status == null ? TokenCutoff.NONE : status.cutoff();
+  }
+
+  /** Ends only roles that the account is known to hold, so that a stranger's rejected JWT writes nothing. */
+  void applyLosses() {
+    login.roles().hasGroupsByRole().forEach((role, hasGroups) -> {
+      RoleStatus known = known(role);
+      if (!hasGroups && known != null && !known.isLost() && !known.equals(target(role, false))) {
+        applyTo(role, false);
+      }
+    });
+  }
+
+  private void applyTo(String role, boolean hasGroups) {
+    RoleStatus target = target(role, hasGroups);
+    if (target != null) {
+      boolean isNewLoss = own.adopt(target);
+      ofAccount.forEach(draft -> draft.adopt(target));
+      if (isNewLoss && target.isLost()) {
+        reassigned.forEach(draft -> draft.adopt(target));
+      }
+    }
   }
 
   /** The account's newest status; null if it has none. */
@@ -125,8 +137,8 @@ final class RoleStatusUpdate {
         || (known != null && (known.isLost() != hasGroups || issuedAt.isBefore(known.changedAt())))) {
       return known;
     }
-    // A first gain is recorded only to recognize an older JWT, which needs another role to log in.
-    if (known == null && hasGroups && !(login.roles().isPerson() && roles.size() > 1)) {
+    // A machine may have a new subject for each login, so its gains alone are not worth an entry.
+    if (known == null && hasGroups && !login.roles().isPerson() && !login.roles().hasGroupsByRole().containsValue(false)) {
       return null;
     }
     Instant earlierLoss = known == null ? Instant.EPOCH : known.lostAt();

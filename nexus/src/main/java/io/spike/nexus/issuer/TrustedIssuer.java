@@ -6,6 +6,7 @@ import io.spike.api.IssuerRole;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
+import io.spike.store.metadata.RoleStatus;
 import io.spike.store.policy.IdShape;
 import java.time.Instant;
 import java.util.List;
@@ -86,12 +87,23 @@ public final class TrustedIssuer {
         throw new InvalidJwtException(
             "the role is for people, and this is a CI job's JWT; use an issuer that binds the job's namespace");
       }
-      return new Identity(binding.identityFor(claims), binding.role(), subject,
-          claims.text("sub").filter(IssuerNames::isValidClaimedName).orElse(""),
-          binding.role().groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, binding.role(), now),
-          groupConditions.evaluate(claims, binding.role(), now));
+      return identityFor(binding, claims, subject, now);
     } catch (InvalidJwtException e) {
       throw e.withValidSignature(subject);
+    }
+  }
+
+  private Identity identityFor(IssuerRoleBinding binding, JwtClaims claims, String subject, Instant now)
+      throws InvalidJwtException {
+    IssuerRole role = binding.role();
+    String account = claims.text("sub").filter(IssuerNames::isValidClaimedName).orElse("");
+    ClaimedRoles roles = groupConditions.evaluate(claims, role, now);
+    try {
+      return new Identity(binding.identityFor(claims), role, subject, account,
+          role.groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, role, now), roles);
+    } catch (InvalidJwtException e) {
+      throw binding.idFrom(claims).map(id -> e.withClaimed(new Identity(id, role, subject, account, null, roles)))
+          .orElse(e);
     }
   }
 
@@ -152,12 +164,18 @@ public final class TrustedIssuer {
         .map(IssuerRoleBinding::role).toList();
   }
 
-  /** Whether this subject has lost a role that gave it this ID, and no other role could. */
-  boolean hasLostId(SpiffeId id, String subject, List<String> lostRoles) {
-    List<IssuerRoleBinding> yielding = enabledRoles.stream().filter(role -> role.canYield(id)).map(EnabledRole::binding)
-        .toList();
-    return yielding.stream().anyMatch(binding -> isAmong(lostRoles, binding.role())) && yielding.stream()
-        .allMatch(binding -> isAmong(lostRoles, binding.role()) || binding.excludesSubject(subjectClaim(), subject));
+  /**
+   * Whether this subject has lost a role that gave it this ID, and is not known to hold another. A deleted role may have
+   * been renamed, and a new one shows only at the next login.
+   */
+  boolean hasLostId(SpiffeId id, String subject, List<RoleStatus> statuses) {
+    List<String> yielding = enabledRoles.stream()
+        .filter(role -> role.canYield(id) && !role.binding.excludesSubject(subjectClaim(), subject))
+        .map(role -> role.binding.role().name()).toList();
+    return yielding.stream().allMatch(groupConditions::bindsGroup)
+        && statuses.stream().noneMatch(status -> !status.isLost() && yielding.contains(status.role()))
+        && RoleStatus.lostRoles(statuses).stream()
+            .anyMatch(lost -> yielding.contains(lost) || findRole(role -> role.name().equals(lost)).isEmpty());
   }
 
   /**

@@ -108,8 +108,8 @@ public final class JournalTask implements AutoCloseable {
         .onlyWhen(RunCondition.unsealed(store)).onPlatformThread().start();
   }
 
-  /** Returns false if some tenant's records must wait for its keys. */
-  private boolean flush(Supplier<Instant> deadline) throws Exception {
+  /** Returns the tenants whose records must wait for their keys. */
+  private Set<Integer> flush(Supplier<Instant> deadline) throws Exception {
     submitLock.lockInterruptibly();
     try {
       if (preparation != null) {
@@ -120,24 +120,31 @@ public final class JournalTask implements AutoCloseable {
       for (JournalFile file : journal.rollOver()) {
         flush(file, blockedTenants, deadline);
       }
-      return blockedTenants.isEmpty();
+      return blockedTenants;
     } finally {
       submitLock.unlock();
     }
   }
 
-  /** Submits all pending records now, except those of tenants without keys. */
+  /** Submits all pending records now, except those of sealed tenants, which every node reports as a gap. */
   void flushNow(Instant deadline) throws Exception {
     if (!store.sealManager().isUnsealed()) {
       throw new SealedException("this node is sealed");
     }
-    flush(() -> deadline);
+    if (flush(() -> deadline).stream().anyMatch(tenant -> stateOf(tenant) != Tenant.State.SEALED)) {
+      throw new SealedException("this node lacks the keys of a tenant that has pending records");
+    }
+  }
+
+  private Tenant.State stateOf(int tenant) {
+    Tenant record = store.state().tenants().get(tenant);
+    return record == null ? Tenant.State.ACTIVE : record.state();
   }
 
   /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
   void drain(Duration period, Instant deadline) throws Exception {
     drainingUntil = System.nanoTime() + period.toNanos();
-    if (!flush(() -> deadline)) {
+    if (!flush(() -> deadline).isEmpty()) {
       throw new IOException("some records belong to a tenant whose keys are unavailable");
     }
   }
@@ -241,8 +248,7 @@ public final class JournalTask implements AutoCloseable {
         LOG.warn("{} is still pending: {}", records.getFirst(), e.getMessage());
         return clock.instant();
       });
-      Tenant record = store.state().tenants().get(tenant);
-      Tenant.State state = record == null ? Tenant.State.ACTIVE : record.state();
+      Tenant.State state = stateOf(tenant);
       if (state == Tenant.State.SEALED
           || state != Tenant.State.ERASED && clock.instant().isBefore(since.plus(MAX_WAIT_FOR_KEYS))) {
         return false;

@@ -44,18 +44,22 @@ public final class RecordUpdater {
   /**
    * How a write relates to the request that causes it.
    *
-   * @param isAuditRecord whether the entries replace the request's access record
+   * @param recorded the request whose access record the entries replace; null for none
    */
-  public record Cause(Call call, String requestId, boolean isAuditRecord) {
+  public record Cause(String requestId, Instant deadline, @Nullable Call recorded) {
 
     /** The write is what the caller asked for, so a retry takes effect once. */
     public static Cause request(Call call) {
-      return new Cause(call, call.requestId(), true);
+      return new Cause(call.requestId(), call.deadline(), call);
     }
 
     /** Has its own request ID: by repeating one, a client could have the write skipped, and keep a use or a group. */
     public static Cause sideEffect(Call call) {
-      return new Cause(call, UUID.randomUUID().toString(), false);
+      return sideEffect(call.deadline());
+    }
+
+    public static Cause sideEffect(Instant deadline) {
+      return new Cause(UUID.randomUUID().toString(), deadline, null);
     }
   }
 
@@ -105,7 +109,7 @@ public final class RecordUpdater {
   }
 
   private LogPosition write(Cause cause, Plan<?> plan) throws Exception {
-    Instant deadline = cause.call.deadline();
+    Instant deadline = cause.deadline;
     writer.awaitFeatureLevel(plan.mutations.stream().filter(each -> each.command() instanceof MetadataCommand)
         .mapToInt(each -> RecordKind.of(each.path()).orElseThrow().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
         deadline);
@@ -123,8 +127,8 @@ public final class RecordUpdater {
       Await.on(store.log().await(e instanceof RefusedException refused ? refused.sequence() : 0), deadline);
       first = findEarlierDelivery(cause, tenant.get(), plan.mutations.getFirst()).orElseThrow(() -> e);
     }
-    if (cause.isAuditRecord) {
-      cause.call.audit().setRecordedByEntry();
+    if (cause.recorded != null) {
+      cause.recorded.audit().setRecordedByEntry();
     }
     long last = first.sequence() + plan.mutations.size() - 1;
     Await.on(store.log().await(last), deadline);
@@ -136,7 +140,7 @@ public final class RecordUpdater {
    * proves nothing, so such edits must be idempotent.
    */
   private Optional<LogPosition> findEarlierDelivery(Cause cause, int tenant, Mutation mutation) {
-    return !cause.isAuditRecord && mutation.command() instanceof MetadataCommand.WriteMetadata write
+    return cause.recorded == null && mutation.command() instanceof MetadataCommand.WriteMetadata write
         && store.keys().isTenantLoaded(tenant)
             ? store.metadata().findWrite(tenant, mutation.path(), write.expectedSequence(), cause.requestId)
                 .map(header -> new LogPosition(header.clusterEpoch(), header.sequence()))

@@ -86,7 +86,7 @@ public final class TokenRevocations {
     }
     return advance(call, () -> List.of(StoredCutoff.read(store, id)),
         new EntryLifetime(Clocks.nanos(clock) + ID_CUTOFF_NANOS, ID_CUTOFF_NANOS))
-        .map(time -> new RevokeTokensResponse(time, List.of(), null));
+        .map(time -> new RevokeTokensResponse(time, List.of(), List.of(), null));
   }
 
   /** Revokes the tokens of this login, and those from under the other subjects that its account has used. */
@@ -108,7 +108,8 @@ public final class TokenRevocations {
         all.add(StoredCutoff.read(store, new IssuerScopedName(login.tenant(), login.issuer(), subject)));
       }
       return all;
-    }, EntryLifetime.PERMANENT).map(time -> new RevokeTokensResponse(time, others, null));
+    }, EntryLifetime.PERMANENT).map(time -> new RevokeTokensResponse(time, others,
+ accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null));
   }
 
   private void prepare(Call call, String tenant, String reasonForOtherTenant) throws Exception {

@@ -57,7 +57,7 @@ final class KeyWriter {
 
   /** The caller of {@code call}. The entries are then its audit record. */
   Author asRequest(Call call, String requestId, int tenant) {
-    return new Author(new Cause(call, requestId, true), RecordUpdater.authorizedBy(call, tenant));
+    return new Author(new Cause(requestId, call.deadline(), call), RecordUpdater.authorizedBy(call, tenant));
   }
 
   /** A side effect of {@code call}, which still gets its own access record. */

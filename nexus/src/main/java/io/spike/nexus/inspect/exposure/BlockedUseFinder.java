@@ -3,13 +3,16 @@ package io.spike.nexus.inspect.exposure;
 import io.spike.api.AuditGap;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Principal;
+import io.spike.nexus.inspect.query.AuditGapId;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,7 @@ final class BlockedUseFinder {
   private final Map<String, Boolean> blockedByLogin = new HashMap<>();
   private final Map<SpiffeId, Boolean> sharedById = new HashMap<>();
   private final Map<String, Map<String, List<SecretUseSummary>>> usesByIdAndPath = new HashMap<>();
-  private boolean isIncomplete;
+  private final List<String> gapIds = new ArrayList<>();
 
   BlockedUseFinder(IndexReader indexReader, @Nullable Integer tenant, long since, long until, KnownCallers callers) {
     this.indexReader = indexReader;
@@ -62,8 +65,13 @@ final class BlockedUseFinder {
   }
 
   private boolean mayBeShared(SpiffeId id) {
-    return callers.mayShareWithBlocked(id) || callers.tenantsSharingAmongGroup(id).stream()
-        .anyMatch(number -> indexReader.newestOfKind(number, RecordKind.LOGIN_ROLES.label()).isPresent());
+    return callers.mayShareWithBlocked(id) || !newestRoleChanges(id).isEmpty();
+  }
+
+  private List<Long> newestRoleChanges(SpiffeId id) {
+    return callers.tenantsSharingAmongGroup(id).stream()
+        .flatMap(number -> indexReader.newestOfKind(number, RecordKind.LOGIN_ROLES.label()).stream())
+        .map(IndexedRecord.Position::sequence).toList();
   }
 
   private Map<String, List<SecretUseSummary>> scan(SpiffeId shared) {
@@ -74,16 +82,19 @@ final class BlockedUseFinder {
             .byLogin(login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)
                 || lostByLogin.computeIfAbsent(login, _ -> callers.hasLostRole(shared, login))),
             null, MAX_RECORDS_PER_ID);
-    isIncomplete |= found.next() != null;
+    if (found.next() != null) {
+      // A block opens an incident, but a lost role shows only here, so an acknowledgment must not cover the next one.
+      gapIds.add(AuditGapId.of(AuditGap.SHARED_IDENTITY, id + " " + newestRoleChanges(shared)));
+    }
     return found.uses().stream().filter(use -> use.identity().equals(id))
         .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
   }
 
   List<AuditGap> appendGapTo(List<AuditGap> gaps) {
-    return !isIncomplete
+    return gapIds.isEmpty()
         ? gaps
         : Stream.concat(gaps.stream(), Stream.of(new AuditGap(AuditGap.SHARED_IDENTITY, "",
-            "a login that is blocked or has lost its role may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each such login")))
+            "a login that is blocked or has lost its role may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each such login", List.copyOf(gapIds))))
             .toList();
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,7 @@ final class SearchCoverage {
   private final Set<Zone> commonZones = new HashSet<>();
   private final Map<Origin, Boolean> isCoveredByOrigin = new HashMap<>();
   private final List<String> unreportedTenants;
-  private final Optional<VersionAt> tooLarge;
+  private final Map<Integer, VersionAt> tooLarge = new TreeMap<>();
 
   /** @param eligible loads a version, if the search would list it */
   SearchCoverage(EventStore store, ValueIndex index, ComparisonRules rules, CopyGaps gaps,
@@ -41,8 +42,8 @@ final class SearchCoverage {
     indexedOrigins.forEach(origin -> commonZones.retainAll(rules.zonesOf(origin)));
     this.unreportedTenants = indexedOrigins.stream().filter(origin -> !rules.isReadable(origin)).map(this::tenantOf)
         .distinct().collect(Collectors.toCollection(ArrayList::new));
-    this.tooLarge = index.withoutText().stream().filter(each -> rules.isReadable(each.origin())).map(eligible)
-        .filter(Optional::isPresent).findFirst().flatMap(Function.identity());
+    index.withoutText().stream().filter(each -> rules.isReadable(each.origin()))
+        .forEach(each -> tooLarge.computeIfAbsent(each.origin().tenant(), _ -> eligible.apply(each).orElse(null)));
   }
 
   /** Reports the gaps of a search from this version. Returns whether every version shares a zone with it. */
@@ -52,7 +53,8 @@ final class SearchCoverage {
       // One for each tenant, so that a decision on one covers no other.
       unreportedTenants.forEach(gaps::addTextNotSearched);
       unreportedTenants.clear();
-      tooLarge.ifPresent(each -> gaps.addTextTooLarge(each.path()));
+      tooLarge.values().forEach(each -> gaps.addTextTooLarge(each.path()));
+      tooLarge.clear();
     } else {
       gaps.addTextNotSearched(tenantOf(origin));
     }

@@ -39,6 +39,7 @@ final class ValueIndex {
   private final ValueTable table = new ValueTable(Runtime.getRuntime().maxMemory() / 16);
   private final List<Candidate> withoutText = new ArrayList<>();
   private long indexedUpTo;
+  private volatile long memoryBytes;
   private long lastYield = System.nanoTime();
   private boolean hasDestroyedValues;
 
@@ -117,6 +118,7 @@ final class ValueIndex {
       withoutText.add(version);
     }
     versions.add(version);
+    memoryBytes = table.memoryBytes();
   }
 
   /** Virtual threads are not preempted. */
@@ -151,6 +153,10 @@ final class ValueIndex {
 
   synchronized boolean hasDestroyedValues() {
     return hasDestroyedValues;
+  }
+
+  long memoryBytes() {
+    return memoryBytes;
   }
 
   ValueFingerprints fingerprints() {

@@ -10,6 +10,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -23,6 +25,10 @@ final class ValueIndexCache {
   /** Less than a client's timeout for one attempt. */
   private static final long WAIT_SECONDS = 3;
 
+  /** For the indexes of single tenants together. */
+  private static final long MAX_TENANT_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  private final Semaphore tenantBuilds = new Semaphore(2, true);
   private final EventStore store;
   private final ValueSplitter splitter;
   private final Map<Optional<Integer>, Slot> slots = new ConcurrentHashMap<>();
@@ -42,7 +48,7 @@ final class ValueIndexCache {
     Set<Integer> tenants = tenant != null
         ? Set.of(tenant)
         : store.state().tenants().keySet().stream().filter(store.keys()::isTenantLoaded).collect(Collectors.toSet());
-    return slots.computeIfAbsent(Optional.ofNullable(tenant), _ -> new Slot()).get(tenants, isFirstPage);
+    return slots.computeIfAbsent(Optional.ofNullable(tenant), scope -> new Slot(scope.isPresent())).get(tenants, isFirstPage);
   }
 
   /** Like {@link #get}, but waits until the index is built or the thread is interrupted. */
@@ -58,10 +64,38 @@ final class ValueIndexCache {
     }
   }
 
+  private ValueIndex buildForTenant(Set<Integer> tenants) {
+    tenantBuilds.acquireUninterruptibly();
+    try {
+      long room = MAX_TENANT_BYTES;
+      for (Slot slot : slots.values()) {
+        room -= slot.isOfOneTenant ? slot.keepWithin(room) : 0;
+      }
+      return new ValueIndex(store, splitter, tenants);
+    } finally {
+      tenantBuilds.release();
+    }
+  }
+
   /** Concurrent queries and retries wait for one build. */
   private final class Slot {
 
+    final boolean isOfOneTenant;
     private @Nullable CompletableFuture<ValueIndex> current;
+
+    Slot(boolean isOfOneTenant) {
+      this.isOfOneTenant = isOfOneTenant;
+    }
+
+    /** Discards a finished index that is larger, and returns the bytes that it keeps. */
+    synchronized long keepWithin(long maxBytes) {
+      long bytes = current != null && current.state() == Future.State.SUCCESS ? current.resultNow().memoryBytes() : 0;
+      if (bytes <= maxBytes) {
+        return bytes;
+      }
+      current = null;
+      return 0;
+    }
 
     ValueIndex get(Set<Integer> tenants, boolean isFirstPage) {
       for (boolean mayDiscard = isFirstPage;; mayDiscard = false) {
@@ -82,7 +116,7 @@ final class ValueIndexCache {
         return current;
       }
       CompletableFuture<ValueIndex> build = CompletableFuture
-          .supplyAsync(() -> new ValueIndex(store, splitter, tenants), Thread::startVirtualThread);
+          .supplyAsync(() -> isOfOneTenant ? buildForTenant(tenants) : new ValueIndex(store, splitter, tenants), Thread::startVirtualThread);
       current = build;
       // The timer must not keep a discarded index in memory.
       WeakReference<CompletableFuture<ValueIndex>> expiring = new WeakReference<>(build);

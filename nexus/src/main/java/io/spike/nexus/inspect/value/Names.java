@@ -37,18 +37,18 @@ final class Names {
         + "authorization bearer basic pin otp totp psk pat salt pepper seed mnemonic cookie signature sig");
     define(Meaning.KEY, "key");
     define(Meaning.ID, "id");
-    define(Meaning.PARTY, "host hostname server user username uid login email");
-    define(Meaning.ATTRIBUTE, "port url uri endpoint address addr store alias pattern opt option byte validity "
-        + "domain path file filename dir directory location name type method mechanism algorithm alg header prefix "
+    define(Meaning.PARTY, "host hostname server user username uid login email store domain origin source provider");
+    define(Meaning.ATTRIBUTE, "port url uri endpoint address addr alias pattern opt option byte validity "
+        + "path file filename dir directory location name type method mechanism algorithm alg header prefix "
         + "suffix ttl timeout expiry expiration expire lifetime interval duration delay length size count limit max min "
-        + "retry retries attempt enabled disabled required policy provider issuer audience scope version level format "
+        + "retry retries attempt enabled disabled required policy issuer audience scope version level format "
         + "driver dialect protocol scheme charset encoding locale language lang timezone tz currency ms millis second "
-        + "sec minute hour day age rate threshold ip cidr origin source strategy class ref arn");
+        + "sec minute hour day age rate threshold ip cidr strategy class ref arn");
     define(Meaning.CONTEXT, "db database schema table collection index region zone env environment stage profile mode "
         + "namespace cluster bucket queue topic channel exchange group role realm broker node replica worker thread "
         + "connection concurrency pool cache log logging debug verbose ssl tls image tag branch repo repository "
         + "registry owner team from sender proxy backend engine adapter platform model plan tier theme title label "
-        + "schedule cron feature flag kind vhost warehouse catalog workspace site country");
+        + "schedule cron feature flag kind vhost warehouse catalog workspace site country report support import export");
     define(Meaning.OWNER, "client tenant subscription project account app application org organization service");
     define(Meaning.LOOKUP, "routing partition sort primary foreign object idempotency");
     define(Meaning.SWITCH, "use enable disable allow skip is has");
@@ -132,7 +132,8 @@ final class Names {
       boolean isCredential = meaning == Meaning.CREDENTIAL || meaning == Meaning.KEY;
       if (meaning != Meaning.NONE
           && (length == word.length() || length >= (isCredential ? MIN_CREDENTIAL_ENDING : MIN_ENDING))) {
-        found = meaning;
+        // An ending may be a coincidence, so it must not overrule a credential: token_passport.
+        found = meaning == Meaning.ATTRIBUTE && length < word.length() ? Meaning.PARTY : meaning;
       }
     }
     return found;

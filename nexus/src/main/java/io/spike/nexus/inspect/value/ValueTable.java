@@ -198,4 +198,8 @@ public final class ValueTable {
   private static int sensitivityBit(long slot) {
     return 1 << (slot & ((1 << SENSITIVITY_BITS) - 1));
   }
+
+  public long memoryBytes() {
+    return (long) slots.length * Long.BYTES;
+  }
 }

@@ -193,6 +193,13 @@ class ValueMatchTest {
     assertThat(missed).hasSizeLessThan(5);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"DB_PASSWORD_REPORTS", "password_support", "password_restore", "password_source",
+      "password_storage", "PASSWORD_DOMAIN", "token_passport"})
+  void purposeOfPasswordIsNotTakenForItsAttribute(String key) {
+    assertThat(exposes(side(key, "Summer2024"), side(key, "Summer2024"))).isTrue();
+  }
+
   @Test
   void weakPasswordDoesNotMatchSettingOfSameSpelling() {
     Side password = side("password", "postgres");
