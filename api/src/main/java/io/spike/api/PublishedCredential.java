@@ -13,10 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param state what the controller last found
  * @param merged whether these versions may have several credentials
  * @param generatedAt when a rotation published it; null if someone else wrote it, so that it can be of any age
+ * @param acceptedBy a hash of the address of the database at which it first logged in; empty if it never did
  */
 @Json
 public record PublishedCredential(@OmitEmpty String user, long firstVersion, long lastVersion,
-    @JsonField(absent = "UNTESTED") State state, @OmitEmpty boolean merged, @OmitEmpty @Nullable Instant generatedAt) {
+    @JsonField(absent = "UNTESTED") State state, @OmitEmpty boolean merged, @OmitEmpty @Nullable Instant generatedAt,
+    @OmitEmpty String acceptedBy) {
+
+  /** One that has never logged in. */
+  public PublishedCredential(String user, long firstVersion, long lastVersion, State state, boolean merged,
+      @Nullable Instant generatedAt) {
+    this(user, firstVersion, lastVersion, state, merged, generatedAt, "");
+  }
   public boolean covers(long version) {
     return firstVersion <= version && version <= lastVersion;
   }
@@ -30,8 +38,15 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
     return state == State.WORKING || state == State.UNTESTED;
   }
 
-  public PublishedCredential withState(State next) {
-    return new PublishedCredential(user, firstVersion, lastVersion, next, merged, generatedAt);
+  /** Whether the database that accepted it now refuses it. A refusal alone may come from the wrong server. */
+  public boolean isVerifiablyRevoked() {
+    return state == State.REVOKED && !acceptedBy.isEmpty();
+  }
+
+  /** @param server where it was tried, as in {@link #acceptedBy} */
+  public PublishedCredential withState(State next, String server) {
+    return new PublishedCredential(user, firstVersion, lastVersion, next, merged, generatedAt,
+ next == State.WORKING && acceptedBy.isEmpty() ? server : acceptedBy);
   }
 
   /** Such as "versions 3-5 (shop_a)". */
@@ -50,7 +65,7 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
     REJECTED,
     /** Its user has a new password and no earlier connection, and logins have confirmed the change. */
     REVOKED,
-    /** A program's revoke step succeeded. */
+    /** A program's revoke step succeeded, or it was revoked at another address than the one that had accepted it. */
     REVOKED_UNVERIFIED;
 
     /** The string used in requests and responses. */

@@ -246,7 +246,7 @@ class IncidentGapsIT {
     controller.ok(RotationEndpoints.REPORT_ROTATION.target(), """
         {%1$s,'event':'finish','id':'%2$s','version':%3$d,'observation':{'login':{'outcome':'accepted','version':%3$d},
         'intervalSeconds':60,'examinedVersion':%3$d,'credentials':[
-        {'user':'a','firstVersion':%4$d,'lastVersion':%4$d,'state':'revoked'},
+        {'user':'a','firstVersion':%4$d,'lastVersion':%4$d,'state':'revoked','acceptedBy':'db'},
         {'user':'a','firstVersion':%3$d,'lastVersion':%3$d,'state':'working'}]}}""".formatted(path,
         Objects.requireNonNull(now.rotation()).id(), now.currentVersion(), now.currentVersion() - 1));
   }

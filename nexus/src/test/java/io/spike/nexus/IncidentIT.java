@@ -12,6 +12,7 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.client.audit.IncidentReportVerifier;
@@ -342,5 +343,19 @@ class IncidentIT {
       assertThatThrownBy(() -> IncidentReportVerifier.verify(changed.getBytes(UTF_8), key))
           .isInstanceOf(UnprovenException.class);
     }
+  }
+
+  @Test
+  void subjectsDerivedKeyNeedsNewAuthor() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "own-derived");
+    AuditCaller sam = t.logIn("pilot", "sam");
+    t.read(sam, "db");
+    sam.ok(RotationEndpoints.SET_ROTATION.target(), "{'path':'" + t.path("db") + "','rule':{'keys':['password'],"
+        + "'userKey':'username','length':32,'derivedKeys':[{'key':'url','template':'db://{{password|url}}@db'}]}}");
+
+    assertThat(t.responder.item(t.block("sam"), "secret", t.path("db")).commands()).containsExactly(
+        "spike secret rotation get " + t.path("db"),
+        "spike secret rotation set %1$s --derive '%1$s#url=TEMPLATE'".formatted(t.path("db")),
+        "spike secret rotate " + t.path("db") + " --revoke");
   }
 }

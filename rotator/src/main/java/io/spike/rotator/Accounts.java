@@ -11,6 +11,11 @@ interface Accounts {
     return List.of();
   }
 
+  /** Tells a database's address from others, without naming it to the secret's readers; empty for other targets. */
+  default String server() {
+    return "";
+  }
+
   /** The listed user that these values name; empty if there is none. */
   default String userOf(Values values) {
     return "";

@@ -64,7 +64,7 @@ final class CredentialList {
   private PublishedCredential withListedUser(PublishedCredential entry) {
     return valuesOf(entry).filter(_ -> entry.user().isEmpty())
         .map(values -> new PublishedCredential(accounts.userOf(values),
-            entry.firstVersion(), entry.lastVersion(), entry.state(), false, entry.generatedAt()))
+            entry.firstVersion(), entry.lastVersion(), entry.state(), false, entry.generatedAt(), entry.acceptedBy()))
         .orElse(entry);
   }
 
@@ -105,7 +105,7 @@ final class CredentialList {
     boolean continues = earlier.lastVersion() == number - 1 && entries.remove(earlier);
     entries.add(
         new PublishedCredential(earlier.user(), continues ? earlier.firstVersion() : number, number, earlier.state(),
-            false, earlier.generatedAt()));
+            false, earlier.generatedAt(), earlier.acceptedBy()));
   }
 
   /** They may have a password of any user. A program's single version can still be revoked once it is undeleted. */
@@ -153,7 +153,7 @@ final class CredentialList {
 
   void mark(PublishedCredential entry, State state) {
     if (entry.lastVersion() <= resumedAfter || valuesOf(entry).isPresent()) {
-      entries.replaceAll(each -> each.equals(entry) ? each.withState(state) : each);
+      entries.replaceAll(each -> each.equals(entry) ? each.withState(state, accounts.server()) : each);
     }
   }
 

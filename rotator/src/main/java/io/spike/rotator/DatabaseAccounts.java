@@ -1,18 +1,52 @@
 package io.spike.rotator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 
-/** Tries the passwords of a secret's database users. */
-record DatabaseAccounts(DatabaseLogins logins, List<String> users, RotationRule rule) implements Accounts {
-  static DatabaseAccounts of(TargetConfig.OfDatabase config, Rotation rotation) throws RotationException {
+/**
+ * Tries the passwords of a secret's database users.
+ *
+ * @param others the targets at other addresses that use the same secret
+ */
+record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List<String> users, RotationRule rule) implements Accounts {
+  static DatabaseAccounts of(TargetConfig.OfDatabase config, Rotation rotation, Collection<TargetConfig> all) throws RotationException {
     if (rotation.rule().keys().size() != 1) {
       throw new RotationException("a database takes exactly one key, its password; change the rule's --key");
     }
-    return new DatabaseAccounts(new DatabaseLogins(config),
+    Set<String> servers = new HashSet<>(Set.of(config.directRoute().servers()));
+    List<DatabaseLogins> others = new ArrayList<>();
+    for (TargetConfig each : all) {
+      if (each instanceof TargetConfig.OfDatabase other
+          && (other.admin().equals(rotation.path()) || other.paths().contains(rotation.path()))
+          && servers.add(other.directRoute().servers())) {
+        others.add(new DatabaseLogins(other));
+      }
+    }
+    return new DatabaseAccounts(new DatabaseLogins(config), others,
         Objects.requireNonNull(config.usersByPath().get(rotation.path())), rotation.rule());
+  }
+
+  @Override
+  public String server() {
+    return UUID.nameUUIDFromBytes(logins.config().directRoute().servers().getBytes(UTF_8)).toString();
+  }
+
+  /** Rejected only if every target that uses the secret rejects it. */
+  Login tryReplaced(String user, String password) {
+    Login login = logins.tryReplaced(user, password);
+    for (DatabaseLogins other : others) {
+      login = login.outcome() == Login.Outcome.REJECTED ? other.tryReplaced(loginName(user), password) : login;
+    }
+    return login;
   }
 
   String loginName(String user) {
@@ -51,6 +85,6 @@ record DatabaseAccounts(DatabaseLogins logins, List<String> users, RotationRule 
   @Override
   public boolean rejects(Values previous) {
     String user = userOf(previous);
-    return !user.isEmpty() && logins.tryReplaced(user, passwordOf(previous)).outcome() == Login.Outcome.REJECTED;
+    return !user.isEmpty() && tryReplaced(user, passwordOf(previous)).outcome() == Login.Outcome.REJECTED;
   }
 }

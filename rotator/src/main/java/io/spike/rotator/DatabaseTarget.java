@@ -28,8 +28,9 @@ final class DatabaseTarget implements Target {
   private final Set<String> completelyReset = new HashSet<>();
 
   /** @param admins the administrator's credentials; the first that works is used */
-  DatabaseTarget(TargetConfig.OfDatabase config, Rotation rotation, List<Values> admins) throws RotationException {
-    this.accounts = DatabaseAccounts.of(config, rotation);
+  DatabaseTarget(DatabaseAccounts accounts, Rotation rotation, List<Values> admins) throws RotationException {
+    TargetConfig.OfDatabase config = accounts.logins().config();
+    this.accounts = accounts;
     this.rotation = rotation;
     if (!rotation.path().equals(config.admin())
         && accounts.users().stream().map(accounts::loginName).anyMatch(admins.getFirst().get("username")::equals)) {
@@ -153,15 +154,25 @@ final class DatabaseTarget implements Target {
         case ACCEPTED -> {
           credentials.mark(each, State.WORKING);
           warnings.add("an old password of " + user
-              + " still logs in; check the server's authentication method, and any connection pooler");
+              + " still logs in; check the server's authentication method, and any connection pooler"
+              + (accounts.others().isEmpty() ? "" : ", and change it by hand at the other targets that use this secret"));
         }
         case UNREACHABLE ->
           warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
         case REJECTED -> credentials.mark(each, completelyReset.contains(user)
-            ? State.REVOKED
+            ? revokedState(each)
             : old.isPresent() || !each.mayLogIn() ? State.REJECTED : State.UNTESTED);
       }
     }
+  }
+
+  private State revokedState(PublishedCredential credential) {
+    if (credential.acceptedBy().isEmpty() || credential.acceptedBy().equals(accounts.server())) {
+      return State.REVOKED;
+    }
+    warnings.add(credential.label() + " logged in before the target's address changed; if the earlier server still runs,"
+        + " revoke it there by hand");
+    return State.REVOKED_UNVERIFIED;
   }
 
   /** The first login proves the reset, and both clear the server's count of failures, so that no account is locked. */
@@ -171,7 +182,7 @@ final class DatabaseTarget implements Target {
     if (proof.outcome() != Login.Outcome.ACCEPTED) {
       return new Login(Login.Outcome.UNREACHABLE, "its new one does not log in (" + proof.error() + ")");
     }
-    Login result = logins.tryReplaced(user, old);
+    Login result = accounts.tryReplaced(user, old);
     logins.tryDirect(user, password);
     return result;
   }

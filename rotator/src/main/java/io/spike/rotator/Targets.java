@@ -39,7 +39,7 @@ final class Targets {
       case TargetConfig.OfProgram program ->
         new ProgramTarget(new Program(program, rotation.path(), admin), rotation, revokeDelay);
       case TargetConfig.OfDatabase database ->
-        new DatabaseTarget(database, rotation, candidates(config, rotation, admin));
+        new DatabaseTarget(DatabaseAccounts.of(database, rotation, load().values()), rotation, candidates(config, rotation, admin));
     };
   }
 
@@ -48,7 +48,7 @@ final class Targets {
     return rotation.rule().target().isEmpty() ? Accounts.NONE : switch (find(rotation)) {
       case TargetConfig.OfProgram program ->
         new ProgramAccounts(new Program(program, rotation.path(), readAdmin(program.admin())), rotation);
-      case TargetConfig.OfDatabase database -> DatabaseAccounts.of(database, rotation);
+      case TargetConfig.OfDatabase database -> DatabaseAccounts.of(database, rotation, load().values());
     };
   }
 

@@ -3,9 +3,6 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.IncidentItem;
-import io.spike.api.IncidentRequest;
-import io.spike.api.IncidentResponse;
-import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.testkit.process.Spike;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +32,7 @@ final class IncidentResponder {
   boolean work() throws Exception {
     Set<String> commands = new LinkedHashSet<>();
     Set<String> revoked = new HashSet<>();
-    for (IncidentItem item : scan().items()) {
+    for (IncidentItem item : spike.incidentItems(id)) {
       history.add(item.state().wire() + " " + item.kind() + " " + item.name());
       if (item.state() == IncidentItem.State.RESOLVED) {
         continue;
@@ -71,14 +68,6 @@ final class IncidentResponder {
       run("spike incident resolve " + id + " " + String.join(" ", confirmed) + " --reason done");
     }
     return commands.isEmpty() && spike.cli("incident", "close", id).status() == 0;
-  }
-
-  private IncidentResponse scan() {
-    IncidentResponse response = IncidentResponse.pending("");
-    do {
-      response = spike.admin.call(IncidentEndpoints.GET_INCIDENT, new IncidentRequest(id, "", response.next()));
-    } while (!response.next().isEmpty());
-    return response;
   }
 
   /** A command may fail, for example because an earlier one made it obsolete. The next scan then says what is left. */

@@ -1,5 +1,8 @@
 package io.spike.rotator;
 
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentRequest;
+import io.spike.api.IncidentResponse;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
@@ -9,6 +12,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.SecretValues;
 import io.spike.api.SetRotationRequest;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
@@ -98,6 +102,14 @@ final class RotatorFixture implements AutoCloseable {
   List<String> exposedTo(String id) {
     return admin.audit().onGap(_ -> {}).uses(new SecretUsesRequest("", id, null, null, "", List.of(), "")).stream()
         .filter(use -> use.state() == SecretUse.State.CURRENT).map(use -> use.path() + "@" + use.version()).toList();
+  }
+
+  List<IncidentItem> incidentItems(String id) {
+    IncidentResponse response = IncidentResponse.pending("");
+    do {
+      response = admin.call(IncidentEndpoints.GET_INCIDENT, new IncidentRequest(id, "", response.next()));
+    } while (!response.next().isEmpty());
+    return response.items();
   }
 
   SpikeClient clientOf(String id) throws IOException {

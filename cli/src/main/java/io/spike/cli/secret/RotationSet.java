@@ -100,6 +100,9 @@ public final class RotationSet extends ClusterVerb {
           && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
         console.notice(
             "this rule only stores random text and revokes nothing; a key from a provider or database needs " + TARGET);
+      if (old != null && !old.rule().target().isEmpty() && !old.rule().target().equals(rule.target()))
+        console.notice("warning: nothing was revoked at target " + old.rule().target()
+            + "; if it has accepted this secret's credentials, revoke them there by hand");
       RotationCopiesResponse copies = RotationCopies.find(client, path);
       RotationCopies.print(copies, console);
       List<String> others = keys.stream()

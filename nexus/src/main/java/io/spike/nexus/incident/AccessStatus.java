@@ -71,8 +71,7 @@ record AccessStatus(ScanContext scan) {
         .orElse(null);
     List<String> accessors = issuer == null
         ? List.of()
-        : scan.issuers().secretIds(issuer, then.role().id()).stream().filter(each -> isKnown(item, each))
-            .map(StoredSecretId.Details::accessor).toList();
+        : scan.issuers().validAccessors(issuer, then.role().id(), each -> isKnown(item, each));
     if (accessors.isEmpty() && canCreateUnseen(item)) {
       return Status.exposed(name, detail + "; none is valid, but it can create more until its own access has ended",
           "spike incident get " + scan.idInCommands());

@@ -51,6 +51,7 @@ final class Discovery {
       inValues.addNew();
       incident.items(Kind.LOGIN, Kind.SVID).forEach(assessor::assess);
       incident.items(Kind.SECRET_IDS, Kind.ISSUER, Kind.ROLE).forEach(assessor::assess);
+      new ReusedSigningKeys(scan).addIssuers();
       incident.items(Kind.SECRET_IDS).forEach(this::addTokensOf);
       incident.items(Kind.TOKENS).forEach(assessor::assess);
       List<Trail> trails = suspects.trails().stream().filter(followed::add).toList();
@@ -66,6 +67,17 @@ final class Discovery {
       }
       collector.finish().forEach(incident::add);
       addLoginsSeen();
+    }
+  }
+
+  /** Adds the access that colleagues have given back to the subject, as far as that shows without its records. */
+  void findRestoredAccess(boolean searchesValues) {
+    if (scan.opening().type() == SubjectType.ADDRESS) {
+      addPossibleLogins(scan.opening().name(), incident.items(Kind.LOGIN).stream().map(item -> item.finding.name()));
+    }
+    new ReusedSigningKeys(scan).addIssuers();
+    if (searchesValues) {
+      new StoredCredentials(scan).addNew();
     }
   }
 
@@ -101,17 +113,21 @@ final class Discovery {
    * An issuer for people admits the address even if it has never logged in there. Other tenants' providers are left out,
    * because a block would tell each of them the address.
    */
-  private void addLoginsOf(String address) {
+  private void addPossibleLogins(String address, Stream<String> knownLogins) {
     List<Issuer> issuers = names.tenantsIn(incident.id.scope()).stream().map(scan.issuers()::list).flatMap(List::stream)
         .filter(IssuerHistory::hasPersonalSubjects).toList();
     Function<Issuer, String> loginAt = issuer -> new IssuerScopedName(issuer.tenant(), issuer.name(), address)
         .toString();
-    Set<String> used = activity.identities().stream().map(record -> record.access().login().toLowerCase(Locale.ROOT))
+    Set<String> used = knownLogins.map(login -> login.toLowerCase(Locale.ROOT))
         .collect(Collectors.toSet());
     Set<String> providers = issuers.stream().filter(issuer -> issuer.tenant().equals(incident.id.tenantName())
         || used.contains(loginAt.apply(issuer).toLowerCase(Locale.ROOT))).map(Issuer::issuer)
         .collect(Collectors.toSet());
     issuers.stream().filter(issuer -> providers.contains(issuer.issuer())).map(loginAt).forEach(this::addLogin);
+  }
+
+  private void addLoginsOf(String address) {
+    addPossibleLogins(address, activity.identities().stream().map(record -> record.access().login()));
     // Where the subject is an opaque ID, only the SPIFFE ID has the address.
     String segment = "/" + address.toLowerCase(Locale.ROOT);
     activity.identities().stream().map(IndexedRecord::access).filter(access -> !access.login().isEmpty()

@@ -23,7 +23,7 @@ record GrantStatus(ScanContext scan) {
     String name = qualifiedName(newest);
     Map<Issuer, List<String>> changes = written.stream().collect(Collectors.toMap(each -> each, each -> IssuerTrust
         .changedFields(each, scan.issuers().at(scan.names().header(each.version()).previousSequence()))));
-    String detail = "it set this issuer's "
+    String detail = "it chose this issuer's "
         + changes.values().stream().flatMap(List::stream).distinct().sorted().collect(Collectors.joining(", "));
     OptionalLong removal = firstEntryWithout(newest, _ -> true);
     boolean isBack = scan.issuers().current(newest.tenant(), newest.name())

@@ -26,9 +26,9 @@ final class IncidentScan {
 
   /** Each includes the one before it. */
   enum Depth {
-    /** The present state of the stored items. */
+    /** The present state of the stored items, and new issuers that admit the subject. */
     STATE,
-    /** New copies of their values. */
+    /** New copies of their values, and new secret IDs among those. */
     COPIES,
     /** New records. */
     RECORDS,
@@ -80,8 +80,12 @@ final class IncidentScan {
     }
     GapSearch gaps = new GapSearch(scan);
     ItemAssessor assessor = new ItemAssessor(scan, suspects, evidence, gaps);
-    if (depth != Depth.STATE && !incident.isClosed()) {
-      new Discovery(scan, suspects, assessor, activity).findCopies();
+    Discovery discovery = new Discovery(scan, suspects, assessor, activity);
+    if (depth.compareTo(Depth.RECORDS) < 0) {
+      discovery.findRestoredAccess(depth == Depth.COPIES);
+    }
+    if (depth != Depth.STATE) {
+      discovery.findCopies();
     }
     if (depth == Depth.COMPLETE) {
       gaps.search(activity, request.unreachableNodes);

@@ -44,7 +44,7 @@ final class IncidentScanner {
   /** The present state of the stored items with these IDs. It is quick. */
   IncidentScan.Result assess(IncidentId id, Principal viewer, Set<String> items) throws Exception {
     return run(() -> records.load(id), new IncidentScan.Request(viewer, IncidentScan.Depth.STATE, List.of(),
-        item -> items.contains(Item.formatId(item.finding.id()))));
+        item -> item.changedAt() != 0 && items.contains(Item.formatId(item.finding.id()))));
   }
 
   private IncidentScan.Result run(Supplier<StoredIncident> incident, IncidentScan.Request request) throws Exception {

@@ -24,6 +24,11 @@ final class IssuerTrust {
     return FIELDS.keySet().stream().filter(field -> !isEqual(field, written, old)).toList();
   }
 
+  /** Those of them that now say where its keys come from. */
+  static List<String> changedKeySources(Issuer written, Optional<Issuer> before) {
+    return changedFields(written, before).stream().filter(changedFields(written, Optional.empty())::contains).toList();
+  }
+
   static boolean isEqual(String field, Issuer one, Issuer other) {
     Function<Issuer, Object> value = Objects.requireNonNull(FIELDS.get(field));
     return value.apply(one).equals(value.apply(other));

@@ -11,6 +11,7 @@ import io.spike.store.metadata.StoredRotation;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,7 +28,13 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
    * @param entry the report of the revocation; 0 if there is none
    * @param isDoubtful whether the subject wrote the rule's status, and no revocation has finished since
    */
-  record Revocation(long entry, Set<String> managedKeys, boolean isDoubtful) {}
+  record Revocation(long entry, Set<String> managedKeys, boolean isDoubtful) {
+
+    /** @param keys empty if they are unknown */
+    boolean covers(Optional<Set<String>> keys) {
+      return entry != 0 && keys.filter(managedKeys::containsAll).isPresent();
+    }
+  }
 
   /** Of the version that the entry at {@code written} wrote. */
   Revocation revocationOf(long written) {
@@ -67,7 +74,7 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
         .filter(each -> mayBeUnlisted ? each.lastVersion() < rotation.publishedVersion() : each.covers(version))
         .toList();
     return version >= rotation.firstVersion() && !earlier.isEmpty()
-        && earlier.stream().allMatch(each -> each.state() == PublishedCredential.State.REVOKED);
+        && earlier.stream().allMatch(PublishedCredential::isVerifiablyRevoked);
   }
 
   static Set<String> managedKeys(RotationRule rule) {

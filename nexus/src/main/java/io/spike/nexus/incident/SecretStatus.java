@@ -1,28 +1,20 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.IncidentItem.State;
-import io.spike.api.RotationRule;
 import io.spike.api.SecretType;
-import io.spike.api.ShellWord;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.inspect.exposure.ExposedValues;
 import io.spike.nexus.secret.SecretState;
-import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
-import io.spike.store.metadata.StoredRotation;
-import io.spike.store.tenant.TenantPath;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tells whether the values that the subject knows are still served, replaced or verifiably revoked. */
 final class SecretStatus {
@@ -32,11 +24,13 @@ final class SecretStatus {
   private final ScanContext scan;
   private final EntryNames names;
   private final SecretEvidence evidence;
+  private final SecretRemedies remedies;
 
   SecretStatus(ScanContext scan, SecretEvidence evidence) {
     this.scan = scan;
     this.names = scan.names();
     this.evidence = evidence;
+    this.remedies = new SecretRemedies(scan);
   }
 
   Status ofSecret(Item item) {
@@ -49,16 +43,19 @@ final class SecretStatus {
     }
     long newest = names.header(known.last()).version();
     List<SecretEvidence.Revocation> revocations = known.stream().map(evidence::revocationOf).toList();
-    if (revocations.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && rule(path).isPresent()) {
+    if (revocations.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && remedies.rule(path).isPresent()) {
       return Status.of(State.EXPOSED, path, detail + ", and reported on its rotation, so that is no evidence",
-          rotationCommands(path)).withVersion(newest, List.of());
+          remedies.rotationCommands(path)).withVersion(newest, List.of());
     }
+    Set<String> doubtful = known.stream().flatMap(entry -> scan.values().doubtfulKeys(entry).stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+    revocations.forEach(each -> doubtful.removeAll(each.managedKeys()));
     Iterator<Long> entries = known.iterator();
-    if (revocations.stream().allMatch(each -> each.entry() != 0
-        && scan.values().sensitiveKeys(entries.next()).filter(each.managedKeys()::containsAll).isPresent())) {
+    if (doubtful.isEmpty() && revocations.stream().allMatch(each -> each.covers(scan.values().sensitiveKeys(entries.next())))) {
       return Status.resolved(path, detail, revoked(revocations)).withVersion(newest, List.of());
     }
-    return changed(item, path, detail, found).withVersion(newest, List.of());
+    return changed(item, path, detail, found).withVersion(newest, List.of()).withAdvice(
+        doubtful.isEmpty() || !scan.values().mayRead(path) ? "" : "; check that these keys are no credentials: " + String.join(", ", doubtful));
   }
 
   /** The viewer may see one of its copies, or is an administrator, who must not close the incident without it. */
@@ -87,18 +84,34 @@ final class SecretStatus {
     }
     long version = names.header(first.holder()).version();
     List<SecretEvidence.Revocation> own = copies.stream().map(copy -> evidence.revocationOf(copy.holder())).toList();
-    if (own.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && rule(path).isPresent()) {
+    if (own.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && remedies.rule(path).isPresent()) {
       return Status.of(State.EXPOSED, path, detail + "; it reported on this rotation, so that is no evidence",
-          rotationCommands(path)).withVersion(version, List.of());
+          remedies.rotationCommands(path)).withVersion(version, List.of());
     }
-    if (own.stream().allMatch(each -> each.entry() != 0)) {
+    Iterator<Finding.Copy> revokedCopies = copies.iterator();
+    if (own.stream().allMatch(each -> each.covers(copiedKeys(revokedCopies.next())))) {
       return Status.resolved(path, detail, revoked(own)).withVersion(version, List.of());
     }
+    // A copy that a person made may be the same password of another user or server.
     List<Optional<Evidence>> ofSources = copies.stream().map(copy -> scan.incident()
-        .item(Item.newFinding(Kind.SECRET, names.header(copy.source())).id()).flatMap(Item::evidence)).toList();
+        .item(Item.newFinding(Kind.SECRET, names.header(copy.source())).id()).flatMap(Item::evidence)
+        .filter(_ -> isDerived(path, copy))).toList();
     return (ofSources.stream().allMatch(Optional::isPresent)
         ? Status.resolved(path, detail, ofSources.getLast().orElseThrow())
         : changed(item, path, detail, found)).withVersion(version, List.of());
+  }
+
+  private Optional<Set<String>> copiedKeys(Finding.Copy copy) {
+    return scan.values().copiedKeys(copy.source(), copy.holder());
+  }
+
+  /** Whether the source's rule wrote it. */
+  private boolean isDerived(String path, Finding.Copy copy) {
+    String source = names.fullPath(copy.source());
+    long version = names.header(copy.source()).version();
+    Set<String> derived = remedies.derivedKeys(source, path).filter(each -> each.version() <= version)
+        .map(each -> each.key().key()).collect(Collectors.toSet());
+    return copiedKeys(copy).filter(keys -> !keys.isEmpty() && derived.containsAll(keys)).isPresent();
   }
 
   private Status hidden(Item item) {
@@ -131,58 +144,13 @@ final class SecretStatus {
     List<String> keys = !scan.values().mayRead(path) || served.stream().anyMatch(each -> each.keys().isEmpty())
         ? List.of()
         : served.stream().flatMap(each -> each.keys().stream()).distinct().sorted().toList();
-    SecretState secret = stateOf(path);
-    Optional<RotationRule> rule = rule(path)
-        .filter(each -> keys.isEmpty() || !Collections.disjoint(keys, SecretEvidence.managedKeys(each)));
-    SortedMap<String, String> managed = secret.managedKeys(path);
-    List<String> commands;
-    if (rule.isPresent()) {
-      commands = rotationCommands(path);
-    } else {
-      Set<String> exposed = keys.isEmpty() ? keysOfCurrentVersion(path, secret) : Set.copyOf(keys);
-      commands = Stream.concat(
-          managed.entrySet().stream().filter(key -> exposed.isEmpty() || exposed.contains(key.getKey()))
-              .map(Map.Entry::getValue).filter(source -> !source.equals(path)).distinct()
-              .flatMap(source -> rotationCommands(source).stream()),
-          patchCommand(path, exposed, managed.keySet()).stream()).toList();
-    }
+    SecretState secret = remedies.stateOf(path);
     String synced = secret.attributes().type() == SecretType.KUBERNETES
         ? "; it is synced to Kubernetes, whose readers are unknown"
         : "";
     return Status.of(State.EXPOSED, path, detail + (keys.isEmpty() ? "" : "; exposed: " + String.join(", ", keys))
-        + (version == secret.currentVersionNumber() ? "" : "; its credential is not revoked") + synced, commands)
+        + (version == secret.currentVersionNumber() ? "" : "; its credential is not revoked") + synced, remedies.commandsFor(path, keys))
         .withVersion(version, keys);
-  }
-
-  private Set<String> keysOfCurrentVersion(String path, SecretState secret) {
-    return scan.values().mayRead(path)
-        ? secret.version(VersionSelection.CURRENT, 0)
-            .flatMap(version -> scan.values().sensitiveKeys(version.stored().sequence())).orElse(Set.of())
-        : Set.of();
-  }
-
-  private static Optional<String> patchCommand(String path, Set<String> exposed, Set<String> managed) {
-    List<String> keys = exposed.isEmpty()
-        ? managed.isEmpty() ? List.of("KEY") : List.of()
-        : exposed.stream().filter(key -> !managed.contains(key)).sorted().toList();
-    return keys.isEmpty()
-        ? Optional.empty()
-        : Optional.of("spike secret patch " + ShellWord.of(path)
-            + keys.stream().map(key -> " " + ShellWord.of(key) + "=@FILE").collect(Collectors.joining()));
-  }
-
-  private List<String> rotationCommands(String path) {
-    String rotate = "spike secret rotate " + ShellWord.of(path) + " --revoke";
-    SecretState secret = stateOf(path);
-    if (secret.currentVersionNumber() != 0) {
-      return List.of(rotate);
-    }
-    // A rule needs a current version.
-    return List.of(secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::isRestorable)
-        ? "spike secret undelete " + ShellWord.of(path)
-        : "spike secret put " + ShellWord.of(path) + rule(path).map(RotationRule::credentialKeys).orElse(List.of())
-            .stream().map(key -> " " + ShellWord.of(key) + "=@FILE").collect(Collectors.joining()),
-        rotate);
   }
 
   private Status changed(Item item, String path, String detail, List<ExposedValues.Status> found) {
@@ -191,25 +159,15 @@ final class SecretStatus {
           + " make sure that this secret and its copies no longer have the value, and revoke it at its provider",
           List.of(scan.resolveCommand(item)));
     }
-    return Status.of(State.REPLACED, path, detail + (stateOf(path).currentVersionNumber() == 0
+    return Status.of(State.REPLACED, path, detail + (remedies.stateOf(path).currentVersionNumber() == 0
         ? "; now deleted"
         : "; now changed") + "; revoke the old value at its provider", List.of());
   }
 
   private Evidence revoked(List<SecretEvidence.Revocation> revocations) {
     long entry = revocations.stream().mapToLong(SecretEvidence.Revocation::entry).max().orElseThrow();
-    return new Evidence("the rotation controller verified that the target refuses the old credential",
+    return new Evidence("the rotation controller verified that its target, which had accepted the old credential, refuses it",
         names.timeOf(entry), 0, entry);
-  }
-
-  private Optional<RotationRule> rule(String path) {
-    return stateOf(path).metadata().rotation().map(StoredRotation::rule);
-  }
-
-  private SecretState stateOf(String path) {
-    TenantPath at = TenantPath.parse(path);
-    return scan.services().metadata().latest().secret(scan.store().tenants().number(at.tenant()).orElseThrow(),
-        at.path());
   }
 
   private static String origin(Item item) {

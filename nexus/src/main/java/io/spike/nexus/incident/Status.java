@@ -30,4 +30,8 @@ record Status(State state, String name, String detail, List<String> commands, @N
   Status withVersion(long number, List<String> exposedKeys) {
     return new Status(state, name, detail, commands, evidence, number, exposedKeys);
   }
+
+  Status withAdvice(String advice) {
+    return new Status(state, name, detail + advice, commands, evidence, version, keys);
+  }
 }

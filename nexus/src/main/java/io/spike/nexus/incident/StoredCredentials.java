@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredCredentials {
 
-  /** SPIKE accepts no shorter token or secret ID. */
-  private static final int MIN_LENGTH = 16;
   private static final Pattern SECRET_ID_KEY = Pattern.compile("(?i)secret[-_.]?id$");
 
   private final ScanContext scan;
@@ -51,11 +49,9 @@ final class StoredCredentials {
     long knownFrom = source.finding.first() == 0 ? names.timeOf(version) : source.finding.first();
     List<IssuerHistory.FoundSecretId> secretIds = new ArrayList<>();
     scan.values().forEachCredential(version, text -> {
-      if (text.length() >= MIN_LENGTH) {
         scan.services().tokens().parse(text).filter(token -> token.maxExpiresAt() > knownFrom)
             .ifPresent(token -> addToken(token, source, knownFrom));
         findSecretId(text).ifPresent(secretIds::add);
-      }
     });
     secretIds.stream().filter(found -> found.validUntil() > knownFrom - ScanContext.CLOCK_SKEW_NANOS)
         .forEach(found -> scan.incident().add(new SecretIdRole(found.issuer(), found.role())

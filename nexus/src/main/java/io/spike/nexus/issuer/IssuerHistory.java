@@ -2,8 +2,8 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
-import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -18,7 +18,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads issuers as they were and are, with their accounts and secret IDs, for incidents. Authorizes nothing. Thread-safe. */
@@ -94,10 +97,30 @@ public final class IssuerHistory {
     return accounts.warningAbout(issuer, List.of(subject));
   }
 
-  /** The valid secret IDs of a role of the current issuer. */
-  public List<StoredSecretId.Details> secretIds(Issuer issuer, long role) {
-    return appRoles(issuer).filter(each -> each.role().id() == role).flatMap(secretIds::all)
-        .map(StoredSecretId::details).toList();
+  /** The accessors of a role's valid secret IDs that match, or whose text was registered before as one that matches. */
+  public List<String> validAccessors(Issuer issuer, long role, Predicate<StoredSecretId.Details> test) {
+    Map<Integer, Set<String>> matching = new HashMap<>();
+    return appRoles(issuer).filter(each -> each.role().id() == role)
+        .flatMap(appRole -> secretIds.all(appRole).filter(valid -> test.test(valid.details()) || matching
+            .computeIfAbsent(StoredSecretId.bucketOf(valid.hash()), bucket -> matchingHashes(appRole, bucket, test))
+            .contains(HexFormat.of().formatHex(valid.hash()))))
+        .map(valid -> valid.details().accessor()).toList();
+  }
+
+  private Set<String> matchingHashes(AppRole role, int bucket, Predicate<StoredSecretId.Details> test) {
+    return readableEntries(role, bucket).stream().flatMap(entry -> secretIdsIn(entry).stream())
+        .filter(each -> test.test(each.details())).map(each -> HexFormat.of().formatHex(each.hash()))
+        .collect(Collectors.toSet());
+  }
+
+  /** Newest first. */
+  private List<Header> readableEntries(AppRole role, int bucket) {
+    return store.metadata().recentEntries(role.tenant(), RecordKind.SECRET_IDS.name(role.bucketKey(bucket)))
+        .takeWhile(header -> store.log().hasPayload(header.sequence(), PayloadType.VALUE)).toList();
+  }
+
+  private List<StoredSecretId> secretIdsIn(Header entry) {
+    return RecordKind.SECRET_IDS.decode(store.metadata().readContent(entry.sequence()));
   }
 
   /** Tests texts against the secret IDs of these tenants' roles, also earlier ones that the log still has. Not thread-safe. */
@@ -117,10 +140,8 @@ public final class IssuerHistory {
   private Map<String, FoundSecretId> allInBucket(AppRole role, int bucket) {
     Map<String, FoundSecretId> found = new HashMap<>();
     long replacedAt = Long.MAX_VALUE;
-    for (Header entry : store.metadata()
-        .recentEntries(role.tenant(), RecordKind.SECRET_IDS.name(role.bucketKey(bucket)))
-        .takeWhile(header -> store.log().hasPayload(header.sequence(), PayloadType.VALUE)).toList()) {
-      for (StoredSecretId each : RecordKind.SECRET_IDS.decode(store.metadata().readContent(entry.sequence()))) {
+    for (Header entry : readableEntries(role, bucket)) {
+      for (StoredSecretId each : secretIdsIn(entry)) {
         Instant expiresAt = each.details().expiresAt();
         found.putIfAbsent(HexFormat.of().formatHex(each.hash()),
             new FoundSecretId(role.issuer().definition(), role.role(),

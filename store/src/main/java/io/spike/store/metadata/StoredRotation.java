@@ -80,7 +80,7 @@ public final class StoredRotation {
     return message.getCredentialsList().stream()
         .map(each -> new PublishedCredential(each.getUser(), each.getFirstVersion(), each.getLastVersion(),
             PublishedCredential.State.valueOf(each.getState().name()), each.getMerged(),
-            each.getGenerated() == 0 ? null : instant(each.getGenerated())))
+            each.getGenerated() == 0 ? null : instant(each.getGenerated()), each.getAcceptedBy()))
         .toList();
   }
 
@@ -93,7 +93,7 @@ public final class StoredRotation {
     for (PublishedCredential each : found.credentials()) {
       next.addCredentials(SecretTerms.Credential.newBuilder().setUser(each.user()).setFirstVersion(each.firstVersion())
           .setLastVersion(each.lastVersion()).setState(SecretTerms.Credential.State.valueOf(each.state().name()))
-          .setMerged(each.merged()).setGenerated(nanos(Objects.requireNonNullElse(each.generatedAt(), Instant.EPOCH))));
+          .setMerged(each.merged()).setAcceptedBy(each.acceptedBy()).setGenerated(nanos(Objects.requireNonNullElse(each.generatedAt(), Instant.EPOCH))));
     }
     return new StoredRotation(next);
   }

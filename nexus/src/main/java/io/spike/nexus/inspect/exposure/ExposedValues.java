@@ -4,6 +4,7 @@ import io.spike.api.AuditGap;
 import io.spike.api.SecretUse;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.nexus.inspect.value.ValueMatch;
+import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What has become of the values of exposed versions, by the rules of the exposure reports and with the authority of one
@@ -122,15 +124,33 @@ public final class ExposedValues {
 
   /** A version's keys that are neither marked nor ordinary settings; empty if its value is gone. */
   public Optional<Set<String>> sensitiveKeys(long entry) {
+    return unmarkedKeys(entry, VersionValues::sensitiveKeys);
+  }
+
+  /** Those that count as settings, but could be weak passwords. */
+  public Set<String> doubtfulKeys(long entry) {
+    return unmarkedKeys(entry, VersionValues::doubtfulKeys).orElse(Set.of());
+  }
+
+  /** The keys under which a copy has credentials of its source; empty if a value is gone, or the caller may not read both. */
+  public Optional<Set<String>> copiedKeys(long sourceEntry, long copyEntry) {
+    VersionAt source = secrets.writtenAt(sourceEntry);
+    VersionAt copy = secrets.writtenAt(copyEntry);
+    return comparison.rules.mayRead(source) && comparison.rules.mayRead(copy)
+        ? comparison.comparer.compare(source, copy).map(match -> match.keys(false).ofHolder())
+        : Optional.empty();
+  }
+
+  private Optional<Set<String>> unmarkedKeys(long entry, Function<VersionValues, Set<String>> selection) {
     return comparison.comparer.sideOf(secrets.writtenAt(entry)).map(side -> {
-      Set<String> keys = side.values().sensitiveKeys();
+      Set<String> keys = selection.apply(side.values());
       keys.removeAll(side.ignoredKeys());
       return keys;
     });
   }
 
   /**
-   * Gives a version's whole values and credential-like words, also decoded ones and those of marked keys, whatever the
+   * Gives a version's possible tokens and secret IDs, also those of marked keys, whatever the
    * caller may read. May give one more than once.
    */
   public void forEachCredential(long entry, Consumer<String> each) {

@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.ScalarConsumer;
+import io.spike.nexus.inspect.value.CredentialCandidates;
 import io.spike.nexus.inspect.value.KeyedHash;
 import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.EventStore;
@@ -39,7 +40,7 @@ final class ValueFingerprints {
   }
 
   void forEachCredential(long entry, Consumer<String> action) {
-    forEachValue(entry, (key, name, text) -> VersionValues.forEachCredential(key, name, text, action));
+    forEachValue(entry, (key, name, text) -> CredentialCandidates.in(key, name, text).forEach(action));
   }
 
   private void forEachValue(long entry, ScalarConsumer action) {

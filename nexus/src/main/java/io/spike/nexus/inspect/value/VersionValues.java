@@ -1,7 +1,5 @@
 package io.spike.nexus.inspect.value;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.ScalarConsumer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -126,19 +125,6 @@ public final class VersionValues {
     }
   }
 
-  /** Gives a value and the credential-like pieces of it, also decoded ones. Strings cannot be wiped. */
-  public static void forEachCredential(String key, String name, byte[] value, Consumer<String> action) {
-    action.accept(new String(value, UTF_8));
-    try (ValueScanner scanner = new ValueScanner()) {
-      scanner.scan(value, Names.ofKey(key, name));
-      for (Text text : scanner.texts()) {
-        text.terms.stream().filter(term -> term.sensitivity().isSensitive())
-            .map(term -> term.range().strip(Words.SEPARATORS))
-            .forEach(range -> action.accept(new String(range.bytes, range.from, range.length(), UTF_8)));
-      }
-    }
-  }
-
   /** The top-level keys that have a value. */
   public Set<String> keys() {
     return wholes.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
@@ -146,8 +132,17 @@ public final class VersionValues {
 
   /** Those that have more than ordinary settings. */
   public Set<String> sensitiveKeys() {
+    return keysWith(Sensitivity::isSensitive);
+  }
+
+  /** Those with a word under an unknown name, which counts as a setting only because other keys have credentials. */
+  public Set<String> doubtfulKeys() {
+    return keysWith(Sensitivity.DOUBTFUL::equals);
+  }
+
+  private Set<String> keysWith(Predicate<Sensitivity> test) {
     Set<String> keys = new TreeSet<>();
-    wholes.forEach((whole, its) -> keys.addAll(whole.sensitivity().isSensitive() ? its : Set.of()));
+    wholes.forEach((whole, its) -> keys.addAll(test.test(whole.sensitivity()) ? its : Set.of()));
     return keys;
   }
 

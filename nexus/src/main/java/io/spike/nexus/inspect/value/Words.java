@@ -8,13 +8,16 @@ final class Words {
 
   static final ByteSet SEPARATORS = ByteSet.WHITESPACE.with("\"'`=:@&;,<>/?#|()[]{}");
 
+  /** As in the shell's default value, <code>${NAME:-value}</code>. */
+  private static final ByteSet BEFORE_WORD = SEPARATORS.with("-");
+
   private Words() {}
 
   /** The start of the first word from {@code index} on; the end of the text if there is none. */
   static int nextStart(Slice text, int index) {
-    int start = text.skip(SEPARATORS, index);
+    int start = text.skip(BEFORE_WORD, index);
     while (start < text.to && isFullStop(text, start)) {
-      start = text.skip(SEPARATORS, start + 1);
+      start = text.skip(BEFORE_WORD, start + 1);
     }
     return start;
   }

@@ -256,7 +256,7 @@ class ValueMatchTest {
   void credentialsIncludeDecodedWords() {
     List<String> found = new ArrayList<>();
     String text = base64("LOG=info\nVAULT_TOKEN=s.k3Jx9QmZ2pLw7RtB\nURL=https://u:p%40ss@h\n");
-    VersionValues.forEachCredential("v", "v", text.getBytes(UTF_8), found::add);
+    found.addAll(CredentialCandidates.in("v", "v", text.getBytes(UTF_8)));
     assertThat(found).contains(text, "s.k3Jx9QmZ2pLw7RtB", "p@ss").doesNotContain("info");
   }
 

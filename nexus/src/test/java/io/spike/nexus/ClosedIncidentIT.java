@@ -1,0 +1,102 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Incident;
+import io.spike.api.IncidentItem;
+import io.spike.api.Routes;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Colleagues undo, by ordinary work, what an incident was closed on. */
+@ExtendWith(SharedCluster.class)
+class ClosedIncidentIT {
+  private static final String CUSTOM_SECRET_ID = "POST auth/approle/role/web/custom-secret-id";
+
+  private static void assertReopened(IncidentTenant t, String id, String item) throws Exception {
+    assertThat(t.responder.uses("").getLast().openIncidents()).as("before a scan has stored it").contains(id);
+    assertThat(t.responder.unresolved(id)).contains(item);
+  }
+
+  @Test
+  void secretIdIsRegisteredAgain(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-id");
+    String secretId = "{'secret_id':'" + IncidentTenant.newValue() + "'}";
+    t.vault(t.logIn("pilot", "sam"), CUSTOM_SECRET_ID, secretId);
+    String id = t.block("sam");
+    t.vault(t.pilot, "POST auth/approle/role/web/secret-id/destroy", secretId);
+    t.createSecretId(t.pilot);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.vault(t.pilot, CUSTOM_SECRET_ID, secretId);
+
+    assertReopened(t, id, "exposed secret-ids " + t.login("approle:web"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Log in with %s.", "ID=${SID:-%s}", "A=1\\nID=%s#x;y@z=\\nB=2"})
+  void secretIdInTextIsRegisteredLater(String text, TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "later-id-" + text.length());
+    String value = UUID.randomUUID().toString();
+    String id = t.leak("shared/notes", text.formatted(value));
+    t.put("shared/notes");
+    t.responder.confirm(id, IncidentItem.State.REPLACED);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.vault(t.pilot, CUSTOM_SECRET_ID, "{'secret_id':'" + value + (text.contains("#") ? "#x;y@z=" : "") + "'}");
+
+    assertReopened(t, id, "exposed secret-ids " + t.login("approle:web"));
+  }
+
+  @Test
+  void valueIsCopied(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-copy");
+    String value = IncidentTenant.newValue();
+    String id = t.leak("shared/key", value);
+    t.put("shared/key");
+    t.responder.confirm(id, IncidentItem.State.REPLACED);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.put("compose", "PW=${PW:-" + value + "}");
+
+    assertReopened(t, id, "exposed copy " + t.path("compose"));
+  }
+
+  @Test
+  void signingKeyIsTrustedUnderAnotherName(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-key");
+    TestIssuer own = new TestIssuer();
+    String role = "{'name':'default','spiffeId':'/tenant/again-key/ci/{sub}'}";
+    AuditCaller sam = t.logIn("pilot", "sam");
+    sam.ok(Routes.ISSUERS, own.definition(t.name, "ci", role));
+    sam.ok(Routes.ISSUERS, t.provider.definition(t.name, "like-sso", role));
+    String id = t.block("sam");
+    for (String name : List.of("ci", "like-sso")) {
+      t.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'again-key','name':'" + name + "'}");
+    }
+    assertThat(t.responder.close(id)).as("sso had its key before").isEqualTo(200);
+
+    t.pilot.ok(Routes.ISSUERS, own.definition(t.name, "renamed", role));
+
+    assertReopened(t, id, "exposed issuer " + t.login("renamed"));
+  }
+
+  @Test
+  void newIssuerAdmitsAddress(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-login");
+    String id = t.responder.open("eve@example.org");
+    t.responder.confirm(id, IncidentItem.State.UNKNOWN);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.pilot.ok(Routes.ISSUERS,
+        t.provider.definition(t.name, "new", "{'name':'default','spiffeId':'/tenant/again-login/new/{sub}'}")
+            .replace("\"roles\"", "'subjectClaim':'email','roles'"));
+
+    assertThat(t.responder.list().incidents()).singleElement().matches(Incident::isOpen);
+    assertReopened(t, id, "exposed login " + t.login("new:eve@example.org"));
+  }
+}
