@@ -176,7 +176,16 @@ class IncidentGapsIT {
       assertThat(cluster.node(0).incidentMonitor().scanIncidents()).isEqualTo(Map.of("", 1L));
       assertThat(auditor.resolve(id, _ -> true, true).status()).isEqualTo(401);
 
+      assertThat(admin.itemsAbout("tenants/billing/env")).containsExactly(id + " exposed copy");
+      assertThat(auditor.itemsAbout("tenants/billing/env")).isEmpty();
+      assertThat(auditor.itemsAbout(t.path("shared/key"))).containsExactly(id + " exposed secret");
+      assertThat(t.responder.itemsAbout(t.path("shared/key"))).isEmpty();
+      for (String path : List.of(t.path("db"), t.path("missing"), "tenants//", "/")) {
+        assertThat(admin.itemsAbout(path)).isEmpty();
+      }
+
       new AuditCaller(cluster, AuditCaller.SCOPED + "billing").tenant("close", "billing");
+      assertThat(admin.itemsAbout("tenants/billing/env")).isEmpty();
       assertThat(admin.unresolved(id)).contains("unknown copy in tenant billing",
           "unknown gap text_not_searched billing").noneMatch(item -> item.contains("/env"));
     }

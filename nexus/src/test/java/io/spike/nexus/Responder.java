@@ -54,6 +54,12 @@ record Responder(AuditCaller caller) {
     return await(IncidentEndpoints.LIST_INCIDENTS, "'unused':0", ListIncidentsResponse::next);
   }
 
+  /** Each stored item about a secret as "INCIDENT STATE KIND". */
+  List<String> itemsAbout(String path) throws Exception {
+    return await(IncidentEndpoints.LIST_INCIDENTS, "'path':'" + path + "'", ListIncidentsResponse::next).items().stream()
+        .map(each -> each.incident() + " " + each.item().state().wire() + " " + each.item().kind()).toList();
+  }
+
   String report(String id) throws Exception {
     return await(IncidentEndpoints.REPORT_INCIDENT, "'id':'" + id + "'", IncidentReportResponse::next).html();
   }

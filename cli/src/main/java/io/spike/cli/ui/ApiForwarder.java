@@ -11,6 +11,7 @@ import io.spike.api.Reason;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
@@ -48,7 +49,9 @@ final class ApiForwarder {
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,
       PolicyEndpoints.SIMULATE_POLICIES, PolicyEndpoints.EXPLAIN, AuditEndpoints.AUDIT_QUERY,
       AuditEndpoints.AUDIT_USES, AuditEndpoints.AUDIT_WHO_CAN, AuditEndpoints.AUDIT_WHY, AuditEndpoints.AUDIT_PROVE,
-      AuditEndpoints.AUDIT_SPAN,
+      AuditEndpoints.AUDIT_SPAN, IncidentEndpoints.LIST_INCIDENTS, IncidentEndpoints.OPEN_INCIDENT,
+      IncidentEndpoints.GET_INCIDENT, IncidentEndpoints.RESOLVE_INCIDENT, IncidentEndpoints.CLOSE_INCIDENT,
+      IncidentEndpoints.REPORT_INCIDENT,
       TenantEndpoints.LIST_TENANTS, TenantEndpoints.GET_TENANT);
 
   private final SpikeClient client;
