@@ -14,7 +14,8 @@ import { count } from "./lib/text";
 import { AccessPage } from "./pages/access";
 import { AuditPage } from "./pages/audit";
 import { ClusterPage } from "./pages/cluster";
-import { IncidentPage } from "./pages/incident";
+import { ExposurePage } from "./pages/exposure";
+import { IncidentsPage } from "./pages/incidents";
 import { IssuersPage } from "./pages/issuers";
 import { PoliciesPage } from "./pages/policies";
 import { PolicyPage } from "./pages/policy";
@@ -38,7 +39,9 @@ const SECTIONS: Section[] = [
     pages: { secrets: SecretsPage, secret: SecretPage, "new-secret": NewSecretPage },
   },
   { label: "Audit", offered: (caller) => caller.seesAudit, pages: { audit: AuditPage } },
-  { label: "Incident", offered: (caller) => caller.seesAudit, pages: { incident: IncidentPage } },
+  { label: "Incidents", offered: (caller) => caller.seesAudit, pages: { incidents: IncidentsPage } },
+  // Saved links name this page "incident".
+  { label: "Exposure", offered: (caller) => caller.seesAudit, pages: { incident: ExposurePage } },
   {
     label: "Policies",
     offered: (caller) => caller.may("policy list"),

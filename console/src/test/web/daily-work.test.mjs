@@ -2,7 +2,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
+  awaitRow,
   button,
+  call,
+  confirm,
   inspect,
   launchBrowser,
   link,
@@ -12,6 +15,7 @@ import {
   settled,
   startProxy,
   variable,
+  visit,
 } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -28,22 +32,9 @@ let proxy;
 /** @type {Awaited<ReturnType<typeof openTab>>} */
 let admin;
 
-/** @param {string} target @param {object} request */
-async function call(target, request, token = variable("VAULT_TOKEN")) {
-  const headers = { Authorization: `Bearer ${token}` };
-  const response = await fetch(`${NEXUS}/v1/${target}`, { method: "POST", headers, body: JSON.stringify(request) });
-  assert.equal(response.status, 200, `${target}: ${response.headers.get("X-Spike-Message")}`);
-  return response.text();
-}
-
 /** The current values, as JSON text. @param {string} name */
 async function stored(name) {
   return /"data":(.*)}$/s.exec(await call("secrets/json/read", { path: FOLDER + name }))?.[1];
-}
-
-/** @param {Page} page @param {string} route */
-async function visit(page, route) {
-  await page.goto(new URL(`#/${route}`, page.url()).href);
 }
 
 /** Writes the versions, and opens the secret as the superuser. @param {string} name @param {string[]} versions */
@@ -52,17 +43,6 @@ async function open(name, ...versions) {
   await visit(admin.page, `secret?path=${FOLDER}${name}`);
   await admin.page.getByRole("heading", { name: FOLDER + name }).waitFor();
   return admin.page;
-}
-
-/** @param {Page} page @param {string} opener @param {string} submit */
-async function confirm(page, opener, submit) {
-  await button(page, opener).click();
-  await button(page.getByRole("dialog"), submit).click();
-}
-
-/** @param {Page} page @param {string | RegExp} name */
-function awaitRow(page, name) {
-  return page.getByRole("row", { name }).first().waitFor();
 }
 
 /** @param {string} name */
@@ -386,7 +366,7 @@ async function checkRotationPlan(page) {
 }
 
 test("a reader is offered no changes, and can be blocked and unblocked", async () => {
-  const { page: bob, problems } = await signIn("bob");
+  const { page: bob, problems, requests } = await signIn("bob");
   await visit(bob, `secrets?prefix=${FOLDER}`);
   await link(bob, "shared").waitFor();
   assert.deepEqual(await bob.getByRole("navigation", { name: "Main" }).getByRole("link").allInnerTexts(), ["Secrets"]);
@@ -396,6 +376,10 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await bob.getByText("shared-1").waitFor();
   const offered = await bob.locator("main").getByRole("button").allTextContents();
   assert.deepEqual(offered, ["View", "Hide", "Copy password"]);
+  assert.deepEqual(
+    requests.filter((path) => path.startsWith("/v1/audit/")),
+    [],
+  );
 
   const { page } = admin;
   await visit(page, "issuers?tenant=daily");
@@ -405,6 +389,7 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await page.getByLabel("Value of the 'sub' claim").fill("bob");
   await button(page, "Block").click();
   await button(page, "Unblock bob").waitFor();
+  await page.getByText(/Incident 1 has \d unresolved item/).waitFor();
   await inspect(page, "issuers");
   await assert.rejects(call("acl/capabilities", {}, await tokenOf(bob)), /invalid token/);
 
@@ -424,6 +409,7 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await visit(page, "issuers?tenant=daily");
   await confirm(page, "Unblock bob", "Unblock");
   await page.getByText("No login is blocked").waitFor();
+  await page.getByText("This login is exposed again in incident 1").waitFor();
 
   await button(bob, "Sign out").click();
   await button(bob, "Sign in with sso").waitFor();

@@ -120,3 +120,31 @@ export function link(within, name) {
 export function awaitTile(page, label, value) {
   return page.locator(".tile", { hasText: label }).getByText(value, { exact: true }).waitFor();
 }
+
+/** @param {string} target @param {object} request */
+export async function call(target, request, token = variable("VAULT_TOKEN")) {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(`${variable("VAULT_ADDR")}/v1/${target}`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify(request),
+  });
+  assert.equal(response.status, 200, `${target}: ${response.headers.get("X-Spike-Message")}`);
+  return response.text();
+}
+
+/** @param {Page} page @param {string} route */
+export async function visit(page, route) {
+  await page.goto(new URL(`#/${route}`, page.url()).href);
+}
+
+/** @param {Page} page @param {string} opener @param {string} submit */
+export async function confirm(page, opener, submit) {
+  await button(page, opener).click();
+  await button(page.getByRole("dialog"), submit).click();
+}
+
+/** @param {Page} page @param {string | RegExp} name */
+export function awaitRow(page, name) {
+  return page.getByRole("row", { name }).first().waitFor();
+}

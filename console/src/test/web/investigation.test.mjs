@@ -94,7 +94,7 @@ test("the readers of a leaked secret lead to the blast radius, without reading a
   await link(panel(page, "Who read it"), PAYMENTS).click();
   await awaitTile(page, "Secrets exposed", "3");
   await awaitTile(page, "Left to rotate", "2");
-  await inspect(page, "incident");
+  await inspect(page, "exposure");
   assert.ok(!requests.includes("/v1/secrets/json/read"));
 });
 
@@ -126,7 +126,7 @@ test("a policy is simulated before it is deleted", async () => {
 
 test("a reveal is audited, and an edit uses check-and-set", async () => {
   const { page } = admin;
-  await link(page, "Incident").click();
+  await link(page, "Exposure").click();
   await link(panel(page, "Rotation debt"), DB).waitFor();
   await inspect(page, "rotation-debt");
   await link(page, DB).click();
@@ -147,10 +147,15 @@ test("a reveal is audited, and an edit uses check-and-set", async () => {
   await button(page, "Save").click();
   await page.getByText("Saved as version 3").waitFor();
   assert.notEqual(spike("secret", "get", DB, "password").trim(), CANARY);
-  await panel(page, "Who read it").getByRole("row", { name: "role/superuser Read v1" }).waitFor();
+  await panel(page, "Who read it")
+    .getByRole("row", { name: /role\/superuser Read .*v1/ })
+    .waitFor();
 
   await link(panel(page, "Who read it"), PAYMENTS).click();
-  await awaitTile(page, "Left to rotate", "2");
+  await awaitTile(page, "Left to rotate", "1");
+  await page.getByLabel("All keys").check();
+  await button(page, "Investigate").click();
+  await link(panel(page, "Left to rotate"), DB).waitFor();
   await page.getByLabel("Keys that are not secret").fill("user");
   await page.keyboard.press("Enter");
   await awaitTile(page, "Left to rotate", "1");
@@ -290,7 +295,8 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   await page.locator("[name=password]").fill("any");
   await button(page, "Sign-in").click();
   await button(page, "Continue").click();
-  await awaitTile(page, "Left to rotate", "1");
+  // Texts are not searched for an auditor.
+  await awaitTile(page, "Left to rotate", "≥ 1");
   await inspect(page, "auditor-incident");
 
   await link(panel(page, "Left to rotate"), "tenants/acme/stripe/api-key").click();
@@ -355,11 +361,15 @@ test("a sealed tenant and a sealed cluster are reported", async () => {
   await page.goto(new URL("#/secrets?contains=db", page.url()).href);
   await page.getByText("Tenant acme is sealed or suspended").waitFor();
 
+  await link(page, "Cluster").click();
+  await panel(page, "Open incidents").getByText("These results are incomplete").waitFor();
+
   spike("operator", "seal", "--yes");
   await link(page, "Cluster").click();
   await page.reload();
-  await page.getByText("The cluster is sealed").waitFor();
+  await page.getByText("The cluster is sealed", { exact: true }).waitFor();
   await page.getByText("nexus-1 is sealed").waitFor();
+  await page.getByText("Open incidents could not be listed").waitFor();
   await inspect(page, "cluster-sealed");
   assert.deepEqual(problems, []);
 });

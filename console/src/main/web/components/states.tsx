@@ -63,6 +63,28 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => void }
   );
 }
 
+/** For a check that the user did not ask for, whose failure must not look like a clean result. */
+export function CheckFailure({ title, load }: { title: string; load: Load<unknown> }) {
+  return load.error ? (
+    <Notice tone="warning" title={title}>
+      {sentence((load.error as Error).message)}{" "}
+      <button type="button" class="link" onClick={load.reload}>
+        Retry
+      </button>
+    </Notice>
+  ) : null;
+}
+
+export function Notes({ notes = [] }: { notes?: string[] }) {
+  return notes.length === 0 ? null : (
+    <Notice tone="info">
+      {notes.map((note) => (
+        <div key={note}>{sentence(note)}</div>
+      ))}
+    </Notice>
+  );
+}
+
 export function Gaps({ gaps = [] }: { gaps?: Gap[] }) {
   const shown = gaps.slice(0, 5).map((gap) => sentence(gap.message));
   return gaps.length === 0 ? null : (

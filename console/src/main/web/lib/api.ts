@@ -61,6 +61,12 @@ export const api = {
   uses: post<"SecretUsesRequest", "SecretUsesAnswer">("/v1/audit/uses"),
   whoCan: post<"WhoCanRequest", "WhoCanAnswer">("/v1/audit/who-can"),
   why: post<"WhyRequest", "WhyAnswer">("/v1/audit/why"),
+  incidents: post<"ListIncidentsRequest", "ListIncidentsResponse">("/v1/audit/incidents?action=list"),
+  incident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=get"),
+  openIncident: post<"OpenIncidentRequest", "OpenIncidentResponse">("/v1/audit/incidents"),
+  resolveItems: post<"ResolveIncidentRequest", "EmptyRequest">("/v1/audit/incidents?action=resolve"),
+  closeIncident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=close"),
+  incidentReport: post<"IncidentRequest", "IncidentReportResponse">("/v1/audit/incidents?action=report"),
   tenants: post<"EmptyRequest", "TenantAnswer">("/v1/tenants?action=list"),
   tenant: post<"TenantRequest", "TenantAnswer">("/v1/tenants?action=get"),
 

@@ -12,16 +12,57 @@ const OLD_NODE = {
   message: "the responding node does not follow values into other secrets; upgrade it",
 };
 
-export function loadUses(request: Schema["SecretUsesRequest"]): Loader<Page<Use>> {
+export interface UsesReport extends Page<Use> {
+  notes: string[];
+  openIncidents: string[];
+  /** A lower bound, because several pages may count the same secret. */
+  settingMatches: number;
+}
+
+/** The kind and name of an incident's item that is not a secret; otherwise undefined. */
+export function nonSecretItem({ incident, path, version }: Use): string | undefined {
+  const prefix = `incident:${incident}/`;
+  return incident && version === 0 && path.startsWith(prefix) ? path.slice(prefix.length).replace("/", " ") : undefined;
+}
+
+export function loadUses(request: Schema["SecretUsesRequest"]): Loader<UsesReport> {
+  return async (signal, publish) => {
+    const extra: Omit<UsesReport, "items"> = { notes: [], openIncidents: [], settingMatches: 0 };
+    const load = mergeUses(request, ({ notes = [], openIncidents = [], settingMatches = 0 }) => {
+      extra.notes = [...new Set([...extra.notes, ...notes])];
+      extra.openIncidents = [...new Set([...extra.openIncidents, ...openIncidents])];
+      extra.settingMatches = Math.max(extra.settingMatches, settingMatches);
+    });
+    const page = await load(signal, (partial) => publish({ ...partial, ...extra }));
+    return { ...page, ...extra };
+  };
+}
+
+function mergeUses(
+  request: Schema["SecretUsesRequest"],
+  onPage: (page: Schema["SecretUsesAnswer"]) => void,
+): Loader<Page<Use>> {
   return mergePages(
     async (after, signal) => {
-      const { uses, next, gaps = [], login, copies } = await api.uses({ ...request, after }, { signal });
+      const page = await api.uses({ ...request, after }, { signal });
+      const { uses, next, gaps = [], login, copies } = page;
+      onPage(page);
       if (login !== request.login)
         throw new Error("this node cannot search by login; upgrade it, or enter a SPIFFE ID");
       const lacksCopies = (request.copies ?? !request.path) && !copies;
       return { items: uses, next, gaps: lacksCopies ? [...gaps, OLD_NODE] : gaps };
     },
-    (use) => [use.path, use.actor, use.version, use.read, use.exported, use.tokenOf, use.source],
+    (use) => [
+      use.path,
+      use.actor,
+      use.version,
+      use.read,
+      use.exported,
+      use.tokenOf,
+      use.source,
+      use.allowed,
+      use.incident,
+    ],
     (a, b) => ({
       ...(Date.parse(b.last) > Date.parse(a.last) ? b : a),
       first: Date.parse(b.first) < Date.parse(a.first) ? b.first : a.first,

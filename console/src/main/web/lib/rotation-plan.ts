@@ -2,6 +2,8 @@
 import { api, type Schema } from "./api";
 import type { Use } from "./reports";
 
+export type ExposedSecret = Pick<Use, "path" | "carried" | "source">;
+
 export interface PlannedRotation {
   path: string;
   rotates: boolean;
@@ -9,7 +11,7 @@ export interface PlannedRotation {
   detail: string;
 }
 
-function exposesManagedKey({ carried, source }: Use, rotation: Schema["Rotation"]): boolean {
+function exposesManagedKey({ carried, source }: ExposedSecret, rotation: Schema["Rotation"]): boolean {
   if (!carried) return true;
   const { keys = [], derivedKeys = [] } = rotation.rule;
   const isSecret = (template = "") =>
@@ -20,7 +22,7 @@ function exposesManagedKey({ carried, source }: Use, rotation: Schema["Rotation"
   return carried.version !== rotation.version || Boolean(source && rotation.oldestValidVersion);
 }
 
-function skipReason(uses: Use[]): string {
+function skipReason(uses: ExposedSecret[]): string {
   if (uses.some(({ carried }) => carried?.keyCount && !carried.keys?.length)) {
     return "you may not read which of its keys are exposed";
   }
@@ -32,7 +34,7 @@ function skipReason(uses: Use[]): string {
 }
 
 /** A rotation revokes a credential that applications use, so it is planned only if it replaces an exposed value. */
-export async function planRotation(path: string, uses: Use[], signal: AbortSignal): Promise<PlannedRotation> {
+export async function planRotation(path: string, uses: ExposedSecret[], signal: AbortSignal): Promise<PlannedRotation> {
   const skip = (detail: string) => ({ path, rotates: false, detail });
   try {
     const { rotation, managedKeys } = await api.metadata({ path }, { signal });

@@ -6,6 +6,7 @@ import { CursorTable } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { Identity, SecretLink, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
+import { download } from "../lib/download";
 import { useAction } from "../lib/load";
 import { href, navigate, type Params, type Route } from "../lib/route";
 import { number } from "../lib/text";
@@ -116,12 +117,7 @@ function Records({ query }: { query: Schema["AuditQuery"] }) {
 function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): void }) {
   const action = useAction();
   const file = `proof-${record.position}.json`;
-  const download = async () => {
-    const proof = await api.prove(Number(record.position.split(".")[1]));
-    const url = URL.createObjectURL(new Blob([proof], { type: "application/json" }));
-    Object.assign(document.createElement("a"), { href: url, download: file }).click();
-    URL.revokeObjectURL(url);
-  };
+  const downloadProof = async () => download(file, await api.prove(Number(record.position.split(".")[1])));
   const code = (text?: string) => text && <code>{text}</code>;
   const asOf = record.position;
   return (
@@ -159,7 +155,7 @@ function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): vo
       </p>
       <Failure error={action.error} />
       <div class="row">
-        <button type="button" class="primary" aria-disabled={action.busy} onClick={() => action.run(download)}>
+        <button type="button" class="primary" aria-disabled={action.busy} onClick={() => action.run(downloadProof)}>
           Download proof
         </button>
         <button type="button" onClick={onClose}>

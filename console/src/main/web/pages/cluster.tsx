@@ -3,13 +3,16 @@ import { Badge, Facts, Heading, Panel, Tile } from "../components/layout";
 import { Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { count, number, sentence } from "../lib/text";
 import { warnings } from "./cluster-warnings";
+import { OpenIncidents } from "./incidents";
 
 const REFRESH_MILLIS = 5000;
 
 export function ClusterPage() {
+  const { seesAudit } = useCaller();
   const load = useLoad("cluster", async (signal) => {
     const [cluster, { members }] = await Promise.all([api.cluster({ signal }), api.members({ signal })]);
     return { cluster, members };
@@ -23,6 +26,7 @@ export function ClusterPage() {
   return (
     <>
       <Heading title="Cluster" />
+      {seesAudit && <OpenIncidents />}
       <Loaded load={load}>{(status) => <Status {...status} />}</Loaded>
     </>
   );
@@ -48,7 +52,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
         </Tile>
         <Tile label="Log position">{cluster.position ?? "None"}</Tile>
       </dl>
-      {problems.length === 0 && <Notice tone="good" title="No warnings" />}
+      {problems.length === 0 && <Notice tone="good" title="No cluster warnings" />}
       {problems.map(({ title, remedy }) => (
         <Notice key={title} tone="warning" title={title}>
           {remedy}

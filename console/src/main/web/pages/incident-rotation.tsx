@@ -7,9 +7,8 @@ import { SecretLink } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
-import type { Use } from "../lib/reports";
 import { leftUndone, needsAttention, rotate } from "../lib/rotation";
-import { type PlannedRotation, planRotation } from "../lib/rotation-plan";
+import { type ExposedSecret, type PlannedRotation, planRotation } from "../lib/rotation-plan";
 import { count } from "../lib/text";
 import { RotationState } from "./rotation-status";
 
@@ -23,7 +22,12 @@ async function forEachConcurrently<T>(items: T[], action: (item: T) => Promise<u
   await Promise.all(Array.from({ length: CONCURRENCY }, work));
 }
 
-function PlanDialog(props: { uses: Use[]; run(plan: PlannedRotation[]): Promise<void>; onClose(): void }) {
+function PlanDialog(props: {
+  uses: ExposedSecret[];
+  warning?: string;
+  run(plan: PlannedRotation[]): Promise<void>;
+  onClose(): void;
+}) {
   const { data: plan } = useLoad("plan", async (signal) => {
     const planned: PlannedRotation[] = [];
     await forEachConcurrently([...new Set(props.uses.map((use) => use.path))], async (path) => {
@@ -38,6 +42,7 @@ function PlanDialog(props: { uses: Use[]; run(plan: PlannedRotation[]): Promise<
   };
   return (
     <ActionDialog title="Rotate exposed secrets?" submit="Rotate" danger run={run} onClose={props.onClose}>
+      {props.warning && <Notice tone="warning">{props.warning}</Notice>}
       {plan ? (
         <>
           <p>
@@ -60,12 +65,19 @@ function PlanDialog(props: { uses: Use[]; run(plan: PlannedRotation[]): Promise<
   );
 }
 
-/** Rotates the secrets whose rule changes an exposed key, except those whose new values the same identity could read. */
-export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): void }) {
+/** Rotates the secrets whose rule changes an exposed key. */
+export function RotateExposed({
+  exposed,
+  warning,
+  reload,
+}: {
+  exposed: ExposedSecret[];
+  warning?: string;
+  reload(): void;
+}) {
   const { isAdministrator } = useCaller();
   const [isOpen, setOpen] = useState(false);
   const [result, setResult] = useState<{ rotated: number; problems: string[] }>();
-  const exposed = uses.filter((use) => use.state === "current" && !use.allowed);
   const run = async (plan: PlannedRotation[]) => {
     const problems: string[] = [];
     let rotated = 0;
@@ -98,7 +110,7 @@ export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): v
           </button>
         </div>
       )}
-      {isOpen && <PlanDialog uses={exposed} run={run} onClose={() => setOpen(false)} />}
+      {isOpen && <PlanDialog uses={exposed} warning={warning} run={run} onClose={() => setOpen(false)} />}
     </>
   );
 }

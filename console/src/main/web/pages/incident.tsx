@@ -1,183 +1,116 @@
-import { useMemo } from "preact/hooks";
-import { Filters, Input } from "../components/forms";
-import { Heading, Panel, Tile } from "../components/layout";
-import { Failure, Gaps, Notice } from "../components/states";
-import { Report, Table } from "../components/tables";
-import { Timeline } from "../components/timeline";
-import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
-import type { Schema } from "../lib/api";
+import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
+import { Input } from "../components/forms";
+import { IncidentEvent, IncidentState } from "../components/incidents";
+import { Facts, Heading, Panel, Tile } from "../components/layout";
+import { Failure, Loading, Notes, Notice } from "../components/states";
+import { Time, wrappable } from "../components/values";
+import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
-import { useLoad } from "../lib/load";
-import { tenantOf } from "../lib/paths";
-import { listPolicies } from "../lib/policies";
-import { loadUses, type Use } from "../lib/reports";
-import { href, type Params, type Route } from "../lib/route";
+import { download } from "../lib/download";
+import { toReadable } from "../lib/ids";
+import { awaitScan, isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
+import { useAction, useLoad } from "../lib/load";
+import type { Params } from "../lib/route";
 import { count, number } from "../lib/text";
-import { fromInput, iso, MINUTE } from "../lib/time";
-import { FailingRotations, RotateExposed } from "./incident-rotation";
+import { BlockLogins } from "./incident-block";
+import { ResolvedItems, UnresolvedItems } from "./incident-items";
 
-type Request = Schema["SecretUsesRequest"];
-
-/** Rejects what is not a SPIFFE ID or a login, for which an empty result would be misleading. */
-function toRequest({ actor, since, ignore = "" }: Params): Request | Error {
-  try {
-    const login = /^(?!spiffe:)[^:]+:./i.test(actor ?? "") ? actor : undefined;
-    if (actor && !login && !/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(actor)) {
-      throw new Error(
-        `'${actor}' is not a SPIFFE ID such as spiffe://example.org/workload/shop, or a login such as sso:ann@example.org`,
-      );
-    }
-    const ignoreKeys = ignore.split(",").map((key) => key.trim());
-    return {
-      actor: login ? undefined : actor,
-      login,
-      since: since ? iso(fromInput(since)) : undefined,
-      ignoreKeys: ignoreKeys.filter(Boolean),
-    };
-  } catch (error) {
-    return error as Error;
-  }
-}
-
-export function IncidentPage({ route }: { route: Route }) {
-  const request = toRequest(route.params);
-  const { actor, since } = route.params;
+export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolean }) {
+  const { isAdministrator } = useCaller();
+  const { data: scan, error, loading, reload } = useLoad(id, (signal) => scanIncident(id, signal));
+  const [isClosing, setClosing] = useState(false);
+  const [report, setReport] = useState<{ file: string; closed?: boolean }>();
+  const reporting = useAction();
+  const downloadReport = async () => {
+    setReport(undefined);
+    const { html, closed } = await awaitScan(api.incidentReport, { id });
+    if (!html) throw new Error("the scan returned no report; retry");
+    const file = `incident-${id.replace("/", "-")}.html`;
+    download(file, html);
+    setReport({ file, closed });
+  };
+  const close = async ({ reason }: Params) => {
+    await awaitScan(api.closeIncident, { id, reason }).finally(reload);
+  };
+  const actions = scan && (
+    <>
+      <button type="button" aria-disabled={loading} aria-busy={loading} onClick={loading ? undefined : reload}>
+        {loading ? "Scanning…" : "Scan again"}
+      </button>
+      <button type="button" aria-disabled={reporting.busy} onClick={() => reporting.run(downloadReport)}>
+        Download report
+      </button>
+      {isAdministrator && !scan.incident.closed && !scan.items.some(isUnresolved) && (
+        <button type="button" class="primary" onClick={() => setClosing(true)}>
+          Close incident
+        </button>
+      )}
+    </>
+  );
   return (
     <>
-      <Heading
-        title="Incident"
-        actions={
-          actor?.startsWith("spiffe:") && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>
-        }
-      />
-      <Filters route={route} submit="Investigate">
-        <Input label="Compromised identity" name="actor" placeholder="spiffe://… or ISSUER:SUBJECT" wide />
-        <Input label="Since (UTC)" name="since" type="datetime-local" step={1} />
-        <Input label="Keys that are not secret" name="ignore" placeholder="user, host" />
-      </Filters>
-      {request instanceof Error && <Failure error={request} />}
-      {!(request instanceof Error) && (actor ? <BlastRadius request={request} /> : <RotationDebt request={request} />)}
-      {!actor && <FailingRotations />}
+      <Heading title={`Incident ${id}`} actions={actions} />
+      {wasOpen && <Notice tone="info">This subject already had an incident, so no other was opened.</Notice>}
+      <Failure error={error} retry={reload} />
+      <Failure error={reporting.error} />
+      {report && (
+        <Notice tone={report.closed ? "good" : "warning"} title={`Downloaded ${report.file}`}>
+          {!report.closed && "It shows the incident as still open. "}
+          To verify it, run <code>spike audit verify {report.file} --log-key @log.key</code> with the key from{" "}
+          <code>spike audit key</code>.
+        </Notice>
+      )}
+      {!scan && loading && <Loading>Scanning the audit records and the secrets…</Loading>}
+      {scan && (
+        <>
+          <Summary scan={scan} />
+          <BlockLogins scan={scan} reload={reload} />
+          {!scan.incident.closed && <UnresolvedItems scan={scan} reload={reload} />}
+          <Notes notes={scan.notes} />
+          <ResolvedItems scan={scan} />
+        </>
+      )}
+      {isClosing && (
+        <ActionDialog title={`Close incident ${id}?`} submit="Close" run={close} onClose={() => setClosing(false)}>
+          <p>It is scanned once more first. Serving an exposed value again, or unblocking the login, reopens it.</p>
+          <Input label="Conclusion (optional)" name="reason" />
+        </ActionDialog>
+      )}
     </>
   );
 }
 
-/** Keeps the first use of each secret. */
-function onePerSecret(uses: Use[]): Use[] {
-  const seen = new Set<string>();
-  return uses.filter(({ path }) => !seen.has(path) && seen.add(path));
-}
-
-/** A record does not say who owns a policy, so this links only to one that the caller's lists contain. */
-function Rule({ use: { policy: text, path } }: { use: Use }) {
-  const { may, isSuperuser, tenant } = useCaller();
-  const name = may("policy list") ? /^policy (.*) version \d+$/s.exec(text)?.[1] : undefined;
-  const owners = new Set(["", isSuperuser ? tenantOf(path) : ""]);
-  const { data: found } = useLoad([name, path], async (signal) => {
-    for (const owner of name ? owners : []) {
-      if ((await listPolicies(owner, { signal })).some((policy) => policy.name === name)) return { owner };
-    }
-    return null;
-  });
-  if (found) return <a href={href("policies", { contains: name, tenant: found.owner })}>{text}</a>;
-  const isForeign = name && tenant && found === null;
-  return (
-    <span>{isForeign ? `${text} (not one of your tenant's; only a superuser can change a system policy)` : text}</span>
-  );
-}
-
-function BlastRadius({ request }: { request: Request }) {
-  const load = useLoad(request, loadUses(request));
-  const items = load.data?.items;
-  const { all, exposed, current, readable, range } = useMemo(() => {
-    const uses = newestFirst(items ?? []);
-    const until = Date.now() + MINUTE;
-    const first = uses.reduce((earliest, use) => Math.min(earliest, Date.parse(use.first)), until - 30 * MINUTE);
-    return {
-      all: uses,
-      exposed: onePerSecret(uses),
-      current: onePerSecret(uses.filter((use) => use.state === "current")),
-      readable: onePerSecret(uses.filter((use) => use.allowed)),
-      range: { since: first - MINUTE, until },
-    };
-  }, [items]);
-  const partial = load.loading || Boolean(load.data?.gaps?.length) || exposed.some((use) => use.version === 0);
-  const figure = (uses: Use[]) => `${partial ? "≥ " : ""}${number(uses.length)}`;
-  const rules = [...new Map(readable.map((use) => [use.policy, use])).values()];
-  const listed = new Set(current);
-  const others = all.filter((use) => !listed.has(use));
-  const since = request.since ? Math.min(Date.parse(request.since), range.until - MINUTE) : range.since;
-  if (load.error) return <Failure error={load.error} retry={load.reload} />;
-  if (all.length === 0 && load.data?.gaps?.some((gap) => gap.reason === "identity_unknown")) {
-    return (
-      <>
-        <Notice tone="warning" title="Unknown identity">
-          This does not mean that nothing is exposed. Check the ID against the{" "}
-          <a href={href("audit", {})}>audit records</a>.
-        </Notice>
-        <Gaps gaps={load.data.gaps} />
-      </>
-    );
-  }
+function Summary({ scan: { incident, items } }: { scan: Scan }) {
+  const { since, until, opened, closed } = incident;
+  const gaps = items.filter((item) => item.kind === "gap" && isUnresolved(item));
   return (
     <>
       <dl class="tiles">
-        <Tile label="Secrets exposed">{figure(exposed)}</Tile>
-        <Tile label="Left to rotate" bad={current.length > 0}>
-          {figure(current)}
+        <Tile label="Exposed" bad={incident.exposed > 0}>
+          {number(incident.exposed)}
         </Tile>
-        <Tile label="Still readable by this identity" bad={readable.length > 0}>
-          {figure(readable)}
-        </Tile>
+        <Tile label="Replaced">{number(incident.replaced)}</Tile>
+        <Tile label="Unknown">{number(incident.unknown)}</Tile>
+        <Tile label="Resolved">{number(incident.resolved)}</Tile>
       </dl>
-      {readable.length > 0 && (
-        <Notice tone="warning" title="Revoke its access before you rotate">
-          This identity can still read {count(readable.length, "exposed secret")}, and would learn the new values. It
-          last used:{" "}
-          {rules.slice(0, 5).flatMap((rule, index) => [index > 0 && "; ", <Rule key={rule.policy} use={rule} />])}
-          {rules.length > 5 && ` and ${rules.length - 5} more`}.
-        </Notice>
-      )}
-      {!load.loading && request.actor && (
-        <Timeline query={{ actor: request.actor }} range={{ ...range, since }} params={{ actor: request.actor }} />
-      )}
-      <Panel title="Left to rotate">
-        <RotateExposed uses={all} reload={load.reload} />
-        <Report
-          load={load}
-          select={() => current}
-          empty={
-            request.login && all.length === 0
-              ? "No reads or writes by this login were found. Check its spelling in the audit log."
-              : "Nothing is left to rotate: no current version has a value that this identity knows."
-          }
-          columns={{ ...secretColumn, ...useColumns }}
+      <Panel title="Summary" actions={<IncidentState incident={incident} />}>
+        <Facts
+          facts={{
+            Subject: <code>{wrappable(toReadable(incident.subject))}</code>,
+            "Since (UTC)": since && <Time value={since} />,
+            "Until (UTC)": until && <Time value={until} />,
+            Opened: opened && <IncidentEvent event={opened} />,
+            Closed: closed && <IncidentEvent event={closed} />,
+          }}
         />
       </Panel>
-      {others.length > 0 && (
-        <Panel title="Other reads and writes">
-          <Table rows={others} empty="" columns={{ ...secretColumn, ...useColumns }} />
-        </Panel>
+      {gaps.length > 0 && (
+        <Notice tone="warning" title="This checklist may be incomplete">
+          The scan has {count(gaps.length, "gap")}, listed last.{" "}
+          {gaps.some(isUnknownSubject) && "No record names the subject: check its spelling."}
+        </Notice>
       )}
     </>
-  );
-}
-
-function RotationDebt({ request }: { request: Request }) {
-  const load = useLoad(request, loadUses(request));
-  return (
-    <Panel title="Rotation debt">
-      <p class="muted">
-        Secrets whose current values are known to an identity that has lost access. Enter an identity above to see
-        everything that it knows.
-      </p>
-      <RotateExposed uses={load.data?.items} reload={load.reload} />
-      <Report
-        load={load}
-        select={newestFirst}
-        empty="No secrets need rotation."
-        columns={{ ...secretColumn, ...identityColumn, ...useColumns }}
-      />
-    </Panel>
   );
 }

@@ -12,6 +12,7 @@ import { listPolicies } from "../lib/policies";
 import { href, type Params, type Route } from "../lib/route";
 import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
+import { IncidentOfBlock } from "./incident-block";
 
 type Issuer = Schema["Issuer"];
 type Policies = Load<Schema["PolicyDetails"][]>;
@@ -40,7 +41,7 @@ export function IssuersPage({ route }: { route: Route }) {
           ) : (
             issuers.map((issuer) => (
               <IssuerPanel
-                key={issuer.name}
+                key={qualifiedName(issuer)}
                 issuer={issuer}
                 warnings={warnings?.filter((each) => each.issuer === issuer.name) ?? []}
                 policies={policies}
@@ -169,7 +170,12 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
   const [dialog, setDialog] = useState<{ unblock?: string }>();
   const mayChange = may("issuer put");
   const login = (subject: string) => ({ tenant: issuer.tenant, issuer: issuer.name, subject });
-  const block = async ({ subject = "" }: Params) => api.block(login(subject.trim())).then(reload);
+  const [outcome, setOutcome] = useState<Schema["BlockLoginResponse"] & { title: string }>();
+  const change = async (send: typeof api.block, verb: string, subject: string) => {
+    setOutcome({ ...(await send(login(subject))), title: `${verb} ${subject}` });
+    reload();
+  };
+  const block = ({ subject = "" }: Params) => change(api.block, "Blocked", subject.trim());
   const onClose = () => setDialog(undefined);
   const unblock = dialog?.unblock;
   return (
@@ -182,6 +188,15 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
           </button>
         )}
       </div>
+      {outcome && (
+        <Notice tone={outcome.warnings?.length ? "warning" : "info"} title={outcome.title}>
+          {outcome.incident && <IncidentOfBlock id={outcome.incident} />}
+          {outcome.warnings?.map((warning) => (
+            <div key={warning}>{sentence(warning)}</div>
+          ))}
+          {outcome.blockedSubjects?.length ? `Its account is blocked as ${outcome.blockedSubjects.join(", ")}.` : ""}
+        </Notice>
+      )}
       <Table
         rows={issuer.blocks?.filter((each) => !each.unblockedAt).map((each) => each.subject) ?? []}
         empty="No login is blocked."
@@ -206,17 +221,14 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
             name="subject"
             required
           />
-          <p>
-            This rejects its logins, and revokes all its tokens at once. Then choose <strong>What it knows</strong> to
-            check the spelling and see what to rotate.
-          </p>
+          <p>This rejects its logins, and revokes all its tokens at once. It also opens an incident.</p>
         </ActionDialog>
       )}
       {unblock !== undefined && (
         <ActionDialog
           title={`Unblock ${unblock}?`}
           submit="Unblock"
-          run={() => api.unblock(login(unblock)).then(reload)}
+          run={() => change(api.unblock, "Unblocked", unblock)}
           onClose={onClose}
         >
           <p>It can log in again. Its earlier tokens stay revoked.</p>

@@ -1,33 +1,12 @@
 import { Panel } from "../components/layout";
 import { RoleGrants } from "../components/role-grants";
 import { Gaps, Loaded, Notice } from "../components/states";
-import { Report, Table } from "../components/tables";
-import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
+import { Table } from "../components/tables";
 import { Identity, Time } from "../components/values";
 import { api } from "../lib/api";
 import { useLoad } from "../lib/load";
-import { loadUses } from "../lib/reports";
 import { sentence } from "../lib/text";
 import { asOfHeader } from "../lib/time";
-
-/** Reloads for a new `version`, which may have rotated what the readers know. */
-export function Readers({ path, version }: { path: string; version: number }) {
-  const load = useLoad([path, version], loadUses({ path, copies: true }));
-  return (
-    <Panel title="Who read it">
-      <Report
-        load={load}
-        select={(uses) => newestFirst(uses.filter((use) => use.read))}
-        empty="No reads are recorded."
-        columns={{
-          ...identityColumn,
-          ...useColumns,
-          ...(load.data?.items.some((use) => use.read && use.path !== path) && secretColumn),
-        }}
-      />
-    </Panel>
-  );
-}
 
 export function WhoCan({ path, asOf }: { path: string; asOf?: string }) {
   const load = useLoad([path, asOf], async (signal) => api.whoCan({ path }, { signal, asOf: asOfHeader(asOf) }));

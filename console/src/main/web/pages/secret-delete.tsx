@@ -1,8 +1,8 @@
 import { ActionDialog } from "../components/action-dialog";
 import { ConfirmManagedKeys } from "../components/managed-keys";
 import { api, type Schema } from "../lib/api";
-import { DeleteExposure, RollbackExposure } from "./rollback-exposure";
 import { type SecretDialogProps, withWarning } from "./secret-context";
+import { DeleteExposure, RollbackExposure } from "./secret-exposure";
 
 /** The versions of the latest deletion, newest first. Those that were deleted before it were meant to be gone. */
 export function lastDeleted({ versions }: Schema["SecretDetails"]): number[] {

@@ -7,10 +7,10 @@ import { Table } from "../components/tables";
 import { Identity, RowButton, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { expiry, invalidity } from "../lib/validity";
-import { RollbackExposure } from "./rollback-exposure";
 import { type SecretDialogProps, type SecretProps, saved } from "./secret-context";
 import { DeleteVersion, UndeleteVersion } from "./secret-delete";
 import { DiffDialog } from "./secret-diff";
+import { RollbackExposure } from "./secret-exposure";
 
 type VersionDialog = ComponentType<SecretDialogProps & { version: number }>;
 

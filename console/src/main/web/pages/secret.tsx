@@ -10,13 +10,16 @@ import { href, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 import { invalidity } from "../lib/validity";
+import { OpenIncident } from "./incident-open";
 import { RuleDialog } from "./rotation-rule";
-import { Readers, WhoCan } from "./secret-access";
+import { WhoCan } from "./secret-access";
 import type { Outcome, SecretDialogProps, SecretProps } from "./secret-context";
 import { DeleteSecret, lastDeleted, UndeleteSecret } from "./secret-delete";
+import { ExposureBanner, useExposure } from "./secret-exposure";
 import { ImportDialog } from "./secret-keys";
 import { Metadata } from "./secret-metadata";
 import { MoveDialog } from "./secret-move";
+import { Readers } from "./secret-readers";
 import { SecretRenewal } from "./secret-renewal";
 import { SecretRotation } from "./secret-rotation";
 import { SecretValues } from "./secret-values";
@@ -34,6 +37,7 @@ export function SecretPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
+            {!asOf && <OpenIncident subject={path} />}
             {seesAudit && (
               <a class="button" href={href("audit", { path, last: "30d" })}>
                 Audit records
@@ -64,6 +68,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
     ]);
     return { details, capabilities: asOf ? readOnly(capabilities) : capabilities };
   });
+  const exposure = useExposure(path, Boolean(load.data) && !asOf, load.data?.details);
   const [selected, setSelected] = useState(0);
   const [outcome, setOutcome] = useState<Outcome>();
   const onChanged = (changed: Outcome) => {
@@ -86,6 +91,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
           const invalid = invalidity(details.attributes, asOf);
           return (
             <>
+              {exposure && <ExposureBanner {...exposure} />}
               {invalid && <Notice tone="warning" title={`This secret is ${invalid}`} />}
               {details.currentVersion === 0 && <NoCurrentVersion {...secret} />}
               <Actions {...secret} />
@@ -95,7 +101,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
               </div>
               {details.rotation && <SecretRotation {...secret} rotation={details.rotation} />}
               <Versions {...secret} shown={version} onSelect={setSelected} />
-              {seesAudit && !asOf && <Readers path={path} version={details.currentVersion} />}
+              {exposure && <Readers {...exposure} />}
               {seesAudit && <WhoCan path={path} asOf={asOf} />}
             </>
           );

@@ -11,9 +11,11 @@ import { href, type Params, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader, iso, period } from "../lib/time";
 import { hasPassed, invalidity } from "../lib/validity";
+import { OpenIncidents } from "./incidents";
 
 export function SecretsPage({ route }: { route: Route }) {
-  const { isAuditor, hasRole, folder } = useCaller();
+  const { isAuditor, hasRole, folder, seesAudit, may } = useCaller();
+  const isStartPage = !may("cluster read") && Object.keys(route.params).length === 0;
   const params = { prefix: folder, ...route.params };
   const { prefix, asOf, expires, selector } = route.params;
   // Someone whose folder is still empty cannot open it, and so starts from the root.
@@ -38,6 +40,7 @@ export function SecretsPage({ route }: { route: Route }) {
         }
       />
       <AsOfBanner route={route} />
+      {isStartPage && seesAudit && <OpenIncidents />}
       <Filters route={route} submit="Search">
         <Input label="Path contains" name="contains" type="search" wide />
         <Input label="Label selector" name="selector" placeholder="app=shop" />

@@ -1,0 +1,74 @@
+import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
+import { IncidentLink } from "../components/incidents";
+import { CheckFailure, Notice } from "../components/states";
+import { api } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
+import { useLoad } from "../lib/load";
+import { count, sentence } from "../lib/text";
+
+/** Returns the warnings. A failure is one too, so that it does not leave the other logins unblocked. */
+async function block(login: string, incident: string): Promise<string[]> {
+  const [, tenant, issuer = "", subject = ""] = /^(?:tenants\/([^/:]+)\/)?([^:]+):(.+)$/s.exec(login) ?? [];
+  try {
+    return (await api.block({ tenant, issuer, subject, incident })).warnings ?? [];
+  } catch (error) {
+    return [`did not block ${login}: ${(error as Error).message}`];
+  }
+}
+
+/** Scans the incident that a block has opened, which stores its items and reveals a mistyped login. */
+export function IncidentOfBlock({ id }: { id: string }) {
+  const load = useLoad(id, (signal) => scanIncident(id, signal));
+  const items = load.data?.items.filter(isUnresolved);
+  return (
+    <div aria-busy={load.loading}>
+      <IncidentLink id={id} /> {items ? `has ${count(items.length, "unresolved item")}.` : "tracks what it took."}{" "}
+      {items?.some(isUnknownSubject) && <strong>No record names this login: check its spelling.</strong>}
+      <CheckFailure title="The incident could not be scanned" load={load} />
+    </div>
+  );
+}
+
+export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
+  const { may } = useCaller();
+  const [chosen, setChosen] = useState<string[]>();
+  const [warnings, setWarnings] = useState<string[]>([]);
+  const logins = scan.items
+    .filter(({ kind, state }) => kind === "login" && state === "exposed")
+    .map(({ name }) => name);
+  const run = async () => {
+    const found: string[] = [];
+    for (const login of chosen ?? []) found.push(...(await block(login, scan.incident.id)));
+    setWarnings([...new Set(found)]);
+    reload();
+  };
+  return (
+    <>
+      {warnings.map((warning) => (
+        <Notice key={warning} tone="warning">
+          {sentence(warning)}
+        </Notice>
+      ))}
+      {logins.length > 0 && (
+        <Notice tone="bad" title="The subject can still log in">
+          A new value that it reads is exposed again, so its access must end first.{" "}
+          {may("issuer put") && (
+            <button type="button" class="danger" onClick={() => setChosen(logins)}>
+              {logins.length === 1 ? "Block its login" : `Block its ${logins.length} logins`}
+            </button>
+          )}
+        </Notice>
+      )}
+      {chosen && (
+        <ActionDialog title="Block the subject?" submit="Block" danger run={run} onClose={() => setChosen(undefined)}>
+          <p>This rejects these logins, and revokes all their tokens at once:</p>
+          {chosen.map((login) => (
+            <code key={login}>{login}</code>
+          ))}
+        </ActionDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
+import { Checkbox, Input } from "../components/forms";
+import { ItemState } from "../components/incidents";
+import { Notice } from "../components/states";
+import { Table } from "../components/tables";
+import { wrappable } from "../components/values";
+import { api } from "../lib/api";
+import type { Item, Scan } from "../lib/incidents";
+import type { Params } from "../lib/route";
+import { count, sentence } from "../lib/text";
+
+const MAX_ITEMS_PER_REQUEST = 1000;
+
+export function ResolveDialog(props: { scan: Scan; items: Item[]; reload(): void; onClose(): void }) {
+  const { scan, items } = props;
+  const [done, setDone] = useState(0);
+  const exposed = items.filter((item) => item.needsForce).length;
+  const resolve = async ({ reason = "", accept, keepId }: Params) => {
+    const isForced = (item: Item) => Boolean(item.kind === "svid" ? keepId : item.needsForce && accept);
+    let resolved = 0;
+    // Separate requests, so that an item that has become exposed meanwhile is refused, not accepted with the others.
+    for (const force of [false, true]) {
+      const ids = items.filter((item) => isForced(item) === force).map((item) => item.id);
+      while (ids.length > 0) {
+        const batch = ids.splice(0, MAX_ITEMS_PER_REQUEST);
+        await api.resolveItems({ id: scan.incident.id, items: batch, reason, seen: scan.scanned ?? "", force });
+        resolved += batch.length;
+        setDone(resolved);
+      }
+    }
+  };
+  return (
+    <ActionDialog
+      title={`Resolve ${count(items.length, "item")}?`}
+      submit={exposed > 0 ? "Accept the risk" : "Resolve"}
+      danger={exposed > 0}
+      run={(values) => resolve(values).finally(props.reload)}
+      onClose={props.onClose}
+    >
+      <Table
+        rows={items}
+        empty=""
+        columns={{
+          Item: ({ id }) => id,
+          State: (item) => <ItemState item={item} />,
+          Name: ({ name }) => <code>{wrappable(name)}</code>,
+          Detail: ({ detail }) => <div class="prose">{sentence(detail)}</div>,
+        }}
+      />
+      <p>
+        {items.some((item) => item.state === "replaced") &&
+          "You confirm that the replaced values are revoked at their providers. "}
+        Your identity and reason are recorded in the log, and appear in the report.
+      </p>
+      <Input label="Reason" name="reason" placeholder="what you have checked" required />
+      {items.some((item) => item.kind === "svid") && (
+        <Checkbox label="The SPIFFE ID stays in use: accept its further requests as a risk" name="keepId" />
+      )}
+      {exposed > 0 && (
+        <>
+          <Notice tone="bad" title={`${count(exposed, "item is", "items are")} still exposed`}>
+            The report will show an accepted risk, and the incident stops following it.
+          </Notice>
+          <Checkbox label="I accept that the subject can still use what is exposed" name="accept" required />
+        </>
+      )}
+      {done > 0 && done < items.length && <Notice tone="info">Resolved {count(done, "item")} so far.</Notice>}
+    </ActionDialog>
+  );
+}

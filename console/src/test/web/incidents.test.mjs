@@ -1,0 +1,275 @@
+// An incident from its opening to its report: a superuser through `spike ui`, and a tenant's auditor at Nexus.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import {
+  awaitRow,
+  awaitTile,
+  button,
+  call,
+  confirm,
+  inspect,
+  launchBrowser,
+  link,
+  openTab,
+  panel,
+  put,
+  settled,
+  spike,
+  startProxy,
+  variable,
+  visit,
+} from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const MARKUP = `<img src=x onerror=alert(1)>"'&amp;é`;
+const DB = "tenants/shop/db";
+const COPY = "tenants/shop/web/env";
+const STRIPE = "tenants/shop/stripe";
+const HOSTILE_PATH = `tenants/shop/${MARKUP}#?%41`;
+const ISSUER = { tenant: "shop", name: "sso" };
+const CHECKLIST = "incidents?id=shop/1";
+
+/** @type {import("playwright-core").Browser} */
+let browser;
+/** @type {Awaited<ReturnType<typeof startProxy>>} */
+let proxy;
+/** @type {Awaited<ReturnType<typeof openTab>>} */
+let admin;
+
+const keys = await crypto.subtle.generateKey({ name: "ECDSA", namedCurve: "P-256" }, true, ["sign"]);
+
+/** Returns a token. @param {string} sub */
+async function logIn(sub, role = "default") {
+  const iat = Math.floor(Date.now() / 1000);
+  const signed = [
+    { alg: "ES256", kid: "1" },
+    { iss: "https://shop.example.org", aud: "spike", sub, iat, exp: iat + 600 },
+  ]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+    .join(".");
+  const signature = await crypto.subtle.sign({ name: "ECDSA", hash: "SHA-256" }, keys.privateKey, Buffer.from(signed));
+  const jwt = `${signed}.${Buffer.from(signature).toString("base64url")}`;
+  return String(JSON.parse(await call("acl/login", { tenant: "shop", issuer: "sso", role, jwt })).token);
+}
+
+/** @param {string} path */
+async function openSecret(path) {
+  await visit(admin.page, `secret?${new URLSearchParams({ path })}`);
+  await admin.page.getByRole("heading", { name: path }).waitFor();
+  await panel(admin.page, "Who read it").waitFor();
+  await settled(admin.page);
+}
+
+/** @param {Page} page @param {string} subject @param {string} reason */
+async function fillOpening(page, subject, reason) {
+  await link(page, "Incidents").click();
+  await page.getByRole("heading", { name: "Incidents", exact: true }).waitFor();
+  await button(page, "Open an incident").click();
+  await page.getByLabel("leaked path").fill(subject);
+  await page.getByLabel("Reason").fill(reason);
+  await page.getByLabel("Only this tenant").fill("shop");
+}
+
+before(async () => {
+  await put(DB, '{"password":"k3Jx9QmZ2pLw0"}');
+  await put(COPY, '{"DATABASE_URL":"postgres://shop:p7Vd4RtY8nBq1@db/shop"}');
+  await put(STRIPE, '{"key":"sk_9fHs2LxP5wTe"}');
+  await put(HOSTILE_PATH, '{"password":"z6Gc1MaU7yKr3","port":"6543"}');
+  const roles = [
+    { name: "default", spiffeId: "/tenant/shop/people/{sub|escape}" },
+    { name: "auditor", spiffeId: "/spike/pilot/scope/tenants/shop/role/auditor", boundClaims: { sub: ["ida"] } },
+  ];
+  const jwks = JSON.stringify({ keys: [{ ...(await crypto.subtle.exportKey("jwk", keys.publicKey)), kid: "1" }] });
+  await call("acl/issuers", {
+    issuer: { ...ISSUER, issuer: "https://shop.example.org", audiences: ["spike"], keys: jwks, roles },
+  });
+  const people = {
+    spiffeidPattern: "^spiffe://spike\\.ist/tenant/shop/.*$",
+    pathPattern: "^tenants/shop/(db|stripe)$",
+  };
+  await call("acl/policy", { name: "developers", permissions: ["read"], ...people });
+  const [ann, bob] = [await logIn("ann@example.org"), await logIn("bob@example.org")];
+  await call("secrets/json/read", { path: DB }, bob);
+  await put(DB, '{"password":"p7Vd4RtY8nBq1","port":"6543"}');
+  for (const token of [ann, bob]) for (const path of [DB, STRIPE]) await call("secrets/json/read", { path }, token);
+  await call("audit/incidents?action=preview", { subject: DB }); // Commits the pending audit records.
+  [browser, proxy] = await Promise.all([launchBrowser(), startProxy()]);
+  admin = await openTab(browser, proxy.link, "light");
+  await panel(admin.page, "Nodes").waitFor();
+});
+
+after(async () => {
+  proxy?.stop();
+  await browser?.close();
+  assert.deepEqual(admin.problems, []);
+});
+
+test("readers who still have access expose neither a secret nor its copy", async () => {
+  const { page } = admin;
+  for (const path of [COPY, DB]) {
+    await openSecret(path);
+    assert.equal(await panel(page, "Who read it").locator("tbody tr").count(), 2);
+    assert.equal(await page.locator("main .bad").count(), 0);
+  }
+  await awaitRow(page, /bob@example.org Read v2, v1 2 .* policy developers version 1 Yes/);
+});
+
+test("an incident about an address appears on the start page and in the exposure reports", async () => {
+  const { page } = admin;
+  await fillOpening(page, "ann@example.org", "left the company");
+  await inspect(page, "incident-open");
+  await button(page, "Open").click();
+  await awaitRow(page, /exposed copy .* spike secret patch tenants\/shop\/web\/env/);
+  await inspect(page, "incident");
+  assert.equal(await button(page, "Close incident").count(), 0);
+  await link(page, "Cluster").click();
+  await link(panel(page, "Open incidents"), "Incident shop/1").waitFor();
+  await inspect(page, "cluster-incidents");
+
+  await visit(page, "incident?actor=ann@example.org");
+  await awaitTile(page, "Left to rotate", "3");
+  await page.getByText("1 incident is open").waitFor();
+  await page.getByText("At least 1 other secret shares only ordinary settings").waitFor();
+  await page.getByLabel("All keys").check();
+  await button(page, "Investigate").click();
+  await awaitTile(page, "Left to rotate", "4");
+  await link(page, "Exposure").click();
+  await link(panel(page, "Rotation debt"), COPY).waitFor();
+  await panel(page, "Exposed access and keys").getByText("login tenants/shop/sso:ann@example.org").waitFor();
+  await inspect(page, "exposure-incidents");
+});
+
+test("an auditor sees neither changes nor a match inside a text", async () => {
+  const { page, problems } = await openTab(browser, `${variable("VAULT_ADDR")}/ui/`, "dark");
+  await page.evaluate((token) => sessionStorage.setItem("spike.token", token), await logIn("ida", "auditor"));
+  await page.reload();
+  await link(panel(page, "Open incidents"), "Incident shop/1").click();
+  await page.getByText("was not made for you").first().waitFor();
+  await inspect(page, "auditor-checklist");
+  assert.deepEqual(await page.locator("main :is(button, input)").allTextContents(), ["Scan again", "Download report"]);
+  assert.equal(await link(page, COPY).count(), 0);
+  assert.deepEqual(problems, []);
+});
+
+test("an exposed secret and its copy have a banner, and only the subject is red", async () => {
+  const { page } = admin;
+  const checkBanners = async () => {
+    for (const path of [COPY, DB]) {
+      await openSecret(path);
+      await link(page.getByRole("alert"), "Incident shop/1").waitFor();
+      assert.match(await page.locator("tr:has(.bad)").innerText(), /ann@example.org/);
+    }
+  };
+  await checkBanners();
+  await visit(page, CHECKLIST);
+  await button(page, "Rotate exposed secrets").click();
+  await page.getByText("Resolve these first: login").waitFor();
+  await page.getByText("This rotates 0 of 3 exposed secrets").waitFor();
+  await button(page, "Cancel").click();
+  await confirm(page, "Block its login", "Block");
+  await awaitRow(page, "Evidence: the login is blocked");
+  await assert.rejects(logIn("ann@example.org"), /blocked/);
+  await checkBanners();
+  await inspect(page, "secret-exposed");
+});
+
+test("items are resolved with a reason, and an exposed one only by accepting its risk", async () => {
+  const { page } = admin;
+  await put(DB, '{"password":"new-4Tq8Xv2Lm"}');
+  await put(COPY, '{"DATABASE_URL":"none"}');
+  await visit(page, CHECKLIST);
+  await page.getByLabel("Select items").selectOption("All replaced");
+  await page.getByLabel(`Select secret ${STRIPE}`).check();
+  await button(page, "Resolve 3 selected").click();
+  await page.getByLabel("Reason").fill(MARKUP);
+  await button(page, "Accept the risk").click();
+  await page.locator("[name=accept]:invalid:focus").check();
+  await inspect(page, "incident-resolve");
+
+  // The acceptance must not extend to an item that the dialog shows as replaced.
+  await put(DB, '{"password":"p7Vd4RtY8nBq1"}');
+  await button(page, "Accept the risk").click();
+  await page.getByText(/Item \w+ is still exposed/).waitFor();
+  await awaitTile(page, "Exposed", "2");
+  await button(page, "Cancel").click();
+  await put(DB, '{"password":"new-4Tq8Xv2Lm"}');
+  await button(page, "Scan again").click();
+  await awaitTile(page, "Exposed", "1");
+  await page.getByLabel("Select items").selectOption("All replaced");
+  await page.getByLabel("Select gap outside_tenant").check();
+  await page.getByRole("button", { name: /^Resolve \d selected/ }).click();
+  await page.getByLabel("Reason").fill(MARKUP);
+  await button(page, "Resolve").click();
+  await awaitRow(page, `Confirmed: ${MARKUP} spiffe://spike.ist/spike/pilot/role/superuser`);
+
+  await button(page, `Resolve secret ${STRIPE}`).click();
+  await page.getByLabel("Reason").fill("a test key");
+  await page.getByLabel("I accept").check();
+  await button(page, "Accept the risk").click();
+  await awaitRow(page, /^accepted risk .* a test key/);
+});
+
+test("a closed incident's report is saved unchanged, and verifies", async () => {
+  const { page } = admin;
+  await confirm(page, "Close incident", "Close");
+  await panel(page, "Summary").getByText("closed", { exact: true }).waitFor();
+  const [download, response] = await Promise.all([
+    page.waitForEvent("download"),
+    page.waitForResponse(async (each) => each.url().endsWith("action=report") && !(await each.json()).next),
+    button(page, "Download report").click(),
+  ]);
+  assert.equal(download.suggestedFilename(), "incident-shop-1.html");
+  assert.deepEqual(readFileSync(await download.path()), Buffer.from((await response.json()).html));
+  assert.match(spike("audit", "verify", await download.path(), "--log-key", spike("audit", "key").trim()), /closed/);
+  await inspect(page, "incident-closed");
+});
+
+test("a leaked path stays text, and deleting it resolves nothing", async () => {
+  const { page } = admin;
+  await fillOpening(page, HOSTILE_PATH, MARKUP);
+  await page.getByLabel("Since").fill("2020-01-02T03:04:05");
+  await button(page, "Open").click();
+  await panel(page, "Summary").getByText("2020-01-02 03:04:05").waitFor();
+  await page.setViewportSize({ width: 375, height: 700 });
+  await inspect(page, "incident-hostile");
+  await page.setViewportSize({ width: 1360, height: 860 });
+  await link(page, HOSTILE_PATH).click();
+  await page.getByText("This secret is exposed").waitFor();
+  await button(page, "Delete").click();
+  await page.getByRole("dialog").getByText(`about ${HOSTILE_PATH}: leaked in version 1`).waitFor();
+  await inspect(page, "secret-exposed-delete");
+  await button(page, "Delete secret").click();
+  await page.getByText("A leaked value of this secret may still work").waitFor();
+  await link(page, "Incidents").click();
+  await panel(page, "Open incidents").getByText(MARKUP, { exact: true }).waitFor();
+  await link(panel(page, "Closed incidents"), "Incident shop/1").waitFor();
+  await inspect(page, "incidents");
+});
+
+test("a mistyped subject is a gap, shown once the scan has finished", async () => {
+  const { page } = admin;
+  // Real scans are too short here to need a second request.
+  const next = "0123456789abcdef";
+  await page.route(/incidents\?action=get/, (route) =>
+    route.request().postDataJSON().after === next ? route.fallback() : route.fulfill({ json: { items: [], next } }),
+  );
+  await fillOpening(page, "sso:nobody", "");
+  await button(page, "Open").click();
+  await page.getByText("No record names the subject: check its spelling").waitFor();
+});
+
+test("a block says so if no incident was stored", async () => {
+  const { page } = admin;
+  // The block succeeds, but cannot be added to an incident that does not exist.
+  await page.route(/issuers\?action=block/, (route) =>
+    route.fallback({ postData: { ...route.request().postDataJSON(), incident: "999" } }),
+  );
+  await visit(page, "issuers?tenant=shop");
+  await button(page, "Block a login").click();
+  await page.getByLabel("Value of the 'sub' claim").fill("bob@example.org");
+  await button(page, "Block").click();
+  await page.getByText("No incident was stored").waitFor();
+  await button(page, "Unblock bob@example.org").waitFor();
+});
