@@ -56,7 +56,8 @@ record Responder(AuditCaller caller) {
 
   /** Each stored item about a secret as "INCIDENT STATE KIND". */
   List<String> itemsAbout(String path) throws Exception {
-    return await(IncidentEndpoints.LIST_INCIDENTS, "'path':'" + path + "'", ListIncidentsResponse::next).items().stream()
+    return await(IncidentEndpoints.LIST_INCIDENTS, "'path':'" + path + "'", ListIncidentsResponse::next).items()
+        .stream()
         .map(each -> each.incident() + " " + each.item().state().wire() + " " + each.item().kind()).toList();
   }
 

@@ -204,12 +204,12 @@ public final class Incidents {
     Integer scope = tenant == 0 ? null : tenant;
     String job = ScanJobs.idOf(request.after());
     return new Result<>(jobs.poll(call.principal(), job, new ListIncidentsRequest("", request.path()), false,
- ListIncidentsResponse.class,
+        ListIncidentsResponse.class,
         () -> !request.path().isEmpty()
- ? new SecretItemSearch(services).find(call.principal(), scope, request.path())
- : new ListIncidentsResponse(scanner.viewAll(scope, _ -> true, call.principal(), IncidentScan.Depth.STATE,
-            scans -> scans.map(IncidentScan.Result::summary).toList()),
-            scope == null ? new AuditCoverage(store).sealedTenants() : List.of(), "", null))
+            ? new SecretItemSearch(services).find(call.principal(), scope, request.path())
+            : new ListIncidentsResponse(scanner.viewAll(scope, _ -> true, call.principal(), IncidentScan.Depth.STATE,
+                scans -> scans.map(IncidentScan.Result::summary).toList()),
+                scope == null ? new AuditCoverage(store).sealedTenants() : List.of(), "", null))
         .orElseGet(() -> new ListIncidentsResponse(List.of(), List.of(), job, null)), store.state().position());
   }
 
