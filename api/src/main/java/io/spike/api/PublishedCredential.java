@@ -46,7 +46,7 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
   /** @param server where it was tried, as in {@link #acceptedBy} */
   public PublishedCredential withState(State next, String server) {
     return new PublishedCredential(user, firstVersion, lastVersion, next, merged, generatedAt,
- next == State.WORKING && acceptedBy.isEmpty() ? server : acceptedBy);
+        next == State.WORKING && acceptedBy.isEmpty() ? server : acceptedBy);
   }
 
   /** Such as "versions 3-5 (shop_a)". */

@@ -36,8 +36,9 @@ public record RotationObservation(LoginResult login, long intervalSeconds, long 
       return "intervalSeconds must be 1 to " + MAX_INTERVAL.toSeconds();
     if (Stream.of(credentials, derivedVersions, warnings).anyMatch(list -> list.size() > MAX_ITEMS))
       return "each list of an observation has at most " + MAX_ITEMS + " items";
-    return credentials.stream().anyMatch(each -> Math.max(each.user().length(), each.acceptedBy().length()) > MAX_USER_LENGTH)
-        ? "a user or server has at most " + MAX_USER_LENGTH + " characters"
-        : null;
+    return credentials.stream()
+        .anyMatch(each -> Math.max(each.user().length(), each.acceptedBy().length()) > MAX_USER_LENGTH)
+            ? "a user or server has at most " + MAX_USER_LENGTH + " characters"
+            : null;
   }
 }

@@ -148,7 +148,7 @@ class ExposedValuesIT {
   @Test
   void marksCountUnlessDisregarded() throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "scan-marks");
-    long entry = put(tenant, "db", "{'password':'" + password + "','salt':'k3Jx9QmZ2pLw'}");
+    long entry = put(tenant, "db", "{'password':'" + password + "','salt':'k3Jx9QmZ2pLw7RtB'}");
     assertThat(tenant.mark(tenant.pilot(), "db", "salt", false)).isEqualTo(200);
     assertThat(scanAsPilot(tenant).sensitiveKeys(entry)).contains(Set.of("password"));
     assertThat(scan(tenant, TestCluster.SUPERUSER, tenant.path("db")::equals).sensitiveKeys(entry))
@@ -162,7 +162,7 @@ class ExposedValuesIT {
 
     List<String> credentials = new ArrayList<>();
     scanAsPilot(tenant).forEachCredential(entry, credentials::add);
-    assertThat(credentials).contains(password, "k3Jx9QmZ2pLw");
+    assertThat(credentials).contains(password, "k3Jx9QmZ2pLw7RtB");
   }
 
   @Test

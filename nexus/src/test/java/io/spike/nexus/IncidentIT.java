@@ -11,6 +11,7 @@ import io.spike.api.Incident;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
+import io.spike.api.SecretUse;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
@@ -357,5 +358,30 @@ class IncidentIT {
         "spike secret rotation get " + t.path("db"),
         "spike secret rotation set %1$s --derive '%1$s#url=TEMPLATE'".formatted(t.path("db")),
         "spike secret rotate " + t.path("db") + " --revoke");
+  }
+
+  @Test
+  void changedLifetimeIsNoReasonToDeleteRole() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "inc-tuned");
+    t.vault(t.logIn("pilot", "sam"), "POST auth/approle/role/web", "{'token_ttl':600}");
+
+    IncidentItem role = t.responder.item(t.block("sam"), "role", t.login("approle/web"));
+
+    assertThat(role.state()).isEqualTo(EXPOSED);
+    assertThat(role.commands()).contains("spike auth issuer get approle --tenant inc-tuned")
+        .noneMatch(command -> command.contains("delete"));
+  }
+
+  @Test
+  void addressCountsEachReadOnce() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "inc-count");
+    t.put("shared/key");
+    t.read(t.logIn("default", "ann"), "shared/key");
+    String id = t.responder.open("ann");
+    t.responder.get(id);
+
+    assertThat(t.responder.item(id, "secret", t.path("shared/key")).count()).isOne();
+    assertThat(t.responder.uses("").getLast().uses()).as("she is not blocked").isNotEmpty()
+        .allMatch(SecretUse::allowed);
   }
 }

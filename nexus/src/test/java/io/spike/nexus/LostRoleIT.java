@@ -217,7 +217,7 @@ class LostRoleIT {
 
     assertThat(sso.tryLogIn("admin", sso.jwt("sam", 4)).status()).isEqualTo(401);
     assertThat(isValid(admin)).as("that JWT was older").isTrue();
-    for (String person : List.of("sam", "sam", "stranger")) {
+    for (String person : List.of("sam", "sam", "outsider")) {
       assertThat(sso.tryLogIn("admin", sso.jwt(person, 10, "dev")).status()).isEqualTo(401);
     }
 

@@ -17,8 +17,10 @@ import java.util.UUID;
  *
  * @param others the targets at other addresses that use the same secret
  */
-record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List<String> users, RotationRule rule) implements Accounts {
-  static DatabaseAccounts of(TargetConfig.OfDatabase config, Rotation rotation, Collection<TargetConfig> all) throws RotationException {
+record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List<String> users,
+    RotationRule rule) implements Accounts {
+  static DatabaseAccounts of(TargetConfig.OfDatabase config, Rotation rotation, Collection<TargetConfig> all)
+      throws RotationException {
     if (rotation.rule().keys().size() != 1) {
       throw new RotationException("a database takes exactly one key, its password; change the rule's --key");
     }

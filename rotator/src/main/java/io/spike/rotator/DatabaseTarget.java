@@ -155,7 +155,9 @@ final class DatabaseTarget implements Target {
           credentials.mark(each, State.WORKING);
           warnings.add("an old password of " + user
               + " still logs in; check the server's authentication method, and any connection pooler"
-              + (accounts.others().isEmpty() ? "" : ", and change it by hand at the other targets that use this secret"));
+              + (accounts.others().isEmpty()
+                  ? ""
+                  : ", and change it by hand at the other targets that use this secret"));
         }
         case UNREACHABLE ->
           warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
@@ -170,8 +172,9 @@ final class DatabaseTarget implements Target {
     if (credential.acceptedBy().isEmpty() || credential.acceptedBy().equals(accounts.server())) {
       return State.REVOKED;
     }
-    warnings.add(credential.label() + " logged in before the target's address changed; if the earlier server still runs,"
-        + " revoke it there by hand");
+    warnings
+        .add(credential.label() + " logged in before the target's address changed; if the earlier server still runs,"
+            + " revoke it there by hand");
     return State.REVOKED_UNVERIFIED;
   }
 

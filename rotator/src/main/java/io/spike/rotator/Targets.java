@@ -39,7 +39,8 @@ final class Targets {
       case TargetConfig.OfProgram program ->
         new ProgramTarget(new Program(program, rotation.path(), admin), rotation, revokeDelay);
       case TargetConfig.OfDatabase database ->
-        new DatabaseTarget(DatabaseAccounts.of(database, rotation, load().values()), rotation, candidates(config, rotation, admin));
+        new DatabaseTarget(DatabaseAccounts.of(database, rotation, load().values()), rotation,
+            candidates(config, rotation, admin));
     };
   }
 

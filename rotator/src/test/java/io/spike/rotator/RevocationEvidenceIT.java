@@ -70,7 +70,8 @@ class RevocationEvidenceIT extends DatabaseFixture {
     spike.put("tenants/reused/report", reuse.byKey());
     spike.put("tenants/reused/app", Map.of("token", Values.randomText(24)));
     spike.admin.rotations().set(new SetRotationRequest(path, new RotationRule("reused", List.of("password"), "username",
-        32, 0, 3600, null, List.of(new DerivedKey("app", "url", "postgres://{{username|url}}:{{password|url}}@db/shop"))), false));
+        32, 0, 3600, null,
+        List.of(new DerivedKey("app", "url", "postgres://{{username|url}}:{{password|url}}@db/shop"))), false));
     String id = leak(path);
 
     spike.rotate(path, true);
@@ -126,6 +127,7 @@ class RevocationEvidenceIT extends DatabaseFixture {
     second.execute("alter user twice password 'another'");
     spike.rotate(path, true);
     assertThat(states(id)).containsExactly("resolved " + path);
+    assertThat(spike.incidentItems(id).getFirst().detail()).endsWith("revoked at target twice");
   }
 
   @Test

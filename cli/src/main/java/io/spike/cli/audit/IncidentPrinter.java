@@ -6,10 +6,11 @@ import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.cli.command.Console;
+import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
-import io.spike.cli.output.Fields;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,7 +70,8 @@ record IncidentPrinter(Console console, Format format) {
     Incident incident = scan.incident();
     List<String> commands = incident.isOpen() && incident.unresolved() == 0 && !incident.id().isEmpty()
         ? List.of("spike incident close " + incident.id())
-        : scan.items().stream().flatMap(item -> item.commands().stream()).distinct().toList();
+        : scan.items().stream().flatMap(item -> item.commands().stream()).distinct()
+            .sorted(Comparator.comparing(command -> command.contains(" --replaced "))).toList();
     if (!commands.isEmpty()) {
       console.out().println("Next steps:");
       commands.forEach(command -> console.out().println("  " + command));

@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
+import io.spike.api.Position;
 import io.spike.api.ResolveIncidentRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.command.ClusterVerb;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** The {@code spike incident resolve} command. */
 final class IncidentResolve extends ClusterVerb {
@@ -71,6 +73,7 @@ final class IncidentResolve extends ClusterVerb {
       IncidentCalls.Scan scan = calls.get(id);
       List<IncidentItem> items = select(scan, parsed, named).stream().filter(item -> item.state() != State.RESOLVED)
           .toList();
+      Position seen = scan.response().scanned();
       Optional<IncidentItem> exposed = items.stream().filter(IncidentItem::needsForce).findFirst();
       if (exposed.isPresent() && !parsed.has(FORCE))
         throw new CommandException(ExitCode.CONFLICT, "Nothing was resolved: " + exposed.get().kind() + " "
@@ -79,11 +82,11 @@ final class IncidentResolve extends ClusterVerb {
       if (items.isEmpty()) {
         console.notice("no unresolved item matches");
       } else if (confirm(parsed, console, items)) {
-        for (int i = 0; i < items.size(); i += ResolveIncidentRequest.MAX_ITEMS) {
-          client.call(IncidentEndpoints.RESOLVE_INCIDENT, new ResolveIncidentRequest(id,
-              items.stream().skip(i).limit(ResolveIncidentRequest.MAX_ITEMS).map(IncidentItem::id).toList(), reason,
-              scan.response().scanned(), parsed.has(FORCE)));
-        }
+        // The others must be refused if they have become exposed since the scan.
+        items.stream().collect(Collectors.partitioningBy(item -> parsed.has(FORCE) && item.state() == State.EXPOSED))
+            .forEach((isForced, part) -> part.stream().map(IncidentItem::id)
+                .gather(Gatherers.windowFixed(ResolveIncidentRequest.MAX_ITEMS)).forEach(ids -> client.call(
+                    IncidentEndpoints.RESOLVE_INCIDENT, new ResolveIncidentRequest(id, ids, reason, seen, isForced))));
         items.forEach(
             item -> console.out().println("resolved " + item.kind() + " " + EscapedIds.toReadable(item.name())));
         scan = calls.get(id);

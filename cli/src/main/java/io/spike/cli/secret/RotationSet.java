@@ -111,8 +111,9 @@ public final class RotationSet extends ClusterVerb {
           .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
       if (!others.isEmpty())
         console
-            .notice("these keys get no new secret value, so a leak stays in rotation-debt: " + String.join(", ", others)
-                + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
+            .notice(
+                "these keys get no new secret value, so a leak can stay in rotation-debt: " + String.join(", ", others)
+                    + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
       if (old != null && (old.requested() > old.completed() || !old.id().isEmpty()))
         console.notice("the open rotation now continues with this rule; see 'spike secret rotation get'");
       if (old == null)

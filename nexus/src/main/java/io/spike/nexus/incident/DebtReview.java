@@ -47,10 +47,13 @@ final class DebtReview {
       if (scan.summary().isOpen()) {
         review.openIncidents.add(scan.summary().id());
       }
+      boolean hasAccess = !scan.incident()
+          .items(Finding.Kind.LOGIN, Finding.Kind.SVID, Finding.Kind.SECRET_IDS, Finding.Kind.TOKENS).stream()
+          .allMatch(Item::isResolved);
       scan.items().forEach((id, item) -> {
         Finding finding = scan.incident().item(id).orElseThrow().finding;
         if (item.state() == State.EXPOSED) {
-          SecretUse row = row(scan.summary(), item, finding);
+          SecretUse row = row(scan.summary(), item, finding, hasAccess);
           review.rows.putIfAbsent(List.of(row.path(), row.actor()), row);
         } else if (item.state() == State.RESOLVED && item.isSecret() && names.hasKeys(finding.tenant())) {
           review.settle(scan.incident().id, item, finding, names, coversAllTenants);
@@ -75,14 +78,14 @@ final class DebtReview {
     }
   }
 
-  private static SecretUse row(Incident incident, IncidentItem item, Finding finding) {
+  private static SecretUse row(Incident incident, IncidentItem item, Finding finding, boolean hasAccess) {
     Instant opened = Objects.requireNonNull(incident.opened()).time();
     boolean isSecret = item.isSecret();
     return new SecretUse(isSecret ? item.name() : "incident:" + incident.id() + "/" + item.kind() + "/" + item.name(),
         item.actor().isEmpty() && !incident.subjectType().equals("path") ? incident.subject() : item.actor(),
         !finding.operations().equals(Set.of(Operation.SECRET_PUT.auditName())), false, item.version(), item.count(),
         Objects.requireNonNullElse(item.first(), opened), Objects.requireNonNullElse(item.last(), opened), "",
-        NO_POSITION, SecretUse.State.CURRENT, false,
+        NO_POSITION, SecretUse.State.CURRENT, hasAccess,
         item.keys().isEmpty() ? null : new SecretUse.Carried(item.version(), item.keys().size(), item.keys(), false),
         "",
         null, incident.id());

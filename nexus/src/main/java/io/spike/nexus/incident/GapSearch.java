@@ -89,7 +89,7 @@ final class GapSearch {
     String tenant = scan.incident().id.tenantName();
     if (!tenant.isEmpty() && !(scan.opening().type() == SubjectType.LOGIN && subject.startsWith("tenants/"))) {
       add(OUTSIDE_TENANT, tenant, "the subject may have acted outside this tenant, or created credentials there; have a"
-          + " superuser open an incident");
+          + " superuser open an incident for all tenants");
     }
   }
 

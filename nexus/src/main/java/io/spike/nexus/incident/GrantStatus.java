@@ -22,7 +22,7 @@ record GrantStatus(ScanContext scan) {
     Issuer newest = written.getLast();
     String name = qualifiedName(newest);
     Map<Issuer, List<String>> changes = written.stream().collect(Collectors.toMap(each -> each, each -> IssuerTrust
-        .changedFields(each, scan.issuers().at(scan.names().header(each.version()).previousSequence()))));
+        .changedFields(each, scan.issuers().previous(each))));
     String detail = "it chose this issuer's "
         + changes.values().stream().flatMap(List::stream).distinct().sorted().collect(Collectors.joining(", "));
     OptionalLong removal = firstEntryWithout(newest, _ -> true);
@@ -43,6 +43,11 @@ record GrantStatus(ScanContext scan) {
     String detail = "it wrote this role, which yields " + role.spiffeId();
     Optional<IssuerRole> current = scan.issuers().current(newest.tenant(), newest.name())
         .flatMap(issuer -> WrittenRole.named(role.name(), issuer));
+    // A role keeps its ID as long as it admits the same logins.
+    if (current.isPresent() && written(item).stream().allMatch(each -> keptId(role.name(), each))) {
+      return Status.exposed(name, "it changed this role's settings, but not whom it admits; review them, then confirm",
+          "spike auth issuer get " + newest.name() + tenantFlag(newest), scan.resolveCommand(item));
+    }
     OptionalLong removal = current.filter(each -> each.id() == role.id()).isPresent()
         ? OptionalLong.empty()
         : firstEntryWithout(newest, issuer -> WrittenRole.named(role.name(), issuer).isPresent());
@@ -53,6 +58,11 @@ record GrantStatus(ScanContext scan) {
         ? Status.resolved(name, detail, removed("the role was deleted, with its tokens", removal.getAsLong()))
         : Status.exposed(name, detail + advice(newest.isAppRole() ? "" : "what its logins did"),
             "spike auth role delete " + newest.name() + " " + role.name() + tenantFlag(newest));
+  }
+
+  private boolean keptId(String role, Issuer written) {
+    return scan.issuers().previous(written).flatMap(before -> WrittenRole.named(role, before)).map(IssuerRole::id)
+        .equals(WrittenRole.named(role, written).map(IssuerRole::id));
   }
 
   Status ofPolicy(Item item) {

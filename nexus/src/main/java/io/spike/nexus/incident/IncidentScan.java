@@ -133,7 +133,8 @@ final class IncidentScan {
           + " administrator's search found is not shown");
     }
     if (scan.incident().id.scope() != null) {
-      notes.add("this incident does not search other tenants for copies; one that a superuser opens does");
+      notes.add(
+          "this incident does not search other tenants for copies; one that a superuser opens for all tenants does");
     }
     int settings = scan.values().settingMatches();
     if (settings > 0) {

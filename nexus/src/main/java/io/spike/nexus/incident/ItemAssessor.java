@@ -127,7 +127,7 @@ final class ItemAssessor {
     long origin = finding.origins().size() == 1 ? finding.origins().first() : Finding.DIRECT;
     return new IncidentItem(Item.formatId(finding.id()), item.kind().label(), status.name(), state,
         // The advice after the first semicolon is outdated once it is resolved.
-        resolution == null ? status.detail() : status.detail().split(";", 2)[0], commands,
+        resolution == null ? status.detail() : status.detail().split("; ", 2)[0], commands,
         origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
         finding.actor(), finding.count(), instant(finding.first()), instant(finding.last()), status.version(),
         status.keys(), basis, resolution);

@@ -16,7 +16,7 @@ record ReusedSigningKeys(ScanContext scan) {
       if (item.evidence().isPresent() && item.decision().isEmpty() && names.hasKeys(item.finding.tenant())) {
         for (long entry : List.copyOf(item.finding.entries())) {
           Issuer written = scan.issuers().at(entry).orElseThrow();
-          IssuerTrust.changedKeySources(written, previous(written)).forEach(field -> names
+          IssuerTrust.changedKeySources(written, scan.issuers().previous(written)).forEach(field -> names
               .tenantsIn(scan.incident().id.scope()).stream().flatMap(tenant -> scan.issuers().list(tenant).stream())
               .forEach(current -> addIfReused(item, written, field, current)));
         }
@@ -25,7 +25,7 @@ record ReusedSigningKeys(ScanContext scan) {
   }
 
   private void addIfReused(Item item, Issuer written, String field, Issuer current) {
-    long since = Stream.iterate(Optional.of(current), each -> each.flatMap(this::previous))
+    long since = Stream.iterate(Optional.of(current), each -> each.flatMap(scan.issuers()::previous))
         .takeWhile(each -> each.filter(version -> IssuerTrust.isEqual(field, written, version)).isPresent())
         .mapToLong(each -> each.orElseThrow().version()).min().orElse(0);
     if (since > written.version()) {
@@ -33,9 +33,5 @@ record ReusedSigningKeys(ScanContext scan) {
       scan.incident().add(Item.newFinding(Finding.Kind.ISSUER, header).addEntry(since).addOrigin(item.finding.id())
           .addUses(header.logTime(), header.logTime(), 0, item.finding.actor()));
     }
-  }
-
-  private Optional<Issuer> previous(Issuer version) {
-    return scan.issuers().at(scan.names().header(version.version()).previousSequence());
   }
 }

@@ -28,7 +28,7 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
    * @param entry the report of the revocation; 0 if there is none
    * @param isDoubtful whether the subject wrote the rule's status, and no revocation has finished since
    */
-  record Revocation(long entry, Set<String> managedKeys, boolean isDoubtful) {
+  record Revocation(long entry, String target, Set<String> managedKeys, boolean isDoubtful) {
 
     /** @param keys empty if they are unknown */
     boolean covers(Optional<Set<String>> keys) {
@@ -43,7 +43,7 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
     String record = RecordKind.SECRET_METADATA.name(names.descriptor(written).path());
     StoredRotation previous = rotationAt(store.metadata().sequence(version.tenant(), record, written));
     String target = previous == null ? "" : previous.rule().target();
-    Revocation found = new Revocation(0, Set.of(), false);
+    Revocation found = new Revocation(0, "", Set.of(), false);
     for (long entry : store.metadata().entries(version.tenant(), record, written)) {
       StoredRotation rotation = rotationAt(entry);
       target = target.isEmpty() && rotation != null ? rotation.rule().target() : target;
@@ -51,9 +51,9 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
       if (found.entry == 0 && rotation != null && !target.isEmpty() && rotation.rule().target().equals(target)) {
         boolean endsRevocation = rotation.revokedAt() != (previous == null ? 0 : previous.revokedAt());
         if (isSuspect.test(names.descriptor(entry))) {
-          found = new Revocation(0, Set.of(), found.isDoubtful || changesCredentials(previous, rotation));
+          found = new Revocation(0, "", Set.of(), found.isDoubtful || changesCredentials(previous, rotation));
         } else if (endsRevocation || !found.isDoubtful) {
-          found = new Revocation(isRevoked(rotation, version.version(), found.isDoubtful) ? entry : 0,
+          found = new Revocation(isRevoked(rotation, version.version(), found.isDoubtful) ? entry : 0, target,
               managedKeys(rotation.rule()), false);
         }
       }

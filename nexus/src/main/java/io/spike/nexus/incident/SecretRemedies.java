@@ -30,20 +30,25 @@ record SecretRemedies(ScanContext scan) {
     if (rule.isPresent()) {
       return Stream.concat(takeoverCommands(path, path), rotationCommands(path).stream()).toList();
     }
-      Set<String> exposed = keys.isEmpty() ? keysOfCurrentVersion(path, secret) : Set.copyOf(keys);
-      return Stream.concat(
-          managed.entrySet().stream().filter(key -> exposed.isEmpty() || exposed.contains(key.getKey()))
-              .map(Map.Entry::getValue).filter(source -> !source.equals(path)).distinct()
-              .flatMap(source -> Stream.concat(takeoverCommands(source, path), rotationCommands(source).stream())),
-          patchCommand(path, exposed, managed.keySet()).stream()).toList();
-    }
+    Set<String> exposed = keys.isEmpty() ? keysOfCurrentVersion(path, secret) : Set.copyOf(keys);
+    return Stream.concat(
+        managed.entrySet().stream().filter(key -> exposed.isEmpty() || exposed.contains(key.getKey()))
+            .map(Map.Entry::getValue).filter(source -> !source.equals(path)).distinct()
+            .flatMap(source -> Stream.concat(takeoverCommands(source, path), rotationCommands(source).stream())),
+        patchCommand(path, exposed, managed.keySet()).stream()).toList();
+  }
 
   /** A derived key is written on its author's authority, so no rotation updates one that the subject added. */
   private Stream<String> takeoverCommands(String source, String path) {
     return derivedKeys(source, path)
-        .filter(each -> scan.incident().item((each.login().isEmpty() ? Item.newFinding(Kind.SVID, each.author()) : Item.newFinding(Kind.LOGIN, each.login())).id()).isPresent())
+        .filter(each -> scan.incident()
+            .item((each.login().isEmpty()
+                ? Item.newFinding(Kind.SVID, each.author())
+                : Item.newFinding(Kind.LOGIN, each.login())).id())
+            .isPresent())
         .flatMap(each -> Stream.of("spike secret rotation get " + ShellWord.of(source),
-            "spike secret rotation set " + ShellWord.of(source) + " --derive " + ShellWord.of(path + "#" + each.key().key() + "=TEMPLATE")));
+            "spike secret rotation set " + ShellWord.of(source) + " --derive "
+                + ShellWord.of(path + "#" + each.key().key() + "=TEMPLATE")));
   }
 
   private Set<String> keysOfCurrentVersion(String path, SecretState secret) {
@@ -79,7 +84,8 @@ record SecretRemedies(ScanContext scan) {
 
   Stream<StoredDerivedKey> derivedKeys(String source, String path) {
     return stateOf(source).metadata().rotation().stream().flatMap(rotation -> rotation.derivedKeys().stream())
-        .filter(each -> each.isActive() && path.equals(each.key().path().isEmpty() ? source : DerivedKey.tenantRoot(source) + each.key().path()));
+        .filter(each -> each.isActive()
+            && path.equals(each.key().path().isEmpty() ? source : DerivedKey.tenantRoot(source) + each.key().path()));
   }
 
   Optional<RotationRule> rule(String path) {

@@ -51,11 +51,15 @@ final class SecretStatus {
         .collect(Collectors.toCollection(TreeSet::new));
     revocations.forEach(each -> doubtful.removeAll(each.managedKeys()));
     Iterator<Long> entries = known.iterator();
-    if (doubtful.isEmpty() && revocations.stream().allMatch(each -> each.covers(scan.values().sensitiveKeys(entries.next())))) {
-      return Status.resolved(path, detail, revoked(revocations)).withVersion(newest, List.of());
+    if (doubtful.isEmpty()
+        && revocations.stream().allMatch(each -> each.covers(scan.values().sensitiveKeys(entries.next())))) {
+      return Status.resolved(path, detail + atTargets(revocations), revoked(revocations)).withVersion(newest,
+          List.of());
     }
     return changed(item, path, detail, found).withVersion(newest, List.of()).withAdvice(
-        doubtful.isEmpty() || !scan.values().mayRead(path) ? "" : "; check that these keys are no credentials: " + String.join(", ", doubtful));
+        doubtful.isEmpty() || !scan.values().mayRead(path)
+            ? ""
+            : "; check that these keys are no credentials: " + String.join(", ", doubtful));
   }
 
   /** The viewer may see one of its copies, or is an administrator, who must not close the incident without it. */
@@ -90,7 +94,7 @@ final class SecretStatus {
     }
     Iterator<Finding.Copy> revokedCopies = copies.iterator();
     if (own.stream().allMatch(each -> each.covers(copiedKeys(revokedCopies.next())))) {
-      return Status.resolved(path, detail, revoked(own)).withVersion(version, List.of());
+      return Status.resolved(path, detail + atTargets(own), revoked(own)).withVersion(version, List.of());
     }
     // A copy that a person made may be the same password of another user or server.
     List<Optional<Evidence>> ofSources = copies.stream().map(copy -> scan.incident()
@@ -149,7 +153,8 @@ final class SecretStatus {
         ? "; it is synced to Kubernetes, whose readers are unknown"
         : "";
     return Status.of(State.EXPOSED, path, detail + (keys.isEmpty() ? "" : "; exposed: " + String.join(", ", keys))
-        + (version == secret.currentVersionNumber() ? "" : "; its credential is not revoked") + synced, remedies.commandsFor(path, keys))
+        + (version == secret.currentVersionNumber() ? "" : "; its credential is not revoked") + synced,
+        remedies.commandsFor(path, keys))
         .withVersion(version, keys);
   }
 
@@ -164,9 +169,16 @@ final class SecretStatus {
         : "; now changed") + "; revoke the old value at its provider", List.of());
   }
 
+  /** Not part of the evidence, because that is stored and must name nothing inside a tenant. */
+  private static String atTargets(List<SecretEvidence.Revocation> revocations) {
+    return revocations.stream().map(SecretEvidence.Revocation::target).distinct()
+        .collect(Collectors.joining(" and ", ", now revoked at target ", ""));
+  }
+
   private Evidence revoked(List<SecretEvidence.Revocation> revocations) {
     long entry = revocations.stream().mapToLong(SecretEvidence.Revocation::entry).max().orElseThrow();
-    return new Evidence("the rotation controller verified that its target, which had accepted the old credential, refuses it",
+    return new Evidence(
+        "the rotation controller verified that its target, which had accepted the old credential, refuses it",
         names.timeOf(entry), 0, entry);
   }
 

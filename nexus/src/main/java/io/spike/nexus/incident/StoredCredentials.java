@@ -49,9 +49,9 @@ final class StoredCredentials {
     long knownFrom = source.finding.first() == 0 ? names.timeOf(version) : source.finding.first();
     List<IssuerHistory.FoundSecretId> secretIds = new ArrayList<>();
     scan.values().forEachCredential(version, text -> {
-        scan.services().tokens().parse(text).filter(token -> token.maxExpiresAt() > knownFrom)
-            .ifPresent(token -> addToken(token, source, knownFrom));
-        findSecretId(text).ifPresent(secretIds::add);
+      scan.services().tokens().parse(text).filter(token -> token.maxExpiresAt() > knownFrom)
+          .ifPresent(token -> addToken(token, source, knownFrom));
+      findSecretId(text).ifPresent(secretIds::add);
     });
     secretIds.stream().filter(found -> found.validUntil() > knownFrom - ScanContext.CLOCK_SKEW_NANOS)
         .forEach(found -> scan.incident().add(new SecretIdRole(found.issuer(), found.role())

@@ -7,6 +7,7 @@ import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Opening;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.projection.DecryptedDescriptor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,11 +25,11 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
   /** The subject under all its names. */
   List<Trail.Who> subject() {
     Opening opening = incident.opening;
-    Stream<Trail.Who> logins = incident.items(Kind.LOGIN).stream().map(item -> new Trail.Login(item.finding.name()));
+    Stream<Trail.Login> logins = incident.items(Kind.LOGIN).stream().map(item -> new Trail.Login(item.finding.name()));
     return switch (opening.type()) {
-      case LOGIN -> Stream.concat(Stream.of(new Trail.Login(opening.name())), logins).distinct().toList();
-      case ADDRESS -> Stream
-          .concat(Stream.of(new Trail.AnyIssuer(opening.name().toLowerCase(Locale.ROOT))), logins).toList();
+      case LOGIN -> Stream.<Trail.Who>concat(Stream.of(new Trail.Login(opening.name())), logins).distinct().toList();
+      case ADDRESS -> Stream.<Trail.Who>concat(Stream.of(new Trail.AnyIssuer(opening.name().toLowerCase(Locale.ROOT))),
+          logins.filter(each -> !IndexedRecord.subjectOf(each.login()).equalsIgnoreCase(opening.name()))).toList();
       case SPIFFE_ID -> List.of(new Trail.Identity(opening.name()));
       case PATH -> List.of();
     };
@@ -66,7 +67,7 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
     return incident.opening.until() == 0 ? end : Math.min(end, incident.opening.until());
   }
 
-  /** When the subject lost its access for good, or a person accepted that it keeps it. */
+  /** When the subject permanently lost its access, or a person accepted that it keeps it. */
   static long accessEnd(StoredIncident incident) {
     List<Item> access = incident.items(Kind.LOGIN, Kind.SVID);
     return !dependsOnConfirmedSvid(incident) && access.stream().allMatch(Item::isResolved)

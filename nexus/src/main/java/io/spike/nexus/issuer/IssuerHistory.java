@@ -62,6 +62,10 @@ public final class IssuerHistory {
         : Optional.empty();
   }
 
+  public Optional<Issuer> previous(Issuer version) {
+    return at(store.log().requireEntry(version.version()).header().previousSequence());
+  }
+
   /** Empty also if its tenant has no keys. */
   public Optional<Issuer> current(String tenant, String name) {
     return registry.findReadable(tenant, name, GroupDirectory.LATEST).map(TrustedIssuer::definition);

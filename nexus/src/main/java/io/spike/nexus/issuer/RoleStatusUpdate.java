@@ -99,7 +99,7 @@ final class RoleStatusUpdate {
     return status == null ? TokenCutoff.NONE : status.cutoff();
   }
 
-  /** Ends only roles that the account is known to hold, so that a stranger's rejected JWT writes nothing. */
+  /** Ends only roles that the account is known to hold, so that an outsider's rejected JWT writes nothing. */
   void applyLosses() {
     login.roles().hasGroupsByRole().forEach((role, hasGroups) -> {
       RoleStatus known = known(role);
@@ -138,7 +138,8 @@ final class RoleStatusUpdate {
       return known;
     }
     // A machine may have a new subject for each login, so its gains alone are not worth an entry.
-    if (known == null && hasGroups && !login.roles().isPerson() && !login.roles().hasGroupsByRole().containsValue(false)) {
+    if (known == null && hasGroups && !login.roles().isPerson()
+        && !login.roles().hasGroupsByRole().containsValue(false)) {
       return null;
     }
     Instant earlierLoss = known == null ? Instant.EPOCH : known.lostAt();

@@ -109,7 +109,7 @@ public final class TokenRevocations {
       }
       return all;
     }, EntryLifetime.PERMANENT).map(time -> new RevokeTokensResponse(time, others,
- accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null));
+        accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null));
   }
 
   private void prepare(Call call, String tenant, String reasonForOtherTenant) throws Exception {

@@ -93,7 +93,8 @@ public final class StoredRotation {
     for (PublishedCredential each : found.credentials()) {
       next.addCredentials(SecretTerms.Credential.newBuilder().setUser(each.user()).setFirstVersion(each.firstVersion())
           .setLastVersion(each.lastVersion()).setState(SecretTerms.Credential.State.valueOf(each.state().name()))
-          .setMerged(each.merged()).setAcceptedBy(each.acceptedBy()).setGenerated(nanos(Objects.requireNonNullElse(each.generatedAt(), Instant.EPOCH))));
+          .setMerged(each.merged()).setAcceptedBy(each.acceptedBy())
+          .setGenerated(nanos(Objects.requireNonNullElse(each.generatedAt(), Instant.EPOCH))));
     }
     return new StoredRotation(next);
   }

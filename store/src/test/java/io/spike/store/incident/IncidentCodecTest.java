@@ -20,11 +20,14 @@ class IncidentCodecTest {
     Finding finding = new Finding(1, Finding.Kind.COPY, 2, "n", 3).addEntry(4).addAccessor("a")
         .addCopy(new Finding.Copy(5, 6, true)).addOrigin(7).addOperation("o").addUses(8, 9, 10, "u");
 
-    assertStoredAs(new IncidentChange.Opening(IncidentChange.SubjectType.PATH, "n", 1, 2, 3, 4), "0a0d080312016e1801200228033004");
+    assertStoredAs(new IncidentChange.Opening(IncidentChange.SubjectType.PATH, "n", 1, 2, 3, 4),
+        "0a0d080312016e1801200228033004");
     assertStoredAs(new IncidentChange.Findings(List.of(finding), List.of(11L),
-        Map.of(12L, new IncidentChange.Evidence("e", 13, 14, 15))), "12560a36090100000000000000100c180222016e28033201043a016142060805100618014a0807000000000000"
- + "0052016f58086009680a72017512080b000000000000001a12090c00000000000000120165180d200e280f");
-    assertStoredAs(new IncidentChange.Decision(List.of(1L), List.of(2L)), "1a140a08010000000000000012080200000000000000");
+        Map.of(12L, new IncidentChange.Evidence("e", 13, 14, 15))),
+        "12560a36090100000000000000100c180222016e28033201043a016142060805100618014a0807000000000000"
+            + "0052016f58086009680a72017512080b000000000000001a12090c00000000000000120165180d200e280f");
+    assertStoredAs(new IncidentChange.Decision(List.of(1L), List.of(2L)),
+        "1a140a08010000000000000012080200000000000000");
     assertStoredAs(new IncidentChange.Closing(), "2200");
   }
 }

@@ -48,7 +48,8 @@ final class ValueIndexCache {
     Set<Integer> tenants = tenant != null
         ? Set.of(tenant)
         : store.state().tenants().keySet().stream().filter(store.keys()::isTenantLoaded).collect(Collectors.toSet());
-    return slots.computeIfAbsent(Optional.ofNullable(tenant), scope -> new Slot(scope.isPresent())).get(tenants, isFirstPage);
+    return slots.computeIfAbsent(Optional.ofNullable(tenant), scope -> new Slot(scope.isPresent())).get(tenants,
+        isFirstPage);
   }
 
   /** Like {@link #get}, but waits until the index is built or the thread is interrupted. */
@@ -116,7 +117,8 @@ final class ValueIndexCache {
         return current;
       }
       CompletableFuture<ValueIndex> build = CompletableFuture
-          .supplyAsync(() -> isOfOneTenant ? buildForTenant(tenants) : new ValueIndex(store, splitter, tenants), Thread::startVirtualThread);
+          .supplyAsync(() -> isOfOneTenant ? buildForTenant(tenants) : new ValueIndex(store, splitter, tenants),
+              Thread::startVirtualThread);
       current = build;
       // The timer must not keep a discarded index in memory.
       WeakReference<CompletableFuture<ValueIndex>> expiring = new WeakReference<>(build);

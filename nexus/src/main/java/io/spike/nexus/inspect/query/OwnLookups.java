@@ -16,7 +16,8 @@ final class OwnLookups {
   /** None of these reads a value or changes anything. */
   private static final Set<String> OPERATIONS = Stream.of(Operation.SECRET_NAMES, Operation.SECRET_METADATA,
       Operation.POLICY_LIST, Operation.POLICY_GET, Operation.POLICY_HISTORY, Operation.POLICY_EXPLAIN,
-      Operation.POLICY_LINT, Operation.ISSUER_LIST, Operation.TENANT_GET, Operation.TENANT_LIST, Operation.AUDIT_QUERY)
+      Operation.POLICY_LINT, Operation.ISSUER_LIST, Operation.TENANT_GET, Operation.TENANT_LIST, Operation.AUDIT_QUERY,
+      Operation.INCIDENT_READ)
       .map(Operation::auditName).collect(Collectors.toUnmodifiableSet());
 
   private OwnLookups() {}

@@ -2,6 +2,7 @@ package io.spike.nexus.inspect.value;
 
 import io.spike.store.crypto.Crypto;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class ValueScanner implements AutoCloseable {
   private static final int MAX_DECODED_FACTOR = 6;
   /** Shorter pieces of a password would equal those of others by chance. */
   private static final int MIN_PIECE = 8;
+  private static final String PASSWORD_OPTION = " -p";
   private static final ByteSet PADDING = ByteSet.of("=");
   private static final ByteSet USER = Syntax.NAME.with("@+$\\");
 
@@ -37,6 +39,7 @@ final class ValueScanner implements AutoCloseable {
     Text text = new Text(value);
     texts.add(text);
     Finding found = scanValue(text, text.content, name, false);
+    List.copyOf(texts).forEach(this::addAttachedPasswords);
     boolean hasCredential = texts.stream().flatMap(each -> each.terms.stream())
         .anyMatch(term -> term.sensitivity().isSensitive() && !term.isComposite());
     if (hasCredential || bareLines.isEmpty() || name == NameKind.SETTING || name == NameKind.PUBLIC) {
@@ -45,6 +48,18 @@ final class ValueScanner implements AutoCloseable {
     // Something in it is presumably secret, and nothing else qualifies.
     bareLines.forEach(line -> line.text().addTerm(line.range(), Sensitivity.UNKNOWN));
     return found.sensitivity().max(Sensitivity.UNKNOWN);
+  }
+
+  /** In {@code mysql -pPASSWORD}, no separator precedes the password. */
+  private void addAttachedPasswords(Text text) {
+    Slice all = text.content;
+    for (int at = all.indexOf(PASSWORD_OPTION, all.from); at < all.to; at = all.indexOf(PASSWORD_OPTION, at + 1)) {
+      int start = at + PASSWORD_OPTION.length();
+      int end = all.find(ByteSet.WHITESPACE, start);
+      if (end - start >= MIN_PIECE) {
+        scanDecoded(Arrays.copyOfRange(all.bytes, start, end), NameKind.NONE);
+      }
+    }
   }
 
   /** The value itself comes first. */

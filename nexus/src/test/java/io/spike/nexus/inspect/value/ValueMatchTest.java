@@ -123,7 +123,8 @@ class ValueMatchTest {
   @ParameterizedTest
   @ValueSource(strings = {"p@ss:w/rd\n", " p@ss:w/rd", "cEBzczp3L3Jk", "cEBzczp3L3JkCg==", "p%40ss%3aw%2frd",
       "postgres://shop:p@ss:w/rd@db/shop?user=a@b", "shop:p@ss:w/rd@tcp(db)/shop", "db:5432:shop:shop:p@ss:w/rd",
-      "The password is p@ss:w/rd. Keep it.", "connect(\"shop\", \"p@ss:w/rd\")", "host=p@ss:w/rd"})
+      "The password is p@ss:w/rd. Keep it.", "connect(\"shop\", \"p@ss:w/rd\")", "host=p@ss:w/rd",
+      "mysql -ushop -pp@ss:w/rd shop", "PW=${PW:-p@ss:w/rd}"})
   void storedPasswordIsFoundWithoutName(String text) {
     assertThat(exposes(side("password", "p@ss:w/rd"), side("v", text))).isTrue();
     assertThat(exposes(side("v", text), side("password", "p@ss:w/rd"))).isTrue();
@@ -254,10 +255,9 @@ class ValueMatchTest {
 
   @Test
   void credentialsIncludeDecodedWords() {
-    List<String> found = new ArrayList<>();
-    String text = base64("LOG=info\nVAULT_TOKEN=s.k3Jx9QmZ2pLw7RtB\nURL=https://u:p%40ss@h\n");
-    found.addAll(CredentialCandidates.in("v", "v", text.getBytes(UTF_8)));
-    assertThat(found).contains(text, "s.k3Jx9QmZ2pLw7RtB", "p@ss").doesNotContain("info");
+    String text = base64("LOG=info\nVAULT_TOKEN=s.k3Jx9QmZ2pLw7RtB\nURL=https://u:long%40enough-to-count@h\n");
+    assertThat(CredentialCandidates.in("v", "v", text.getBytes(UTF_8)))
+        .contains(text, "s.k3Jx9QmZ2pLw7RtB", "long@enough-to-count").doesNotContain("info");
   }
 
   @Test
