@@ -8,10 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node is not shared, because an open incident appears in everyone's rotation debt. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
 class IncidentCommandsIT {
 
@@ -86,7 +90,9 @@ class IncidentCommandsIT {
     assertThat(exitCode("incident open tenants/dry/typo")).isEqualTo(ExitCode.NOT_FOUND);
   }
 
+  /** Last, because the erasure is a gap in every later incident. */
   @Test
+  @Order(Integer.MAX_VALUE)
   void acknowledgedErasureNoLongerMakesDebtIncomplete() {
     nexus.run("secret put tenants/gone/db password=gone-1", "tenant erase gone --confirm gone");
     assertThat(exitCode("audit rotation-debt")).isEqualTo(ExitCode.INCOMPLETE);

@@ -171,8 +171,7 @@ final class LifecycleCases {
       }, t -> t.block("evelyn@x").body().contains("eve@x"), Suspended.IN_EFFECT, "issuer", "account");
       case RecordKind.Incident _ -> new Expectation(
           t -> t.holderOf(CREATOR).ok(IncidentEndpoints.OPEN_INCIDENT.target(), "{'subject':'tenants/life/db'}"),
-          t -> t.pilot().post(IncidentEndpoints.GET_INCIDENT.target(), "{'id':'1'}").body()
-              .contains("\"name\":\"tenants/life/db\""),
+          LifecycleCases::hasIncident,
           Suspended.IN_EFFECT, "incident", "incidents");
       case RecordKind.AcknowledgedGaps _ -> new Expectation(t -> acknowledgeGap(t.holderOf(CREATOR)), t -> {
         // An acknowledgment that is already stored writes nothing.
@@ -195,6 +194,16 @@ final class LifecycleCases {
   private static int acknowledgeGap(AuditCaller caller) throws Exception {
     return caller.post(IncidentEndpoints.ACKNOWLEDGE_GAPS.target(),
         "{'ids':['records_missing:0123456789abcdef'],'reason':'checked'}").status();
+  }
+
+  /** The blocks of other cases open incidents too. */
+  private static boolean hasIncident(LifecycleTenant t) throws Exception {
+    for (int id = 1;; id++) {
+      RawHttps.Response found = t.pilot().post(IncidentEndpoints.GET_INCIDENT.target(), "{'id':'" + id + "'}");
+      if (found.status() != 200 || found.body().contains("\"subject\":\"tenants/life/db\"")) {
+        return found.body().contains("\"name\":\"tenants/life/db\"");
+      }
+    }
   }
 
   private static boolean hasDefaults(LifecycleTenant t) throws Exception {

@@ -117,9 +117,9 @@ class RotatorIT extends DatabaseRotationCases {
     String path = create("leak", "leak_a", "leak_b");
     String manual = "tenants/leak/manual";
     String leaver = "spiffe://spike.ist/workload/leaver";
-    spike.put(manual, Map.of("key", "manual-1", "region", "shared-region"));
+    spike.put(manual, Map.of("key", "manual-1", "token", "shared-token-1"));
     String bystander = create("bystander", "bystander");
-    spike.cli("secret", "patch", bystander, "region=shared-region").orFail();
+    spike.cli("secret", "patch", bystander, "token=shared-token-1").orFail();
     Values unexposed = spike.read(bystander);
     spike.cli("secret", "metadata", "put", path, "--non-secret-key", "username").orFail();
     spike.allow("leaver", leaver, "^tenants/leak/.*$", "read");

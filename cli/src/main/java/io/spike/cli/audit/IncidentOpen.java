@@ -7,10 +7,10 @@ import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
-import io.spike.cli.auth.LoginBlocking;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.LoginArgument;
 import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -103,7 +103,7 @@ final class IncidentOpen extends ClusterVerb {
   /** One refusal must not leave the other logins open. */
   private static boolean block(SpikeClient client, Console console, String login, String incident) {
     try {
-      BlockLoginRequest named = LoginBlocking.requestFor(login);
+      BlockLoginRequest named = LoginArgument.parse(login);
       client.call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
           .warnings()
           .forEach(warning -> console.notice("warning: " + warning));

@@ -7,20 +7,16 @@ import io.spike.cli.audit.AuditExposureReport;
 import io.spike.cli.audit.IncidentGet;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.LoginArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The commands {@code spike auth block} and {@code unblock}. */
-public final class LoginBlocking extends ClusterVerb {
-
-  private static final Pattern LOGIN = Pattern.compile("(?:tenants/([^/:]+)/)?([^:*]+):([^*]+)");
+final class LoginBlocking extends ClusterVerb {
 
   private final boolean isBlock;
 
@@ -42,18 +38,10 @@ public final class LoginBlocking extends ClusterVerb {
         : Command.named("unblock", "<login>", "Let a blocked login log in again. Its earlier tokens stay revoked.");
   }
 
-  public static BlockLoginRequest requestFor(String login) throws CommandException {
-    Matcher names = LOGIN.matcher(login);
-    if (!names.matches() || login.startsWith("spiffe://"))
-      throw CommandException
-          .usage("a login is ISSUER:SUBJECT, without wildcards; find it with 'spike audit query --group-by login'.");
-    return new BlockLoginRequest(Objects.requireNonNullElse(names.group(1), ""), names.group(2), names.group(3));
-  }
-
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String login = parsed.arguments(1, 1).getFirst();
-    BlockLoginRequest request = requestFor(login);
+    BlockLoginRequest request = LoginArgument.parse(login);
     return client -> {
       BlockLoginResponse response = client.call(isBlock ? AuthEndpoints.BLOCK : AuthEndpoints.UNBLOCK, request);
       console.out()

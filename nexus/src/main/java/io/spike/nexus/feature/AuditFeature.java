@@ -46,7 +46,10 @@ public final class AuditFeature {
   /** See {@link IncidentServices}. The caller closes the result. */
   public IncidentServices startIncidents(AccessRules rules, AuthFeature auth, Supplier<List<String>> flushJournals,
       IntPredicate hasRoom) {
-    return new IncidentServices(node, trail,
+    return new IncidentServices(
+        new IncidentServices.Node(node.id(), node.config().roles(), node.store(), node.reader(), node.writer(),
+            node.newMetadataReader(), node.clock()),
+        trail,
         new ExposureReports(trail, rules, node.newMetadataReader(), ValuesJson::forEachScalar), auth.history,
         auth.tokens(), rules.authorizer(), flushJournals, hasRoom);
   }

@@ -1,18 +1,22 @@
 package io.spike.nexus.incident;
 
 import io.spike.identity.Role;
+import io.spike.identity.Roles;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.feature.NodeContext;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.proof.LogProofs;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -30,14 +34,18 @@ public final class IncidentServices implements AutoCloseable {
   private final ScanJobs jobs = new ScanJobs();
   private final RunningTask expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, jobs::expire).start();
 
+  /** @param id its SPIFFE ID */
+  public record Node(String id, Roles roles, EventStore store, LogReader reader, LogWriter writer,
+      MetadataReader metadata, InstantSource clock) {}
+
   /**
    * @param flushJournals makes all nodes commit their pending audit records, and returns those that could not
    * @param hasRoom whether the node may add entries to a tenant
    */
-  public IncidentServices(NodeContext node, AuditTrail trail, ExposureReports exposure, IssuerHistory issuers,
+  public IncidentServices(Node node, AuditTrail trail, ExposureReports exposure, IssuerHistory issuers,
       Tokens tokens, Authorizer authorizer, Supplier<List<String>> flushJournals, IntPredicate hasRoom) {
     EventStore store = node.store();
-    ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.newMetadataReader(), issuers,
+    ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.metadata(), issuers,
         tokens, authorizer, node.clock());
     IncidentScanner scanner = new IncidentScanner(services,
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
@@ -47,7 +55,7 @@ public final class IncidentServices implements AutoCloseable {
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments);
     monitor = new IncidentMonitor(services, scanner, debt,
-        authorizer.principal(node.config().roles().ids(Role.AUDITOR).getFirst()));
+        authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.spike.store.index;
 
-import io.spike.api.Position;
 import io.spike.store.history.AuditLog;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
