@@ -3,7 +3,6 @@ package io.spike.nexus.auth;
 import io.spike.api.ErrorCode;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
-import io.spike.identity.Identity;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

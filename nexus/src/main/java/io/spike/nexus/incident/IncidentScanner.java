@@ -62,7 +62,7 @@ final class IncidentScanner {
       Function<Stream<IncidentScan.Result>, T> reduce) throws Exception {
     // One that was just opened has no items yet, and its subject's last requests may still be in a journal.
     if (records.list(scope).stream().anyMatch(records::isUnscanned)) {
-      flushJournals.get();
+      var _ = flushJournals.get();
     }
     return services.trail()
         .runAsNode((indexReader, view) -> reduce.apply(records.list(scope).stream().map(records::load)

@@ -1,6 +1,5 @@
 package io.spike.nexus.incident;
 
-import io.spike.nexus.issuer.CredentialFinder.RoleIds;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.incident.Finding;

@@ -1,6 +1,5 @@
 package io.spike.nexus.issuer;
 
-import io.spike.identity.Identity;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,6 @@ import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.secret.SecretBindingLookup.Restrictions;
 import io.spike.store.EventStore;
 import io.spike.store.StoredPolicies;
-import io.spike.store.entry.Entry;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
