@@ -139,6 +139,6 @@ class RevocationEvidenceIT extends DatabaseFixture {
     spike.rotate(path, true);
 
     assertThat(states(id)).containsExactly("replaced " + path);
-    assertThat(spike.incidentItems(id).getFirst().detail()).endsWith("are no credentials: standby");
+    assertThat(spike.incidentItems(id).getFirst().detail()).endsWith("are not credentials: standby");
   }
 }

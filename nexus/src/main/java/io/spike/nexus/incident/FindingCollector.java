@@ -233,7 +233,7 @@ final class FindingCollector {
       return;
     }
     Header header = names.header(activity.entry());
-    Optional<Issuer> before = scan.issuers().at(header.previousSequence());
+    Optional<Issuer> before = scan.issuers().previous(written);
     if (!IssuerTrust.changedFields(written, before).isEmpty()) {
       activity.describe(keep(Item.newFinding(Kind.ISSUER, header)).addEntry(header.sequence()));
     }

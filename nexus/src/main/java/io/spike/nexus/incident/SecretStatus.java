@@ -59,7 +59,7 @@ final class SecretStatus {
     return changed(item, path, detail, found).withVersion(newest, List.of()).withAdvice(
         doubtful.isEmpty() || !scan.values().mayRead(path)
             ? ""
-            : "; check that these keys are no credentials: " + String.join(", ", doubtful));
+            : "; check that these keys are not credentials: " + String.join(", ", doubtful));
   }
 
   /** The viewer may see one of its copies, or is an administrator, who must not close the incident without it. */
