@@ -76,7 +76,8 @@ class ExposedValuesIT {
     AccessRules rules = new AccessRules(store,
         new Authorizer(cluster.roles, store.policies()::findAllowingPolicy, store.tenants()::number),
         new KnownCallers(issuers, new GroupDirectory(store, writer, issuers),
-            new RoleDirectory(store, writer, issuers, Instant::now), cluster.roles, Instant::now),
+            new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"), cluster.roles,
+            Instant::now),
         new SecretBindingLookup(store, metadata));
     ExposureReports reports = new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata,
         ValuesJson::forEachScalar);

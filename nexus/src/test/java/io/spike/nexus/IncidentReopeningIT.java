@@ -96,6 +96,23 @@ class IncidentReopeningIT {
   }
 
   @Test
+  void forgottenSecretIdDoesNotReopenIncident() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "forgotten-id");
+    String secretId = t.createSecretId(t.pilot);
+    t.pilot.put(t.path("shared/login"), "{'secret_id':'" + secretId + "'}");
+    t.read(t.logIn("default", "ann"), "shared/login");
+    String id = t.block("ann");
+    t.vault(t.pilot, "POST auth/approle/role/web/secret-id/destroy", "{'secret_id':'" + secretId + "'}");
+    t.pilot.put(t.path("shared/login"), "{'secret_id':'" + t.createSecretId(t.pilot) + "'}");
+    t.responder.confirm(id, REPLACED, UNKNOWN);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.vault(t.pilot, "DELETE auth/approle/role/web", "");
+
+    assertThat(t.responder.unresolved(id)).isEmpty();
+  }
+
+  @Test
   void secretIdsStayExposedWhileSubjectCanCreateMore() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "more-ids");
     String secretId = t.createSecretId(t.logIn("pilot", "sam"));

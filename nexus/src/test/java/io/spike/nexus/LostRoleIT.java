@@ -224,7 +224,8 @@ class LostRoleIT {
     assertThat(isValid(admin)).isFalse();
     assertThat(sso.people.rotationDebt(sso.adminId("sam"))).containsExactly(sso.people.path("pay/db"));
     sso.assertOutdated(sso.jwt("sam", 5, "sre"));
-    assertThat(sso.writtenKinds()).as("one gain and one loss").hasSize(2);
+    assertThat(sso.people.pilot.query("{'operation':'token change'}").records()).as("one gain and one loss")
+        .extracting(AuditRecord::actor).hasSize(2).containsOnlyOnce(sso.adminId("sam"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.spike.cli.auth;
 
+import io.spike.api.BlockLoginRequest;
 import io.spike.api.EscapedIds;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
@@ -7,20 +8,17 @@ import io.spike.api.ShellWord;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.LoginArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The {@code spike auth revoke-tokens} command. */
 final class RevokeTokens extends ClusterVerb {
 
   private static final String SCHEME = "spiffe:/";
-  private static final Pattern LOGIN = Pattern.compile("(?:tenants/([^/:]+)/)?([^:*]+):([^*]+)");
 
   RevokeTokens() {
     super(/* write= */ true);
@@ -63,17 +61,14 @@ final class RevokeTokens extends ClusterVerb {
   }
 
   private static Call revokeByLogin(String login, Console console) throws CommandException {
-    Matcher names = LOGIN.matcher(login);
-    if (!names.matches())
-      throw CommandException.usage("name a SPIFFE ID, or a login as ISSUER:SUBJECT without wildcards; find it with"
-          + " 'spike audit query --group-by login'.");
-    RevokeTokensRequest request = new RevokeTokensRequest("", Objects.requireNonNullElse(names.group(1), ""),
-        names.group(2), names.group(3));
+    BlockLoginRequest names = LoginArgument.parse(login);
+    RevokeTokensRequest request = new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject());
+    String issuer = login.substring(0, login.indexOf(':') + 1);
     return client -> {
       RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, request);
       console.out().println("All tokens of login '" + login + "' are revoked.");
       for (String subject : response.otherSubjects())
-        console.out().println("The same account has used '" + login.substring(0, names.start(3)) + subject
+        console.out().println("The same account has used '" + issuer + subject
             + "', whose tokens are revoked too.");
       response.warnings().forEach(warning -> console.notice("warning: " + warning));
       console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "

@@ -58,7 +58,7 @@ public final class AuthFeature {
         node.clock());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
-    RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock());
+    RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock(), node.id());
     callers = new KnownCallers(registry, groups, roles, node.config().roles(), node.clock());
     secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
     logins = new Logins(registry, tokens, groups, new AccountDirectory(node.store(), node.writer(), registry),

@@ -58,10 +58,17 @@ final class StoredCredentials {
             .newFinding(scan.issuers(), names).addAccessor(found.details().accessor()).addOrigin(source.finding.id())
             .addUses(knownFrom, knownFrom, 0, source.finding.actor())));
     // The log soon forgets a short-lived secret ID, but not its tokens.
-    if (secretIds.isEmpty() && scan.values().sensitiveKeys(version).orElse(Set.of()).stream()
-        .anyMatch(SECRET_ID_KEY.asPredicate()) && hasAppRoleIssuer(source.finding.tenant())) {
+    if (secretIds.isEmpty() && !wasSettledByClosing(source)
+        && scan.values().sensitiveKeys(version).orElse(Set.of()).stream()
+            .anyMatch(SECRET_ID_KEY.asPredicate())
+        && hasAppRoleIssuer(source.finding.tenant())) {
       addGap(source);
     }
+  }
+
+  /** The scan that closed the incident searched the same versions, when the log knew more. */
+  private boolean wasSettledByClosing(Item source) {
+    return scan.incident().isClosed() && source.isResolved() && source.changedAt() < scan.incident().closingEntry();
   }
 
   private Optional<IssuerHistory.FoundSecretId> findSecretId(String text) {

@@ -37,14 +37,16 @@ public final class RoleDirectory {
   private final GroupDirectory groups;
   private final AccountDirectory accounts;
   private final InstantSource clock;
+  private final String nodeId;
 
-  public RoleDirectory(EventStore store, LogWriter writer, IssuerRegistry issuers, InstantSource clock) {
+  public RoleDirectory(EventStore store, LogWriter writer, IssuerRegistry issuers, InstantSource clock, String nodeId) {
     this.store = store;
     this.updater = new RecordUpdater(store, writer);
     this.issuers = issuers;
     this.groups = new GroupDirectory(store, writer, issuers);
     this.accounts = new AccountDirectory(store, writer, issuers);
     this.clock = clock;
+    this.nodeId = nodeId;
   }
 
   /** The names of the roles whose groups the login lacked as of the entry at {@code upTo}. */
@@ -117,8 +119,8 @@ public final class RoleDirectory {
     if (!isRecording() || !login.roles().hasGroupsByRole().containsValue(false)) {
       return;
     }
-    Caller caller = new Caller(login.id().toString(), "a rejected login", address, "",
-        new IssuerScopedName(issuer.tenant(), issuer.name(), login.subject()).toString());
+    // Reports would take the rejected ID as one that the person has used.
+    Caller caller = new Caller(nodeId, "a rejected login lacked a group", address);
     updater.update(Cause.sideEffect(Call.deadlineFromNow()), () -> {
       RoleStatusUpdate update = prepare(issuer, login, accounts.earlierSubjects(issuer, login));
       update.applyLosses();
