@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
+import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
@@ -96,6 +97,9 @@ final class Status extends ClusterVerb {
       out.print("Root key  " + describe(rootKey) + "\n");
     if (cluster.backup() != null)
       out.println("Backup    " + cluster.backup());
+    ContinuousBackupStatus continuous = cluster.continuousBackup();
+    if (continuous != null)
+      out.println("Safe      " + describeSafety(continuous));
     if (cluster.store() != null)
       out.print("Store     " + cluster.store() + "\n");
     out.print("\n");
@@ -162,5 +166,14 @@ final class Status extends ClusterVerb {
 
   private static String orDash(@Nullable String text) {
     return text == null || text.isEmpty() ? "-" : text;
+  }
+
+  private static String describeSafety(ContinuousBackupStatus status) {
+    String age = "the oldest change that is not yet safe is " + Math.ceilDiv(status.unsafeAgeMillis(), 1000) + " s old";
+    return (status.safePosition() == null
+        ? "nothing yet"
+        : "up to " + status.safePosition() + "; " + (status.unsafeAgeMillis() == 0 ? "no later changes" : age))
+        + (status.problem() == null ? "" : "; WARNING: " + status.problem())
+        + (status.unsafeKeyInUse() ? "; WARNING: a key or password is in use that a restore would lose" : "");
   }
 }

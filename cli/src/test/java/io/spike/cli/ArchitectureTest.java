@@ -24,10 +24,15 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)").should().beFreeOfCycles();
 
-  /** The exception is quorum recovery, which reads a stopped node's files and runs on the full class path. */
+  /** The backup commands read a target or a stopped node's files, and run on the full class path. */
   @ArchTest
   static final ArchRule NO_DEPENDENCY_ON_SERVERS = noClasses().should().dependOnClassesThat(
-      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(belongToAnyOf(SurvivorBackup.class))));
+      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(resideInAPackage("io.spike.nexus.backup"))));
+
+  @ArchTest
+  static final ArchRule ONLY_BACKUP_COMMANDS_READ_A_TARGET = noClasses()
+      .that(resideOutsideOfPackage("io.spike.cli.backup.."))
+      .should().dependOnClassesThat(resideInAPackage("io.spike.nexus.."));
 
   @ArchTest
   static final ArchRule ONLY_QUORUM_RECOVERY_READS_A_NODES_FILES = noClasses()

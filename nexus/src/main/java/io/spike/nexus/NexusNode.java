@@ -85,6 +85,8 @@ import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.nexus.shipping.BatchBuffer;
+import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.storage.AuditStorage;
 import io.spike.nexus.storage.CompactionTask;
 import io.spike.nexus.storage.InitialStorageTask;
@@ -206,6 +208,7 @@ public final class NexusNode implements AutoCloseable {
         .add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
 
     TenantGrowth growth = TenantGrowth.track(store.log());
+    BatchBuffer unshipped = BatchBuffer.attach(store.log(), config.backups());
 
     // Raft, and the readers and writers that use it.
     ReplicaComparisons comparisons = new ReplicaComparisons(self.name(), () -> raft().members(),
@@ -215,6 +218,8 @@ public final class NexusNode implements AutoCloseable {
         peer -> NodeStatus.decode(peer.status()).leaderPriority(config.zones().preferredLeaderZone()));
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
+    // Closed after everything that writes.
+    ContinuousBackup continuous = components.add(new ContinuousBackup(store, raft, config.backups(), unshipped));
     state.useHistory(raft);
     state.useIdentity(identity);
     PeerStatusCache peers = components.add(new PeerStatusCache(raft));
@@ -225,6 +230,7 @@ public final class NexusNode implements AutoCloseable {
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
         clock);
+    reader.setBackupBarrier(continuous);
     // Deadlines always follow the system's clock.
     LogWriter writer = new LogWriter(store,
         (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)),
@@ -256,7 +262,9 @@ public final class NexusNode implements AutoCloseable {
     raft.setTaskHandler(
         request -> JournalDrain.isDrainRequest(request)
             ? drain.handleDrainRequest(request)
-            : restorer.handlePeerRequest(request));
+            : ContinuousBackup.isPeerRequest(request)
+                ? continuous.handlePeerRequest(request)
+                : restorer.handlePeerRequest(request));
 
     // Periodic tasks.
     components.add(new CheckpointTask(store, raft, clock, id));
@@ -306,7 +314,7 @@ public final class NexusNode implements AutoCloseable {
     BackupSpool backups = BackupSpool.open(directory(config, "backup"), store,
         Math.max(settings.freeSpaceMin(), reserve.bytes()));
     BackupTask backupTask = components
-        .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups")));
+        .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups"), continuous));
 
     // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
@@ -336,7 +344,7 @@ public final class NexusNode implements AutoCloseable {
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
-                store.log(), upgrades::localStatus),
+                store.log(), upgrades::localStatus, continuous::status),
             membership),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups),
             new BackupDeletion(store, reader, backupTask)))
@@ -352,7 +360,7 @@ public final class NexusNode implements AutoCloseable {
     components.<AutoCloseable>add(expiryScan::stop);
     monitorIncidents(metrics);
     if (!config.backups().target().isEmpty()) {
-      metrics.registerBackups(backupTask::health);
+      metrics.registerBackups(backupTask::health, continuous::status);
     }
     certificate.ifPresent(served -> {
       metrics.registerServerCertificate(served);

@@ -2,8 +2,11 @@ package io.spike.store;
 
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.backup.Increment;
+import io.spike.store.backup.RootKeySource;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
+import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Ed25519;
@@ -17,8 +20,10 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Outcome;
+import io.spike.store.proto.AppliedBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -77,6 +82,29 @@ public final class Backups {
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
+  }
+
+  /** Signs batches that this store has applied, as the increment of this name. */
+  public byte[] writeIncrement(String name, List<AppliedBatch> batches) {
+    KeyRing keys = unsealed.get().keys();
+    // Listeners get a batch before its state is published.
+    Cluster cluster = log.withApplyPaused(log::state).requireCluster();
+    try (SecretBytes key = keys.logKey()) {
+      return Increment.write(name, batches, cluster, keys.roots().of(cluster.rootEpoch()), key);
+    } catch (DecryptionException e) {
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
+    }
+  }
+
+  /** The root keys that this store still has. */
+  public RootKeySource rootKeys() {
+    return (_, epoch) -> {
+      try {
+        return Optional.of(unsealed.get().keys().roots().of(epoch.number()).key().duplicate());
+      } catch (DecryptionException _) {
+        return Optional.empty();
+      }
+    };
   }
 
   /** Retries while the only database snapshot is in use, as it is for a few seconds when replicas compare rows. */

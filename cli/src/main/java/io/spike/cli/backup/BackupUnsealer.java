@@ -10,11 +10,11 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Unseals a local copy of a backup with recovery shards. The root key stays in this process's memory. */
@@ -25,30 +25,45 @@ final class BackupUnsealer {
   /** Leaves the store sealed, with a notice, if the shards are valid but do not suffice. */
   static void unseal(EventStore store, List<RestoreRequest> submitted, Console console) throws CommandException {
     Cluster cluster = store.state().requireCluster();
-    Map<Integer, Map<Integer, Shard>> byEpoch = new HashMap<>();
-    List<SecretBytes> values = new ArrayList<>();
+    List<RootEpoch> allEpochs = store.rootRotation().epochs();
+    for (RestoreRequest each : submitted) {
+      if (allEpochs.stream().noneMatch(epoch -> belongsTo(each, cluster.clusterId(), epoch)))
+        throw CommandException.usage("shard " + each.id() + " does not belong to this backup, which needs "
+            + BackupInspector.describeRequiredShards(cluster) + ".");
+    }
+    for (RootEpoch epoch : cluster.validRootEpochs()) {
+      if (findRootKey(submitted, cluster.clusterId(), epoch).filter(store.sealManager()::unseal).isPresent())
+        return;
+    }
+    console.notice("key names stay encrypted: " + (cluster.sealed()
+        ? "an operator had sealed the cluster"
+        : "too few recovery shards; the backup needs " + BackupInspector.describeRequiredShards(cluster)));
+  }
+
+  /** Empty if too few of the shards belong to this root key. The caller closes it. */
+  static Optional<SecretBytes> findRootKey(List<RestoreRequest> submitted, byte[] clusterId, RootEpoch epoch) {
+    Map<Integer, Shard> shards = new HashMap<>();
     try {
       for (RestoreRequest each : submitted) {
-        SecretBytes value = SecretBytes.copyAndWipe(Objects.requireNonNull(each.shard()));
-        values.add(value);
-        int index = (int) each.id();
-        RootEpoch epoch = cluster.validRootEpochs().stream()
-            .filter(valid -> ShareCommitments
-                .ofStored(cluster.clusterId(), valid.number(), valid.threshold(), valid.shardCommitments())
-                .indexOf(value).equals(OptionalInt.of(index)))
-            .findFirst()
-            .orElseThrow(() -> CommandException.usage("shard " + index + " does not belong to this backup, which needs "
-                + BackupInspector.describeRequiredShards(cluster) + "."));
-        Map<Integer, Shard> shards = byEpoch.computeIfAbsent(epoch.number(), _ -> new HashMap<>());
-        shards.put(index, new Shard(index, value));
-        if (shards.size() == epoch.threshold() && store.sealManager().unseal(Shamir.combine(shards.values())))
-          return;
+        if (belongsTo(each, clusterId, epoch))
+          shards.computeIfAbsent((int) each.id(), index -> new Shard(index, valueOf(each)));
+        if (shards.size() == epoch.threshold())
+          return Optional.of(Shamir.combine(shards.values()));
       }
-      console.notice("key names stay encrypted: " + (cluster.sealed()
-          ? "an operator had sealed the cluster"
-          : "too few recovery shards; the backup needs " + BackupInspector.describeRequiredShards(cluster)));
+      return Optional.empty();
     } finally {
-      values.forEach(SecretBytes::close);
+      shards.values().forEach(Shard::close);
     }
+  }
+
+  private static boolean belongsTo(RestoreRequest shard, byte[] clusterId, RootEpoch epoch) {
+    try (SecretBytes value = valueOf(shard)) {
+      return ShareCommitments.ofStored(clusterId, epoch.number(), epoch.threshold(), epoch.shardCommitments())
+          .indexOf(value).equals(OptionalInt.of((int) shard.id()));
+    }
+  }
+
+  private static SecretBytes valueOf(RestoreRequest shard) {
+    return SecretBytes.copyAndWipe(Objects.requireNonNull(shard.shard()).clone());
   }
 }

@@ -2,6 +2,7 @@ package io.spike.cli.operator;
 
 import io.spike.cli.backup.BackupDelete;
 import io.spike.cli.backup.BackupInspect;
+import io.spike.cli.backup.BackupList;
 import io.spike.cli.backup.BackupRestore;
 import io.spike.cli.backup.BackupSave;
 import io.spike.cli.backup.RaftRecover;
@@ -49,6 +50,7 @@ public final class OperatorCommands {
     return new CommandTable()
         .add("save", () -> new BackupSave())
         .add("inspect", () -> new BackupInspect())
+        .add("list", () -> new BackupList())
         .add("restore", () -> new BackupRestore())
         .add("delete", () -> new BackupDelete());
   }

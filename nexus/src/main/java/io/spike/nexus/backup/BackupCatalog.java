@@ -1,11 +1,15 @@
 package io.spike.nexus.backup;
 
+import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
  * @param epoch the cluster epoch of that history
  * @param retainedCount how many verified backups to keep
  */
-record BackupCatalog(BackupTarget target, String cluster, String history, long epoch, int retainedCount) {
+public record BackupCatalog(BackupTarget target, String cluster, String history, long epoch, int retainedCount) {
 
   /** Verifies a backup read back from the target. */
   @FunctionalInterface
@@ -32,10 +36,10 @@ record BackupCatalog(BackupTarget target, String cluster, String history, long e
   }
 
   /** The cluster's files at one moment, newest first. */
-  record Listing(List<BackupName> own, List<OtherHistory> others) {
+  public record Listing(List<BackupName> own, List<OtherHistory> others) {
 
     /** Ignores a marker whose backup another node has deleted. */
-    List<BackupName> verified() {
+    public List<BackupName> verified() {
       Set<String> files = own.stream().map(BackupName::file).collect(Collectors.toSet());
       return own.stream().filter(name -> files.contains(name.marker())).toList();
     }
@@ -46,7 +50,25 @@ record BackupCatalog(BackupTarget target, String cluster, String history, long e
     }
   }
 
-  Listing list() throws IOException, InterruptedException {
+  /** The only way for a node to reach the target; empty in a rehearsal. The cluster must be initialized. */
+  public static Optional<BackupCatalog> of(BackupTarget target, LogStore log, int retainedCount) {
+    Cluster cluster = log.state().requireCluster();
+    return log.origin().isRehearsal()
+        ? Optional.empty()
+        : Optional.of(new BackupCatalog(target, nameOf(cluster), log.shortHistoryId().orElseThrow(),
+            cluster.clusterEpoch(), retainedCount));
+  }
+
+  static String nameOf(Cluster cluster) {
+    return HexFormat.of().formatHex(cluster.clusterId(), 0, 4);
+  }
+
+  public Increments increments() {
+    return new Increments(target, cluster, history);
+  }
+
+  public Listing list() throws IOException, InterruptedException {
+    target.requireWritable();
     List<BackupName> all = target.list(cluster).stream().flatMap(file -> BackupName.parse(file).stream())
         .sorted(BackupName.NEWEST_FIRST).toList();
     return new Listing(all.stream().filter(name -> isOwn(name.history())).toList(),
@@ -63,12 +85,12 @@ record BackupCatalog(BackupTarget target, String cluster, String history, long e
   }
 
   /**
-   * Uploads a backup and verifies it at the target; only then are older ones deleted.
+   * Uploads a backup and verifies it at the target.
    *
    * @param marker an empty file
    * @return the backup's name
    */
-  String add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
+  BackupName add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
       throws IOException, InterruptedException {
     BackupName name = BackupName.of(cluster, history, time, position);
     Listing before = list();
@@ -83,20 +105,31 @@ record BackupCatalog(BackupTarget target, String cluster, String history, long e
     deleteFiles(unverified.stream().filter(keepUntilUploaded).toList());
     verifier.verify(target.get(name.file()));
     target.put(name.marker(), marker);
+    return name;
+  }
+
+  /**
+   * Deletes the oldest backups after {@code name} was added, with the increments that only they needed. Returns false if
+   * the target retains versions of deleted files.
+   */
+  boolean prune(BackupName name) throws IOException, InterruptedException {
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
     for (BackupName old : list().verified().stream().filter(other -> !other.file().equals(name.file()))
         .skip(retainedCount - 1L).toList()) {
       target.delete(old.file());
       target.delete(old.marker());
     }
-    purge(this::isOwn);
-    return name.file();
+    long oldest = list().verified().stream().mapToLong(kept -> kept.position().sequence()).min().orElse(0);
+    boolean hasPurgedIncrements = increments().deleteUpTo(oldest);
+    return purge(this::isOwn) && hasPurgedIncrements;
   }
 
   /** Returns false if the target retains versions of the deleted files. */
   boolean delete(OtherHistory other) throws IOException, InterruptedException {
+    // The backups go last, because only they show that the history exists.
+    boolean hasPurgedIncrements = new Increments(target, cluster, other.id()).deleteUpTo(Long.MAX_VALUE);
     deleteFiles(other.files());
-    return purge(other.id()::equals);
+    return purge(other.id()::equals) && hasPurgedIncrements;
   }
 
   private void deleteFiles(List<BackupName> names) throws IOException, InterruptedException {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param history for a name without one, {@code epoch-N}, which several histories can share
  */
-record BackupName(String file, String history, Instant time, LogPosition position) {
+public record BackupName(String file, String history, Instant time, LogPosition position) {
 
   /** By position first, because clocks may have been wrong. */
   static final Comparator<BackupName> NEWEST_FIRST = Comparator
@@ -26,7 +26,7 @@ record BackupName(String file, String history, Instant time, LogPosition positio
   static final Pattern HISTORY = Pattern.compile("[0-9a-f]{16}|epoch-\\d{1,18}");
 
   private static final String SUFFIX = ".backup";
-  private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
+  static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
       .withZone(ZoneOffset.UTC);
   private static final Pattern FORMAT = Pattern.compile(
       "[0-9a-f]+(?:\\.([0-9a-f]+))?-(\\d{8}T\\d{6}Z)-(\\d+\\.\\d+)\\.backup(?:\\.proven)?(?:\\.partial)?");
@@ -55,6 +55,11 @@ record BackupName(String file, String history, Instant time, LogPosition positio
 
   static String unnamedHistory(long epoch) {
     return "epoch-" + epoch;
+  }
+
+  /** The start of the cluster ID. */
+  String cluster() {
+    return file.split("[.-]", 2)[0];
   }
 
   /** False for a marker and a partial copy. */

@@ -66,7 +66,7 @@ public final class BackupRequests {
   }
 
   private Result<BackupStream> spoolBackup(Call call) throws Failure, IOException, InterruptedException {
-    BackupSpool.SpooledBackup spooled = spool.create(1);
+    BackupSpool.SpooledBackup spooled = spool.create();
     LogPosition position = spooled.backup().position();
     LOG.info("sending a backup at position {} to {}", position, call.principal());
     try {

@@ -4,6 +4,7 @@ import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
+import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogStore;
 import java.io.BufferedInputStream;
@@ -14,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.UUID;
 
 /**
@@ -63,11 +65,10 @@ public final class BackupSpool {
   /**
    * Backs up the current log, blocking until done.
    *
-   * @param copies how many copies of the store the caller will keep here at once
    * @throws Failure not ready, if that would leave too little disk space
    */
-  SpooledBackup create(int copies) throws Failure, IOException, InterruptedException {
-    requireFreeSpace(copies * store.log().databaseLoad().map(LogStore.DatabaseLoad::bytes).orElse(0L));
+  SpooledBackup create() throws Failure, IOException, InterruptedException {
+    requireFreeSpace(store.log().databaseLoad().map(LogStore.DatabaseLoad::bytes).orElse(0L));
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     boolean created = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW),
@@ -91,18 +92,6 @@ public final class BackupSpool {
     }
   }
 
-  /** Copies a backup from elsewhere, and closes {@code from}. */
-  SpooledBackup copyFrom(InputStream from, Backup backup) throws IOException {
-    Path file = directory.resolve(UUID.randomUUID() + ".backup");
-    try (from) {
-      Files.copy(from, file);
-      return new SpooledBackup(file, backup);
-    } catch (IOException e) {
-      Files.deleteIfExists(file);
-      throw e;
-    }
-  }
-
   /** An empty file, for markers. */
   Path createEmptyFile() throws IOException {
     Path file = directory.resolve("empty");
@@ -110,14 +99,26 @@ public final class BackupSpool {
     return file;
   }
 
-  /** Verifies a backup by restoring it into a temporary store; throws if that fails. */
-  void verifyByRestore(SpooledBackup spooled) throws IOException {
-    Path scratch = directory.resolve(UUID.randomUUID().toString());
-    try (InputStream in = Files.newInputStream(spooled.file)) {
-      Files.createDirectory(scratch);
-      store.backups().testRestore(new BufferedInputStream(in, BUFFER_BYTES), scratch);
-    } finally {
-      FileTrees.delete(scratch);
+  /** Verifies that {@code copy} is the spooled backup, by restoring it in that file's place. Closes both. */
+  void verifyByRestore(SpooledBackup spooled, InputStream copy) throws IOException {
+    try (copy; Scratch scratch = newScratch()) {
+      spooled.close();
+      Backup restored = store.backups().testRestore(new BufferedInputStream(copy, BUFFER_BYTES), scratch.directory);
+      if (!Arrays.equals(restored.hash(), spooled.backup.hash())) {
+        throw new DamagedException("the target returned another backup than the one that was uploaded", null);
+      }
     }
+  }
+
+  /** An empty directory that is deleted on close. */
+  record Scratch(Path directory) implements AutoCloseable {
+    @Override
+    public void close() throws IOException {
+      FileTrees.delete(directory);
+    }
+  }
+
+  Scratch newScratch() throws IOException {
+    return new Scratch(Files.createDirectory(directory.resolve(UUID.randomUUID().toString())));
   }
 }

@@ -1,16 +1,54 @@
 package io.spike.nexus.backup;
 
+import io.spike.nexus.config.NexusConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Storage for scheduled backups, by name. Thread-safe; calls may block in proportion to file size. */
-interface BackupTarget {
+public interface BackupTarget {
+
+  /** Empty if none is configured. Connects to nothing yet. */
+  static Optional<BackupTarget> of(NexusConfig.Backups settings) {
+    return Optional.of(settings.target()).filter(location -> !location.isEmpty())
+        .map(
+            location -> location.startsWith("/") ? new DirectoryTarget(Path.of(location)) : new BucketTarget(settings));
+  }
+
+  /**
+   * For the CLI. A variable that {@code environment} returns as empty has a node's default.
+   *
+   * @throws IllegalArgumentException if the location or the addressing is invalid
+   */
+  static BackupTarget at(String location, UnaryOperator<String> environment) {
+    return of(NexusConfig.Backups.at(location, environment)).orElseThrow();
+  }
+
+  /**
+   * The names that begin with {@code prefix} and sort after {@code after}, each with a tag that changes with its
+   * content. The prefix may start with a folder; other folders are left out.
+   */
+  Map<String, String> listTags(String prefix, String after) throws IOException, InterruptedException;
+
+  /** Stores a small object atomically; {@code timeout} includes retries, and applies only to a bucket. */
+  void putBytes(String name, byte[] content, Duration timeout) throws IOException, InterruptedException;
+
+  /** Reads at most {@code maxBytes} of an object. */
+  byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException;
 
   /** All names that begin with {@code prefix}. */
-  List<String> list(String prefix) throws IOException, InterruptedException;
+  default List<String> list(String prefix) throws IOException, InterruptedException {
+    return List.copyOf(listTags(prefix, "").keySet());
+  }
+
+  /** Throws if it is known without a request that this process cannot write here. */
+  default void requireWritable() throws IOException {}
 
   /** Stores a copy of the file atomically. */
   void put(String name, Path file) throws IOException, InterruptedException;

@@ -13,24 +13,26 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.Cluster;
+import io.spike.store.backup.RowHash;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes scheduled backups on one node, preferably a follower. Each backup is uploaded, read back and restored into a
  * temporary store; only then does a marker declare it valid to all nodes. A backup is due after the interval, and as
- * soon as a root key rotation completes. Failures are retried with backoff. Nothing else blocks on the target. Runs
+ * soon as a root key rotation completes or the chain of increments breaks. Failures are retried with backoff. Nothing else blocks on the target. Runs
  * from construction to {@link #close()}.
  */
 public final class BackupTask implements AutoCloseable {
@@ -41,8 +43,7 @@ public final class BackupTask implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   /** The maximum backoff, so that a repaired target is used again within this time. */
   private static final Duration MAX_BACKOFF = Duration.ofHours(1);
-  /** The backup, the copy read back from the target, and the store restored from it. */
-  private static final int SPOOLED_COPIES = 3;
+  private static final Duration SHIPPING_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
@@ -54,10 +55,15 @@ public final class BackupTask implements AutoCloseable {
   private final RetrySchedule retries;
   private final RunningTask running;
   private final KnownBackups known;
+  private final Shipping shipping;
+  private volatile @Nullable Warnings warnings;
   private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
   private volatile boolean isRehearsal;
   private long nextListingNanos = System.nanoTime();
   private volatile String lastError = "";
+
+  /** What went wrong after this node had verified a backup. */
+  private record Warnings(BackupName backup, List<String> clauses) {}
 
   /** The last listing, and when this cluster's history began. */
   private record Report(VerifiedBackups verified, List<BackupName> missing, List<OtherHistory> others, Instant start) {}
@@ -68,13 +74,14 @@ public final class BackupTask implements AutoCloseable {
    * @param knownBackups the file in which this node remembers the backups that it has seen
    */
   public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings,
-      Path knownBackups) {
+      Path knownBackups, Shipping shipping) {
+    this.shipping = shipping;
     this.known = new KnownBackups(knownBackups, settings.target());
     this.store = store;
     this.raft = raft;
     this.spool = spool;
     this.settings = settings;
-    this.target = target(settings);
+    this.target = BackupTarget.of(settings);
     this.listingInterval = atMost(MAX_LISTING_INTERVAL, settings.interval());
     this.retries = new RetrySchedule(listingInterval, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
     Duration initialDelay = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL_INTERVAL, listingInterval);
@@ -88,16 +95,6 @@ public final class BackupTask implements AutoCloseable {
     return given.compareTo(max) < 0 ? given : max;
   }
 
-  private static Optional<BackupTarget> target(NexusConfig.Backups settings) {
-    String location = settings.target();
-    if (location.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(location.startsWith("/")
-        ? new DirectoryTarget(Path.of(location))
-        : new BucketTarget(settings));
-  }
-
   private Optional<Instant> lastVerifiedTime() {
     return report.verified.newestRestorableTime(store.state().cluster());
   }
@@ -108,7 +105,9 @@ public final class BackupTask implements AutoCloseable {
     return isRehearsal
         ? Optional.empty()
         : Optional.of(new BackupHealth(lastVerifiedTime(), last.missing.size(),
-            last.others.stream().filter(other -> other.isConcurrent(last.start)).count()));
+            last.others.stream().filter(other -> other.isConcurrent(last.start)).count(),
+            last.others.stream().anyMatch(other -> other.isSuccessorOf(epoch(), last.start)),
+            currentWarnings().size()));
   }
 
   /** The backup status as a clause; empty if no target is configured. Never blocks. */
@@ -121,19 +120,17 @@ public final class BackupTask implements AutoCloseable {
       clauses.add("WARNING: verified backups have disappeared from the target (missing: " + last.missing.size()
           + ", newest " + last.missing.getFirst().file() + ")");
     }
-    last.others.forEach(other -> clauses.add(other.describe(last.start, interval())));
+    last.others.forEach(other -> clauses.add(other.describe(epoch(), last.start, interval())));
+    currentWarnings().forEach(warning -> clauses.add("WARNING: " + warning));
     clauses.add(lastError);
     clauses.removeIf(String::isEmpty);
     return target.map(_ -> String.join("; ", clauses));
   }
 
-  /** The only way to the target; empty if there is none, and in a rehearsal. The cluster must be initialized. */
+  /** Empty without a target, and in a rehearsal. The cluster must be initialized. */
   Optional<BackupCatalog> catalog() {
-    Cluster cluster = store.state().requireCluster();
     isRehearsal = store.log().origin().isRehearsal();
-    return target.filter(_ -> !isRehearsal).map(location -> new BackupCatalog(location,
-        HexFormat.of().formatHex(cluster.clusterId(), 0, 4), store.log().shortHistoryId().orElseThrow(),
-        cluster.clusterEpoch(), settings.keep()));
+    return target.flatMap(location -> BackupCatalog.of(location, store.log(), settings.keep()));
   }
 
   /** Lists the target for status and metrics. */
@@ -146,6 +143,10 @@ public final class BackupTask implements AutoCloseable {
         Clocks.instant(store.log().historyStartTime()));
   }
 
+  private long epoch() {
+    return store.state().position().clusterEpoch();
+  }
+
   Duration interval() {
     return settings.interval();
   }
@@ -156,7 +157,7 @@ public final class BackupTask implements AutoCloseable {
       return PeriodicTask.FOREVER;
     }
     try {
-      if (lastVerifiedTime().isEmpty() || System.nanoTime() - nextListingNanos >= 0) {
+      if (lastVerifiedTime().isEmpty() || isChainBroken() || System.nanoTime() - nextListingNanos >= 0) {
         nextListingNanos = System.nanoTime() + listingInterval.toNanos();
         tick(catalog.get());
         lastError = "";
@@ -171,7 +172,7 @@ public final class BackupTask implements AutoCloseable {
   private void tick(BackupCatalog catalog) throws Exception {
     refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isBackupNode()) {
+    if ((Instant.now().isBefore(due) && !isChainBroken()) || !store.backups().isSupported() || !isBackupNode()) {
       return;
     }
     retries.run(() -> createBackup(catalog));
@@ -180,14 +181,60 @@ public final class BackupTask implements AutoCloseable {
 
   private void createBackup(BackupCatalog catalog) throws Exception {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    try (BackupSpool.SpooledBackup spooled = spool.create(SPOOLED_COPIES)) {
-      String name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.createEmptyFile(), copy -> {
-        try (BackupSpool.SpooledBackup readBack = spool.copyFrom(copy, spooled.backup())) {
-          spool.verifyByRestore(readBack);
+    Optional<BackupName> previous = newestVerified().filter(_ -> shipping.isActive());
+    BackupName name;
+    byte[] rowHash = {};
+    try (BackupSpool.SpooledBackup spooled = spool.create()) {
+      if (previous.isPresent()) {
+        // The previous chain must reach this backup, to stand in for it.
+        shipping.awaitUpload(spooled.backup().position().sequence(), Instant.now().plus(SHIPPING_TIMEOUT));
+        try (InputStream file = Files.newInputStream(spooled.file())) {
+          rowHash = RowHash.ofBackup(file);
         }
-      });
-      LOG.info("backup {} verified", name);
+      }
+      name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.createEmptyFile(),
+          copy -> spool.verifyByRestore(spooled, copy));
     }
+    LOG.info("backup {} verified", name.file());
+    warnings = new Warnings(name, finish(catalog, previous, name, rowHash));
+    warnings.clauses.forEach(LOG::warn);
+  }
+
+  /** Returns warnings instead of failing, because the new backup is valid either way. */
+  private List<String> finish(BackupCatalog catalog, Optional<BackupName> previous, BackupName name, byte[] rowHash)
+      throws InterruptedException {
+    List<String> found = new ArrayList<>();
+    try {
+      if (previous.isPresent()) {
+        new ChainVerifier(catalog, spool, store.backups().rootKeys()).findProblem(previous.get(), name, rowHash)
+            .ifPresent(problem -> found.add("the test restore of the previous chain failed: " + problem));
+      }
+    } catch (IOException e) {
+      found.add("cannot test the previous chain: " + e.getMessage());
+    }
+    try {
+      if (!catalog.prune(name)) {
+        found.add(
+            "the bucket retains versions of deleted backups, with destroyed values; check its locks and permissions");
+      }
+    } catch (IOException e) {
+      found.add("cannot delete old backups, which hold destroyed values: " + e.getMessage());
+    }
+    return found;
+  }
+
+  private Optional<BackupName> newestVerified() {
+    return report.verified.entries().stream().findFirst();
+  }
+
+  private boolean isChainBroken() {
+    return newestVerified().filter(shipping::isBrokenAfter).isPresent();
+  }
+
+  /** A newer backup by another node ends them. */
+  private List<String> currentWarnings() {
+    Warnings last = warnings;
+    return last != null && newestVerified().equals(Optional.of(last.backup)) ? last.clauses : List.of();
   }
 
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */

@@ -62,10 +62,14 @@ final class BucketTarget implements BackupTarget {
   }
 
   @Override
-  public List<String> list(String prefix) throws IOException, InterruptedException {
-    return client.call("list objects",
-        s3 -> s3.listObjectsV2Paginator(request -> request.bucket(bucket).prefix(folder + prefix)).contents().stream()
-            .map(object -> object.key().substring(folder.length())).toList());
+  public Map<String, String> listTags(String prefix, String after) throws IOException, InterruptedException {
+    return client.call("list objects", s3 -> {
+      Map<String, String> tags = new TreeMap<>();
+      s3.listObjectsV2Paginator(request -> request.bucket(bucket).prefix(folder + prefix)
+          .delimiter(prefix.isEmpty() ? "/" : null).startAfter(after.isEmpty() ? null : folder + after)).contents()
+          .forEach(object -> tags.put(object.key().substring(folder.length()), object.size() + " " + object.eTag()));
+      return tags;
+    });
   }
 
   @Override
@@ -82,16 +86,16 @@ final class BucketTarget implements BackupTarget {
     }
   }
 
-  /** Uploads a small object; {@code timeout} includes retries. */
-  void putBytes(String name, byte[] content, Duration timeout) throws IOException, InterruptedException {
+  @Override
+  public void putBytes(String name, byte[] content, Duration timeout) throws IOException, InterruptedException {
     client.call("upload " + name, s3 -> s3.putObject(
         request -> request.bucket(bucket).key(folder + name).contentMD5(Md5Utils.md5AsBase64(content))
             .overrideConfiguration(call -> call.apiCallTimeout(timeout)),
         RequestBody.fromBytes(content)));
   }
 
-  /** Downloads at most {@code maxBytes} of an object; {@code timeout} includes retries. */
-  byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException {
+  @Override
+  public byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException {
     return client.call("download " + name, s3 -> s3.getObject(
         request -> request.bucket(bucket).key(folder + name)
             .overrideConfiguration(call -> call.apiCallTimeout(timeout)),

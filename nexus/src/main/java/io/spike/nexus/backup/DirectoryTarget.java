@@ -3,11 +3,18 @@ package io.spike.nexus.backup;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
-import java.util.stream.Stream;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Stores backups in an existing directory, such as a mount shared by all nodes. Partial copies left by a crash are
@@ -18,15 +25,74 @@ record DirectoryTarget(Path directory) implements BackupTarget {
   private static final String PARTIAL = ".partial";
 
   @Override
-  public List<String> list(String prefix) throws IOException {
+  public Map<String, String> listTags(String prefix, String after) throws IOException {
+    requireExists();
+    String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
+    Map<String, String> tags = new TreeMap<>();
+    if (Files.notExists(directory.resolve(folder))) {
+      return tags;
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve(folder))) {
+      for (Path file : files) {
+        String name = folder + file.getFileName();
+        if (name.startsWith(prefix) && name.compareTo(after) > 0) {
+          tagOf(file).ifPresent(tag -> tags.put(name, tag));
+        }
+      }
+    } catch (DirectoryIteratorException e) {
+      throw new IOException("cannot list backup directory " + directory, e);
+    }
+    return tags;
+  }
+
+  /** Empty if the file was just renamed or deleted. */
+  private static Optional<String> tagOf(Path file) throws IOException {
+    try {
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      return Optional.of(attributes.size() + " " + attributes.lastModifiedTime())
+          .filter(_ -> !attributes.isDirectory());
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void requireExists() throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new IOException("backup directory " + directory + " does not exist");
     }
+  }
+
+  @Override
+  public void requireWritable() throws IOException {
+    requireExists();
     if (!Files.isWritable(directory)) {
       throw new IOException("backup directory " + directory + " is not writable by this node");
     }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith(prefix)).toList();
+  }
+
+  @Override
+  public void putBytes(String name, byte[] content, Duration timeout) throws IOException {
+    requireWritable();
+    Path partial = directory.resolve(name + PARTIAL);
+    if (Files.notExists(folderOf(name))) {
+      Files.createDirectories(folderOf(name));
+      FileTrees.force(directory);
+    }
+    try {
+      publish(Files.write(partial, content), name);
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+
+  private Path folderOf(String name) {
+    return Objects.requireNonNull(directory.resolve(name).getParent());
+  }
+
+  @Override
+  public byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException {
+    try (InputStream in = get(name)) {
+      return in.readNBytes(maxBytes);
     }
   }
 
@@ -45,7 +111,7 @@ record DirectoryTarget(Path directory) implements BackupTarget {
   void publish(Path partial, String name) throws IOException {
     FileTrees.force(partial);
     Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    FileTrees.force(directory);
+    FileTrees.force(folderOf(name));
   }
 
   @Override

@@ -12,10 +12,15 @@ import java.util.List;
  * @param files never empty
  * @param mayBeOwn whether their names have this cluster's epoch and no history, so that either may have written them
  */
-record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn) {
+public record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn) {
 
   Instant newestTime() {
     return files.stream().map(BackupName::time).max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** Whether it is a later restore than the history of this epoch, which began at {@code start}. */
+  public boolean isSuccessorOf(long epoch, Instant start) {
+    return files.getFirst().position().clusterEpoch() > epoch && newestTime().isAfter(start);
   }
 
   /** Whether it has certainly run beside the history that began at {@code start}. */
@@ -30,11 +35,14 @@ record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn) {
   }
 
   /** The clause for {@code spike status}. */
-  String describe(Instant start, Duration interval) {
+  String describe(long epoch, Instant start, Duration interval) {
     String summary = id + " (backups: " + files.stream().filter(BackupName::isBackup).count() + ", newest "
         + newestTime() + ")";
     return isConcurrent(start)
         ? "WARNING: another copy of this cluster has written to the target, as history " + summary
+            + (isSuccessorOf(epoch, start)
+                ? ", and may have replaced this one; keep clients away from one of the two, and stop it"
+                : "")
         : "the target keeps history " + summary
             + (mayBeRunning(start, interval)
                 ? ", whose cluster may still be running"

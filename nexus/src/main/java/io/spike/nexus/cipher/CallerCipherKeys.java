@@ -3,12 +3,19 @@ package io.spike.nexus.cipher;
 import io.spike.api.Consistency;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.CipherKeys;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Header;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +28,10 @@ final class CallerCipherKeys {
   private final LogReader reader;
   private final Tenants tenants;
   private final Consumer<String> onEncryption;
+  private final Map<Integer, KeyEntry> keyEntries = new ConcurrentHashMap<>();
+
+  /** The entry that introduced a tenant's current cipher key. */
+  private record KeyEntry(int epoch, long sequence) {}
 
   CallerCipherKeys(EventStore store, LogReader reader, Tenants tenants, Consumer<String> onEncryption) {
     this.onEncryption = onEncryption;
@@ -44,7 +55,31 @@ final class CallerCipherKeys {
     }
     Result<T> encrypted = reader.read(call, _ -> work.apply(store.keys().cipherKeys(tenants.requireNumber(name))));
     onEncryption.accept(name);
+    awaitBackup(call, tenants.requireNumber(name));
     return encrypted;
+  }
+
+  private void awaitBackup(Call call, int number) throws Exception {
+    // A new key is loaded just before its state is published.
+    Tenant tenant = Objects.requireNonNull(store.log().pendingState().tenants().get(number));
+    if (reader.backupBarrier().covers(tenant.lastSequence())) {
+      return;
+    }
+    KeyEntry key = keyEntries.get(number);
+    if (key == null || key.epoch != tenant.cipherEpoch()) {
+      Await.on(store.log().await(tenant.lastSequence()), call.deadline());
+      key = new KeyEntry(tenant.cipherEpoch(), findKeyEntry(tenant));
+      keyEntries.put(number, key);
+    }
+    reader.backupBarrier().beforeUse(key.sequence, call.deadline());
+  }
+
+  private long findKeyEntry(Tenant tenant) {
+    Header header = store.log().requireEntry(Math.max(1, tenant.lastSequence())).header();
+    while (header.kind() != EntryKind.CIPHER_KEY_ROTATED && header.previousSequence() != 0) {
+      header = store.log().requireEntry(header.previousSequence()).header();
+    }
+    return header.sequence();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.spike.nexus.cluster;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
+import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
@@ -48,13 +49,16 @@ public final class ClusterStatusCollector {
   private final KeeperClient keepers;
   private final Function<String, Optional<String>> divergenceOfNode;
   private final Supplier<Optional<String>> backupStatus;
+  private final Supplier<Optional<ContinuousBackupStatus>> continuousBackup;
   private final LogStore log;
   private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
 
   /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
   public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
       Function<String, Optional<String>> divergenceOfNode,
-      Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus) {
+      Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus,
+      Supplier<Optional<ContinuousBackupStatus>> continuousBackup) {
+    this.continuousBackup = continuousBackup;
     this.upgradeStatus = upgradeStatus;
     this.backupStatus = backupStatus;
     this.log = log;
@@ -91,7 +95,7 @@ public final class ClusterStatusCollector {
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
         backupStatus.get().orElse(null), describeGrowth(peers).orElse(null), origin.map(HistoryOrigin::id).orElse(null),
         origin.filter(HistoryOrigin::isRehearsal).isPresent(),
-        cluster == null ? null : upgradeStatus.apply(peers));
+        cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null));
   }
 
   private record HistoryOrigin(String id, boolean isRehearsal) {}

@@ -23,8 +23,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +192,13 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param addressing see {@link BucketAddress#parse}
    */
   public record Backups(String target, Duration interval, int keep, String region, String credentials, String ca,
-      String addressing) {
+      String addressing, boolean continuous) {
+
+    /** Without continuous backup. */
+    public Backups(String target, Duration interval, int keep, String region, String credentials, String ca,
+        String addressing) {
+      this(target, interval, keep, region, credentials, ca, addressing, false);
+    }
 
     /** With this machine's certificate authorities, and automatic addressing. */
     public Backups(String target, Duration interval, int keep, String region, String credentials) {
@@ -199,6 +208,19 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     /** The same region, credentials and trust for another directory or bucket. */
     public Backups withTarget(String other) {
       return new Backups(other, interval, keep, region, credentials, ca, addressing);
+    }
+
+    /** A target with the bucket settings of an environment, which returns an unset variable as empty. */
+    public static Backups at(String target, UnaryOperator<String> environment) {
+      Function<ServerSetting, String> value = setting -> Optional.of(environment.apply(setting.variable()))
+          .filter(text -> !text.isEmpty()).orElse(Objects.requireNonNullElse(setting.fallback(), ""));
+      if (!BucketAddress.ADDRESSING.contains(value.apply(Setting.BACKUP_ADDRESSING))) {
+        throw new IllegalArgumentException(
+            Setting.BACKUP_ADDRESSING.variable() + " must be one of " + String.join(", ", BucketAddress.ADDRESSING));
+      }
+      return new Backups(target, Duration.ZERO, 1, value.apply(Setting.BACKUP_REGION),
+          value.apply(Setting.BACKUP_CREDENTIALS),
+          value.apply(Setting.BACKUP_CA), value.apply(Setting.BACKUP_ADDRESSING));
     }
 
     /** The target as a bucket; throws {@link IllegalArgumentException} if it is not one. */
@@ -253,7 +275,12 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     Backups backups = new Backups(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
         number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials,
-        Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing);
+        Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing,
+        sources.isTrue(Setting.BACKUP_CONTINUOUS));
+    if (backups.continuous() && target.isEmpty()) {
+      throw new ConfigException(
+          Setting.BACKUP_CONTINUOUS.variable() + " needs a target; set " + Setting.BACKUP_TARGET.variable());
+    }
     requireValidTarget(Setting.BACKUP_TARGET, backups);
     return backups;
   }

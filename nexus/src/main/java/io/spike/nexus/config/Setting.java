@@ -116,6 +116,9 @@ final class Setting {
   /** Whether the bucket's name is in the host or the path of the target. */
   static final ServerSetting BACKUP_ADDRESSING = new ServerSetting("SPIKE_NEXUS_BACKUP_ADDRESSING",
       "--backup-addressing", "auto");
+  /** Without the usual prefix, under which 0.2.0 rejects unknown variables after a rollback. */
+  static final ServerSetting BACKUP_CONTINUOUS = new ServerSetting("SPIKE_BACKUP_CONTINUOUS", "--backup-continuous",
+      "false");
   static final ServerSetting ZONE = new ServerSetting("SPIKE_NEXUS_ZONE", "--zone", null);
   static final ServerSetting LEADER_ZONE = new ServerSetting("SPIKE_NEXUS_LEADER_ZONE", "--leader-zone", null);
   /** The Keepers' zones, in the order of their URLs. */
@@ -142,7 +145,7 @@ final class Setting {
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
-      ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
+      BACKUP_CONTINUOUS, ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
       AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT, UPGRADE_HOLD),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 

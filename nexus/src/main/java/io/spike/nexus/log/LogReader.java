@@ -36,6 +36,7 @@ public final class LogReader {
   private final Function<Instant, CompletableFuture<@Nullable Void>> readIndexBarrier;
   private final InstantSource clock;
   private final LongAdder quorumRounds = new LongAdder();
+  private volatile BackupBarrier backupBarrier = BackupBarrier.NONE;
 
   /** A read operation on one view. */
   @FunctionalInterface
@@ -128,6 +129,14 @@ public final class LogReader {
     if (RequestScope.markCaughtUp()) {
       quorumRounds.increment();
     }
+  }
+
+  public void setBackupBarrier(BackupBarrier next) {
+    backupBarrier = next;
+  }
+
+  public BackupBarrier backupBarrier() {
+    return backupBarrier;
   }
 
   /** How often requests have waited for a quorum round. */

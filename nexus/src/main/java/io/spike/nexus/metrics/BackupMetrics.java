@@ -23,6 +23,12 @@ record BackupMetrics(Supplier<Optional<BackupHealth>> health) implements MultiCo
             "Verified backups that disappeared before retention would have deleted them.", backups.missingBackups()),
         StateMetrics.gauge("spike_backup_concurrent_histories",
             "Other copies of the cluster that have written to the backup target since this one began.",
-            backups.concurrentHistories()));
+            backups.concurrentHistories()),
+        StateMetrics.gauge("spike_backup_successor",
+            "1 if a cluster that was restored later has written to the backup target.",
+            backups.hasSuccessor() ? 1 : 0),
+        StateMetrics.gauge("spike_backup_warnings",
+            "Failures to test the previous chain or to remove old objects, on the node that took the newest backup.",
+            backups.warnings()));
   }
 }

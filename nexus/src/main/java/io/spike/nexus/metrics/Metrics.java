@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.api.AuditLine;
+import io.spike.api.ContinuousBackupStatus;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.nexus.backup.BackupHealth;
@@ -52,7 +53,9 @@ public final class Metrics {
     registry.register(metrics);
   }
 
-  public void registerBackups(Supplier<Optional<BackupHealth>> health) {
+  public void registerBackups(Supplier<Optional<BackupHealth>> health,
+      Supplier<Optional<ContinuousBackupStatus>> continuous) {
+    registry.register(new ContinuousBackupMetrics(continuous));
     registry.register(new BackupMetrics(health));
   }
 

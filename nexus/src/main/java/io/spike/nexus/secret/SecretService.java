@@ -5,6 +5,7 @@ import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
 import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
+import io.spike.api.PendingPaths;
 import io.spike.api.SecretType;
 import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.nexus.access.Operation;
@@ -21,6 +22,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -149,6 +151,7 @@ public final class SecretService {
     Result<VersionWithMetadata> found = reader.read(call, view -> read(call, view, path, selection, version, false));
     if (found.value().value() != null) {
       call.audit().setVersionRead(found.value().version().number());
+      awaitBackupIfPending(call, path, found.value().version().stored().sequence());
     }
     return found;
   }
@@ -312,11 +315,25 @@ public final class SecretService {
     Request request = creatingRequest(call, path, CURRENT, write);
     CommittedWrite committed = execute(request);
     LogPosition position = awaitApplied(request, committed);
+    awaitBackupIfPending(call, path, position.sequence());
     return new Result<>(new Changed<>(committed.accepted() == null
         ? committed.stateBefore()
         : metadata.asOf(store.history().asOf(position.sequence()), null).secret(request.tenant(), path.path()),
         managedKeyWarnings.ofWrite(request, committed)),
         position);
+  }
+
+  /** The controller sets a pending password at its target once it has written or read it. A revocation cannot wait. */
+  private void awaitBackupIfPending(Call call, TenantPath path, long sequence) throws InterruptedException {
+    if (path.path().startsWith(PendingPaths.FOLDER)) {
+      Optional<StoredRotation> rotation = store.tenants().number(path.tenant())
+          .flatMap(tenant -> new RotationGuard(metadata).findRunningRotation(tenant, path.path()))
+          .filter(running -> !running.rule().target().isEmpty());
+      if (rotation.isPresent()) {
+        reader.backupBarrier().beforeUse(sequence,
+            rotation.get().isRevocationRequested() ? Instant.now() : call.deadline());
+      }
+    }
   }
 
   private CommittedWrite writeVersion(Request request, VersionSelection selection, OptionalLong cas) throws Exception {

@@ -54,10 +54,15 @@ public final class TransitCipher {
 
   /** The caller closes the result. */
   public Result<OpenKey> open(Call call, String tenant, String name) throws Exception {
-    Result<Optional<TransitKey>> found = reader.read(call,
-        _ -> store.tenants().number(tenant).map(number -> keys.find(number, name).key()));
-    return new Result<>(new OpenKey(found.value().orElseThrow(() -> Failure.badRequest("encryption key not found")),
-        call.audit(), version -> countEncryption(call, tenant, name, version)), found.position());
+    Result<Optional<StoredTransitKeys.Slot>> found = reader.read(call,
+        _ -> store.tenants().number(tenant).map(number -> keys.find(number, name)));
+    TransitKey key = found.value().map(StoredTransitKeys.Slot::key)
+        .orElseThrow(() -> Failure.badRequest("encryption key not found"));
+    long sequence = found.value().orElseThrow().sequence();
+    return new Result<>(new OpenKey(key, call.audit(), version -> {
+      countEncryption(call, tenant, name, version);
+      reader.backupBarrier().beforeUse(sequence, call.deadline());
+    }), found.position());
   }
 
   /**

@@ -159,8 +159,8 @@ class BackupCatalogTest {
   }
 
   private void add(int second, int sequence, BackupCatalog.Verifier proof) throws Exception {
-    catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
-        Files.write(directory.resolve("mark"), new byte[0]), proof);
+    catalog.prune(catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
+        Files.write(directory.resolve("mark"), new byte[0]), proof));
   }
 
   private void fail(int second) {

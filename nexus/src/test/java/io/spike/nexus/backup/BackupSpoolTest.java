@@ -16,7 +16,7 @@ class BackupSpoolTest {
     Path spooled = directory.resolve("backup");
     try (EventStore store = EventStore.open(directory.resolve("store"))) {
       BackupSpool spool = BackupSpool.open(spooled, store, 1L << 60);
-      assertThatThrownBy(() -> spool.create(3)).isInstanceOf(Failure.class)
+      assertThatThrownBy(() -> spool.create()).isInstanceOf(Failure.class)
           .hasMessageMatching(
               "not enough disk space: the backup needs \\d+ MiB, but this node has \\d+ MiB free and must reserve "
                   + (1L << 40) + " MiB");

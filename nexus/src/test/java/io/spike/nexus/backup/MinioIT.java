@@ -101,13 +101,16 @@ class MinioIT {
   private static String add(BucketTarget target, int sequence, int bytes) throws Exception {
     byte[] content = new byte[bytes];
     new Random(sequence).nextBytes(content);
-    return new BackupCatalog(target, "c", "01", 1, 1).add(Instant.EPOCH, new LogPosition(1, sequence),
+    BackupCatalog catalog = new BackupCatalog(target, "c", "01", 1, 1);
+    BackupName name = catalog.add(Instant.EPOCH, new LogPosition(1, sequence),
         Files.write(directory.resolve("backup"), content), Files.write(directory.resolve("mark"), new byte[0]),
         kept -> {
           try (InputStream in = kept) {
             assertThat(in.readAllBytes()).isEqualTo(content);
           }
         });
+    catalog.prune(name);
+    return name.file();
   }
 
   @Test

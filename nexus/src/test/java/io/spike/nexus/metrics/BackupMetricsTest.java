@@ -13,12 +13,12 @@ class BackupMetricsTest {
   /** alerts.yml depends on these metrics. */
   @Test
   void gaugesShowBackupHealth() {
-    BackupHealth health = new BackupHealth(Optional.of(Instant.ofEpochSecond(7)), 2, 1);
+    BackupHealth health = new BackupHealth(Optional.of(Instant.ofEpochSecond(7)), 2, 1, true, 0);
     assertThat(new BackupMetrics(() -> Optional.of(health)).collect())
         .map(gauge -> gauge.getMetadata().getPrometheusName() + " "
             + ((GaugeSnapshot) gauge).getDataPoints().getFirst().getValue())
         .containsExactlyInAnyOrder("spike_backup_proven_time_seconds 7.0", "spike_backup_missing 2.0",
-            "spike_backup_concurrent_histories 1.0");
+            "spike_backup_concurrent_histories 1.0", "spike_backup_successor 1.0", "spike_backup_warnings 0.0");
     assertThat(new BackupMetrics(Optional::empty).collect()).isEmpty();
   }
 }

@@ -62,11 +62,16 @@ public final class BackupFile {
    * @param signer empty if there is no key, as on a node that lost its peers
    */
   public static Backup write(LogCopy log, Optional<Signer> signer, OutputStream file) throws IOException {
+    return write(log, Crypto.random(LogChunk.ID_BYTES), signer, file);
+  }
+
+  /** @param id with the same one, the upload of one file can resume that of another, so their rows must be equal */
+  public static Backup write(LogCopy log, byte[] id, Optional<Signer> signer, OutputStream file) throws IOException {
     MessageDigest digest = Crypto.sha256();
     DataOutputStream out = new DataOutputStream(new DigestOutputStream(file, digest));
     ChunkVerifier verifier = new ChunkVerifier();
     out.write(MAGIC);
-    log.writeChunks(Crypto.random(LogChunk.ID_BYTES), chunk -> {
+    log.writeChunks(id, chunk -> {
       verifier.accept(chunk);
       byte[] bytes = chunk.encode();
       out.writeInt(bytes.length);

@@ -68,6 +68,9 @@ public final class FeatureLevel {
   /** From this level on, incidents are stored, and the audit summary keeps the uses of keys, backups and logins. */
   public static final int INCIDENTS = 6;
 
+  /** From this level on, nodes can exchange the progress and the batches of continuous backup. */
+  public static final int CONTINUOUS_BACKUP = 6;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -50,6 +50,8 @@ public enum Labels {
   COMPACTION("spike/v1/compaction"),
   /** HKDF, a version of a derived transit key, salted with the SHA-256 of a context: the key for that context. */
   TRANSIT_CONTEXT("spike/v1/transit-context"),
+  /** HKDF, root key: the key of an increment that starts a root key rotation; not part of the log. */
+  INCREMENT("spike/v1/increment"),
   /** Start of a payload's AAD. */
   PAYLOAD("spike/v1/payload"),
   /** Start of a wrapped key's AAD. */

@@ -1,6 +1,7 @@
 package io.spike.store.log;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.NewerLogException;
@@ -12,6 +13,7 @@ import io.spike.store.files.FileTrees;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal;
+import io.spike.store.proto.AppliedBatch;
 import io.spike.store.proto.Batch;
 import io.spike.store.proto.SegmentInfo;
 import io.spike.store.rocks.Change;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +51,9 @@ public final class LogStore extends LogReads implements Replica {
   public interface ApplyListener {
     /** Receives the next entries, in order. */
     default void onApplied(List<? extends StoredEntry> entries) {}
+
+    /** Receives what reproduces those entries in {@link LogStore#replay}. */
+    default void onBatchApplied(Supplier<AppliedBatch> batch) {}
 
     /**
      * The whole state is about to be replaced, which invalidates everything derived from it. No rows are read
@@ -190,6 +196,11 @@ public final class LogStore extends LogReads implements Replica {
     return state;
   }
 
+  /** The state after the batch that is being applied, some of whose rows may not be readable yet. */
+  public LogState pendingState() {
+    return pendingState;
+  }
+
   /** The size of everything that a tenant has stored, with its history but without audit records. Never blocks. */
   public long storedBytes(int tenant) {
     return storedBytes.of(tenant);
@@ -297,7 +308,15 @@ public final class LogStore extends LogReads implements Replica {
         request -> requestFilter.isDefinitelyNew(request, deduplication.expiredUpTo()), this::readCommittedRow,
         rows::getAll), rows::scan);
     Applier applier = new Applier(maxFeatureLevel, state, batch.getStamp(), deduplication, changes);
-    List<byte[]> outcomes = proposals.stream().map(proposal -> applier.apply(proposal).encode()).toList();
+    List<byte[]> outcomes = new ArrayList<>(proposals.size());
+    Batch.Builder accepted = Batch.newBuilder().setStamp(batch.getStamp());
+    for (int i = 0; i < proposals.size(); i++) {
+      long before = applier.state().sequence();
+      outcomes.add(applier.apply(proposals.get(i)).encode());
+      if (applier.state().sequence() > before) {
+        accepted.addProposals(batch.getProposals(i));
+      }
+    }
     LogState next = applier.state().withRaftPosition(at);
     changes.stage(Change.put(Family.META, RowKeys.STATE, next.encode()));
     // Readers see the rows before the view, so from now on they must not trust the old view's permissions.
@@ -309,6 +328,10 @@ public final class LogStore extends LogReads implements Replica {
     storedBytes.update(changes, state.sequence(), next.sequence());
     write(changes);
     applyListeners.forEach(each -> each.onApplied(applier.appliedEntries()));
+    if (accepted.getProposalsCount() > 0) {
+      applyListeners.forEach(
+          each -> each.onBatchApplied(() -> BatchContent.describe(accepted, applier.appliedEntries(), next)));
+    }
     if (lastRemovalSequence(next) != lastRemovalSequence(state)) {
       lastRemovalIndex = at.index();
     }
@@ -328,6 +351,36 @@ public final class LogStore extends LogReads implements Replica {
       state = state.withRaftPosition(at);
     }
     return outcomes;
+  }
+
+  /** Loads the next chunk of a backup into a temporary store. Starts no epoch, so that {@link #replay} can follow. */
+  public synchronized void load(byte[] chunk) throws IOException {
+    Batch batch = Batch.newBuilder().addProposals(UnsafeByteOperations.unsafeWrap(chunk)).build();
+    if (restore.apply(batch, (restored, _) -> publishLoaded(restored)).getFirst() instanceof Outcome.Refused refused) {
+      throw new DamagedException("a chunk was rejected: " + refused.refusal(), null);
+    }
+  }
+
+  private void publishLoaded(LogState loaded) throws IOException {
+    requireSupportedFeatureLevel(loaded);
+    rows.write(List.of(BackupRestore.completionChange(), Change.put(Family.META, RowKeys.STATE, loaded.encode())));
+    resetCaches(loaded.sequence());
+    storedBytes = StoredBytes.load(rows, loaded.sequence());
+    pendingState = loaded;
+    state = loaded;
+    sequenceWaiters.advanceTo(loaded.sequence());
+  }
+
+  /**
+   * Applies another log's next batch to a temporary store.
+   *
+   * @throws DamagedException if the result differs from that log's; the store is then useless
+   */
+  public synchronized void replay(AppliedBatch batch) throws IOException {
+    apply(state.raftPosition(), batch.getBatch().toByteArray());
+    if (state.sequence() != batch.getLast() || !Arrays.equals(state.root(), batch.getStateRoot().toByteArray())) {
+      throw new DamagedException("it does not reproduce the state at entry " + batch.getLast(), null);
+    }
   }
 
   /** Continues a restored log in a new cluster epoch. */

@@ -1,0 +1,49 @@
+package io.spike.cli.backup;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import io.spike.store.backup.Backup;
+import java.util.function.Consumer;
+
+/** Uploads a backup file into an empty cluster, and prints the next steps. */
+final class BackupUpload {
+
+  private BackupUpload() {}
+
+  static int run(SpikeClient client, String name, RestoreJob job) throws CommandException {
+    Console console = job.console;
+    boolean rehearses = job.parsed.has(BackupRestore.REHEARSAL);
+    Consumer<byte[]> upload = rehearses ? client.backups()::rehearse : client.backups()::restore;
+    Backup restored;
+    try {
+      restored = BackupInspector.read(name, console, "restoring", (_, chunk) -> upload.accept(chunk));
+    } catch (SpikeException e) {
+      // This is how an empty node of 0.2.0 responds to a route that it does not know.
+      if (rehearses && String.valueOf(e.getMessage()).contains("the cluster is not initialized"))
+        throw CommandException.usage(
+            "nothing was restored: this cluster does not support " + BackupRestore.REHEARSAL
+                + "; upgrade all its nodes first.");
+      throw e;
+    }
+    console.out()
+        .print("The cluster is restored to position " + restored.position()
+            + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
+            + ".\nRun 'spike operator restore' once for each shard.\n");
+    if (rehearses) {
+      console.notice("this cluster is permanently a rehearsal. It has the original's secrets and keys, without the "
+          + "revocations after " + BackupInspector.time(restored)
+          + ", so keep clients away and delete it afterwards");
+      return ExitCode.OK;
+    }
+    console.notice("everything after " + BackupInspector.time(restored) + " is undone, including revocations. After "
+        + "unsealing, repeat later deletions of policies and issuers, login blocks, token and secret ID revocations, tenant suspensions and "
+        + "erasures, and secret rotations; an audit export of the old cluster lists them. Keep the old cluster stopped");
+    console.notice("check 'spike secret rotation list': a waiting rule runs only after 'spike secret rotate' or "
+        + "'spike secret rotation resume'");
+    return ExitCode.OK;
+  }
+
+}

@@ -1,0 +1,62 @@
+package io.spike.cli.backup;
+
+import io.spike.api.RestoreRequest;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.store.files.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * What one run of {@code backup restore} works with. Closing it wipes the shards and deletes the temporary files, which
+ * hold only ciphertext.
+ */
+final class RestoreJob implements AutoCloseable {
+
+  final ParsedArguments parsed;
+  final Console console;
+  final List<RestoreRequest> shards = new ArrayList<>();
+  private final Path tempDirectory;
+  private final Thread cleanup = new Thread(this::deleteFiles);
+
+  /** @param parent where there is room for temporary files */
+  RestoreJob(ParsedArguments parsed, Console console, Path parent) {
+    this.parsed = parsed;
+    this.console = console;
+    this.tempDirectory = parent.resolve(".spike-restore-" + UUID.randomUUID());
+    Runtime.getRuntime().addShutdownHook(cleanup);
+  }
+
+  /** A path that does not exist yet. */
+  Path tempPath(String name) throws CommandException {
+    try {
+      return Files.createDirectories(tempDirectory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))).resolve(name);
+    } catch (IOException _) {
+      throw CommandException
+          .usage("cannot create " + tempDirectory + "; name a writable directory with " + BackupRestore.TEMP_DIR + ".");
+    }
+  }
+
+  private void deleteFiles() {
+    try {
+      FileTrees.delete(tempDirectory);
+    } catch (IOException e) {
+      console
+          .notice("warning: cannot delete " + tempDirectory + ", which holds a copy of the backup: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    shards.forEach(RestoreRequest::close);
+    deleteFiles();
+    Runtime.getRuntime().removeShutdownHook(cleanup);
+  }
+}

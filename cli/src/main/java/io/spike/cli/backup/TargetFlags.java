@@ -1,0 +1,35 @@
+package io.spike.cli.backup;
+
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.util.List;
+
+/** The flags of the commands that read a backup target. Separate, so that help loads none of a node's classes. */
+final class TargetFlags {
+
+  static final String FROM = "--from";
+  static final String HISTORY = "--history";
+  static final String LOG_KEY = "--log-key";
+  static final String ALLOW_INCOMPLETE = "--allow-incomplete";
+  static final String TARGET_VARIABLE = "SPIKE_NEXUS_BACKUP_TARGET";
+  static final String BUCKET_HELP = "A bucket is reached as from a node, with SPIKE_NEXUS_BACKUP_CREDENTIALS, _REGION, _CA and _ADDRESSING.";
+
+  private TargetFlags() {}
+
+  static Command addToRestore(Command command) {
+    return command.with(Flag.value("URL", "restore from this backup target: a directory or a bucket", FROM))
+        .with(Flag.value("ID", "with --from, the history to restore, if the target has several", HISTORY))
+        .with(Flag.value("KEY", "with --from, require this output of 'spike audit key'", LOG_KEY))
+        .with(Flag.toggle("with --from, stop before an object that is missing or unusable, and lose the rest",
+            ALLOW_INCOMPLETE));
+  }
+
+  static void requireFrom(ParsedArguments parsed) throws CommandException {
+    for (String flag : List.of(HISTORY, LOG_KEY, ALLOW_INCOMPLETE)) {
+      if (parsed.has(flag) && !parsed.has(FROM))
+        throw CommandException.usage(flag + " requires " + FROM + ".");
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.spike.cli.backup;
+
+import io.spike.api.Position;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
+import io.spike.nexus.backup.TargetHistory;
+import io.spike.store.EventStore;
+import io.spike.store.backup.Backup;
+import io.spike.store.backup.BackupFile;
+import io.spike.store.files.FileTrees;
+import io.spike.store.log.LogCopy;
+import io.spike.store.log.LogState;
+import io.spike.store.log.LogStore;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Restores from a backup target: joins a full backup and its increments into one file, and uploads that. */
+final class TargetRestore {
+
+  private final RestoreJob job;
+  private final ParsedArguments parsed;
+  private final Console console;
+
+  TargetRestore(RestoreJob job) {
+    this.job = job;
+    this.parsed = job.parsed;
+    this.console = job.console;
+  }
+
+  /** @param survivor a backup of the same history, which is used instead if it is ahead */
+  int run(SpikeClient client, Optional<Path> survivor, @Nullable Position to) throws CommandException {
+    TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), console);
+    Path file = job.tempPath("latest");
+    Backup backup;
+    try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
+      Optional<TargetHistory> history = other == null
+          ? Optional.of(histories.select(parsed.value(TargetFlags.HISTORY, "")))
+          : other.findHistory(histories);
+      backup = join(history, other, file);
+      if (history.isPresent() && !parsed.has(BackupRestore.REHEARSAL) && !parsed.has(BackupRestore.DRY_RUN))
+        requireStopped(history.get());
+    } catch (IOException | InterruptedException e) {
+      throw TargetHistories.failure(e);
+    }
+    requireLogKey(backup);
+    console.notice("the log is verified up to " + backup.position() + " (" + BackupInspector.time(backup)
+        + "), with the key " + backup.key());
+    if (to != null)
+      return EarlierRestore.run(client, file, backup, to, job);
+    if (!parsed.has(BackupRestore.DRY_RUN))
+      return BackupUpload.run(client, file.toString(), job);
+    console.out()
+        .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
+            + BackupInspector.describeRequiredShards(backup.cluster()) + ".");
+    return ExitCode.OK;
+  }
+
+  private Backup join(Optional<TargetHistory> history, @Nullable SurvivorLog survivor, Path file)
+      throws IOException, InterruptedException, CommandException {
+    Path directory = job.tempPath("chain");
+    long end = history.map(TargetHistory::end).orElse(0L);
+    try (EventStore chain = history.isEmpty()
+        ? null
+        : new ChainLoader(history.get(), job.shards, console).load(end, directory).orElse(null)) {
+      LogStore log = chain == null ? null : chain.log();
+      if (survivor != null)
+        log = survivor.orIfAhead(log);
+      if (log == null)
+        throw new CommandException(ExitCode.VERIFICATION_FAILED,
+            "nothing was restored: this history has no usable full backup; see 'spike operator backup list'.");
+      if (log.state().sequence() < end)
+        requireConsent(log.state(), history.orElseThrow());
+      try (Progress progress = Progress.start(console, "preparing the upload");
+          LogCopy copy = log.copy().orElseThrow();
+          OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(file)))) {
+        // The state root as the ID lets a second run resume the upload.
+        return BackupFile.write(copy, copy.state().root(), Optional.empty(), out);
+      }
+    } finally {
+      FileTrees.delete(directory);
+    }
+  }
+
+  private void requireConsent(LogState reached, TargetHistory history) throws CommandException {
+    String loss = "the target has entries up to " + history.end() + " (" + history.newestTime()
+        + "), but the restore reaches only "
+        + reached.position() + " (" + Instant.ofEpochSecond(0, reached.logTime()) + ")";
+    if (!parsed.has(TargetFlags.ALLOW_INCOMPLETE))
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "nothing was restored: " + loss
+          + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + ".");
+    console.notice("warning: " + loss + "; later changes are lost, including revocations and destructions");
+  }
+
+  private static void requireStopped(TargetHistory history) throws IOException, InterruptedException, CommandException {
+    if (!history.increments().listAfter(history.end()).isEmpty())
+      throw CommandException
+          .usage("nothing was restored: the original cluster is still writing to the target; stop it, use "
+              + "'spike operator move start', or add " + BackupRestore.REHEARSAL + ".");
+  }
+
+  /** The name and hash before the key change with each restore. */
+  private void requireLogKey(Backup backup) throws CommandException {
+    UnaryOperator<String> keyOf = text -> text.strip().replaceFirst("^[^+]*\\+[^+]*\\+", "");
+    if (!keyOf.apply(parsed.value(TargetFlags.LOG_KEY, backup.key())).equals(keyOf.apply(backup.key())))
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "nothing was restored: the backups are signed by another key, " + backup.key() + "; check the target.");
+  }
+}

@@ -1,0 +1,262 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.ContinuousBackupStatus;
+import io.spike.api.Routes;
+import io.spike.api.wire.ClusterCodecs;
+import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.ChainReplay;
+import io.spike.nexus.backup.TargetHistory;
+import io.spike.store.EventStore;
+import io.spike.store.StoredTransitKeys;
+import io.spike.store.backup.RootKeySource;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Judges what status calls safe by replaying the files of a directory target. */
+@Tag("faults")
+@SuppressWarnings("NullAway.Init")
+class ContinuousBackupIT {
+
+  private static final String PLAINTEXT = "{'plaintext':'AAAA'}";
+
+  @TempDir
+  Path data;
+  private Path target;
+  private TestCluster cluster;
+
+  private void start(int nodes, String interval) throws Exception {
+    target = Files.createDirectory(data.resolve("target"));
+    cluster = TestCluster.ready(data.resolve("cluster"), nodes, Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(),
+        "SPIKE_BACKUP_CONTINUOUS", "true", "SPIKE_NEXUS_BACKUP_INTERVAL", interval, "SPIKE_NEXUS_BACKUP_KEEP", "2"));
+    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+    assertThat(status().problem()).contains("spike operator recover");
+    exportShards();
+    awaitSafe(put("tenants/acme/first"));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  /** A follower, if there is one. */
+  private AuditCaller caller(String id) {
+    return new AuditCaller(cluster, cluster.client(cluster.running().size() == 1 ? 0 : cluster.follower(), id));
+  }
+
+  private AuditCaller admin() {
+    return caller(TestCluster.SUPERUSER);
+  }
+
+  private void exportShards() throws Exception {
+    caller("spiffe://spike.ist/spike/pilot/role/recover").ok(Routes.OPERATOR_RECOVER, "{}");
+  }
+
+  private long put(String path) throws Exception {
+    return LogPosition.parse(admin().put(path, "{'password':'value'}")).sequence();
+  }
+
+  private ContinuousBackupStatus status() throws Exception {
+    return Objects.requireNonNull(
+        ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup());
+  }
+
+  private long safe() throws Exception {
+    return Optional.ofNullable(status().safePosition()).map(position -> position.sequence()).orElse(0L);
+  }
+
+  private static void await(Callable<Boolean> condition) {
+    Awaitility.await().atMost(Duration.ofMinutes(2)).until(condition);
+  }
+
+  private void awaitSafe(long sequence) {
+    await(() -> safe() >= sequence);
+  }
+
+  private TargetHistory history() throws Exception {
+    return TargetHistory.list(BackupTarget.at(target.toString(), _ -> ""), _ -> {}).getFirst();
+  }
+
+  private long replay(RootKeySource keys, BackupName base) throws Exception {
+    TargetHistory history = history();
+    try (LogStore log = LogStore.open(data.resolve(UUID.randomUUID().toString()))) {
+      ChainReplay replay = new ChainReplay(history.increments(), log, keys);
+      replay.load(base, download -> download);
+      replay.replay(history.chain(), history.end(), _ -> {});
+      return replay.sequence();
+    }
+  }
+
+  private long replay() throws Exception {
+    return replay((_, _) -> Optional.empty(), history().backups().getFirst());
+  }
+
+  private void transit(String path, String body) throws Exception {
+    admin().ok("/v1/acme/transit/" + path, body);
+  }
+
+  private long rotateTransitKey() throws Exception {
+    transit("keys/orders/rotate", "{}");
+    EventStore store = cluster.leaderStore();
+    transit("keys/orders", "{}");
+    try (var slot = new StoredTransitKeys(store.metadata()).find(store.tenants().number("acme").orElseThrow(),
+        "orders")) {
+      return slot.sequence();
+    }
+  }
+
+  @Test
+  void keysAreShippedBeforeUseAndOutagesLeaveNoGap() throws Exception {
+    start(3, "24h");
+    List<BackupName> first = history().backups();
+    transit("keys/orders", "{}");
+    long key = rotateTransitKey();
+    transit("encrypt/orders", PLAINTEXT);
+    assertThat(history().end()).isGreaterThanOrEqualTo(key);
+
+    long beforeCipherKey = put("tenants/acme/db");
+    admin().ok(Routes.OPERATOR_ROTATE, "{'key':'cipher','tenant':'acme'}");
+    caller(AuditCaller.SCOPED + "acme").ok(Routes.CIPHER_ENCRYPT, PLAINTEXT);
+    assertThat(history().end()).isGreaterThan(beforeCipherKey);
+
+    Path aside = Files.move(target, data.resolve("aside"));
+    key = rotateTransitKey();
+    transit("encrypt/orders", PLAINTEXT);
+    assertThat(status().unsafeKeyInUse()).isTrue();
+    assertThat(status().unsafeAgeMillis()).isPositive();
+    assertThat(status().problem()).contains("does not exist");
+    assertThat(safe()).isLessThan(key);
+
+    // The next leader has lost its buffer, and must get the batches from a peer.
+    int restarted = cluster.follower();
+    cluster.stop(restarted);
+    cluster.restart(restarted);
+    cluster.awaitServing();
+    cluster.node(cluster.leader()).raft().transferLeadership("nexus-" + (restarted + 1), Duration.ofSeconds(30)).get();
+    long last = put("tenants/acme/last");
+    Files.move(aside, target);
+
+    awaitSafe(last);
+    assertThat(history().backups()).isEqualTo(first);
+    assertThat(replay()).isGreaterThanOrEqualTo(last);
+    assertThat(status().unsafeKeyInUse()).isFalse();
+  }
+
+  @Test
+  void oldRootKeyDoesNotOpenWhatFollowsItsRotation() throws Exception {
+    start(1, "24h");
+    BackupName base = history().backups().getFirst();
+    long before = put("tenants/acme/before");
+    admin().ok(Routes.OPERATOR_ROTATE, "{'key':'root'}");
+    long after = put("tenants/acme/after");
+    await(() -> history().end() >= after);
+    EventStore store = cluster.leaderStore();
+    long start = store.state().requireCluster().root().startSequence();
+
+    assertThat(safe()).isBetween(before, start - 1);
+    assertThat(replay((_, _) -> Optional.of(store.rootRotation().rootKey(1)), base)).isBetween(before, start - 1);
+    assertThat(filesContaining(store.log().payload(start, PayloadType.KEYS).orElseThrow())).isEmpty();
+
+    exportShards();
+    awaitSafe(after);
+    assertThat(replay(store.backups().rootKeys(), base)).isGreaterThanOrEqualTo(after);
+  }
+
+  private List<Path> filesContaining(byte[] bytes) throws IOException {
+    List<Path> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(target)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, ISO_8859_1).contains(new String(bytes, ISO_8859_1))) {
+          found.add(file);
+        }
+      }
+      return found;
+    } catch (NoSuchFileException | UncheckedIOException _) {
+      // A node has renamed or deleted a file meanwhile.
+      return filesContaining(bytes);
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void damagedIncrementCausesFullBackup() throws Exception {
+    start(1, "24h");
+    awaitSafe(put("tenants/acme/damaged"));
+    Path file = target.resolve(history().chain().getLast().file());
+    Files.write(file, new byte[]{1}, StandardOpenOption.APPEND);
+    long last = put("tenants/acme/last");
+
+    await(() -> history().verified().size() == 2);
+
+    assertThat(replay()).isGreaterThanOrEqualTo(last);
+    awaitSafe(put("tenants/acme/later"));
+  }
+
+  @Test
+  @Tag("nightly")
+  void restartContinuesChainUnlessBatchesAreLost() throws Exception {
+    start(1, "24h");
+    put("tenants/acme/unshipped");
+    restart();
+    awaitSafe(put("tenants/acme/restarted"));
+    assertThat(history().backups()).hasSize(1);
+
+    Path aside = Files.move(target, data.resolve("aside"));
+    put("tenants/acme/lost");
+    restart();
+    long last = put("tenants/acme/last");
+    assertThat(status().safePosition()).isNull();
+    Files.move(aside, target);
+
+    awaitSafe(last);
+    assertThat(replay()).isGreaterThanOrEqualTo(last);
+  }
+
+  private void restart() throws IOException {
+    cluster.stop(0);
+    cluster.restart(0);
+    cluster.awaitServing();
+  }
+
+  @Test
+  void destroyedValueLeavesTargetAndChainsPassTheirTest() throws Exception {
+    start(1, "2s");
+    long written = put("tenants/acme/gone");
+    awaitSafe(written);
+    byte[] ciphertext = cluster.leaderStore().log().payload(written, PayloadType.VALUE).orElseThrow();
+    assertThat(filesContaining(ciphertext)).isNotEmpty();
+
+    assertThat(admin().post("/v1/acme/secret/destroy/gone", "{'versions':[1]}").status()).isEqualTo(204);
+
+    await(() -> {
+      assertThat(admin().client().get(Routes.CLUSTER).body()).doesNotContain("previous chain");
+      return filesContaining(ciphertext).isEmpty();
+    });
+  }
+}

@@ -1,0 +1,37 @@
+package io.spike.store.log;
+
+import com.google.protobuf.ByteString;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.proto.AppliedBatch;
+import io.spike.store.proto.Batch;
+import java.util.Comparator;
+import java.util.List;
+
+/** Classifies entries by what their loss would mean. */
+public final class BatchContent {
+
+  private BatchContent() {}
+
+  /** A kind that is not listed counts as a change, which is the safe side. */
+  static AppliedBatch.Content of(EntryKind kind) {
+    return switch (kind) {
+      case CHECKPOINTED, STATE_ROOT_RECORDED, LOG_COMPACTED, NODE_ERASED -> AppliedBatch.Content.MAINTENANCE;
+      case ACCESS_DENIED, ACCESS_DENIED_BY_NODE, ACCESS_RECORDED, ACCESS_BATCH -> AppliedBatch.Content.AUDIT_RECORDS;
+      case ROOT_ROTATION_STARTED -> AppliedBatch.Content.ROOT_ROTATION_START;
+      default -> AppliedBatch.Content.CHANGES;
+    };
+  }
+
+  public static boolean isChange(EntryKind kind) {
+    return of(kind).compareTo(AppliedBatch.Content.CHANGES) >= 0;
+  }
+
+  /** @param accepted the proposals that produced {@code entries} */
+  static AppliedBatch describe(Batch.Builder accepted, List<AppliedEntry> entries, LogState after) {
+    return AppliedBatch.newBuilder().setAfter(after.sequence() - entries.size()).setLast(after.sequence())
+        .setTime(after.logTime()).setStateRoot(ByteString.copyFrom(after.root())).setBatch(accepted)
+        .setContent(entries.stream().map(each -> of(each.entry().header().kind())).max(Comparator.naturalOrder())
+            .orElseThrow())
+        .build();
+  }
+}
