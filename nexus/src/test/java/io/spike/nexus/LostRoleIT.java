@@ -209,6 +209,22 @@ class LostRoleIT {
   }
 
   @Test
+  void rejectedLoginEndsOnlyItsOwnAccountsTokens(TestCluster cluster) throws Exception {
+    Sso sso = new Sso(cluster, "lost-taken", PERSONAL, "");
+    AuditCaller ann = sso.logIn("admin", sso.jwt("ann", 0, "sre"));
+    AuditCaller sam = sso.logIn("admin", sso.jwt("sam", 0, "sre"));
+
+    for (String account : List.of("outsider", "sam")) {
+      assertThat(sso.tryLogIn("admin", sso.jwt(account, 5).claim("email", "ann@x")).status()).isEqualTo(401);
+      assertThat(isValid(ann)).as("after the login of %s", account).isTrue();
+    }
+
+    assertThat(isValid(sam)).isFalse();
+    sso.tryLogIn("admin", sso.jwt("ann", 6));
+    assertThat(isValid(ann)).isFalse();
+  }
+
+  @Test
   void rejectedLoginLosesOnlyRole(TestCluster cluster) throws Exception {
     Sso sso = new Sso(cluster, "lost-only", PERSONAL, "");
     sso.trust("sub", sso.role("admin", PERSONAL, "'groups':['sre']"));

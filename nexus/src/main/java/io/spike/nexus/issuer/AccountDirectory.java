@@ -163,6 +163,18 @@ public final class AccountDirectory {
             }));
   }
 
+  /** A subject whose last recorded owner is this login's account, preferably the one that it claims. */
+  Optional<String> ownedSubject(Issuer issuer, TrustedIssuer.Identity login) {
+    if (IssuerNames.subjectClaimName(issuer).equals("sub")) {
+      return Optional.of(login.subject());
+    }
+    return Stream.concat(Stream.of(login.subject()), earlierSubjects(issuer, login).keySet().stream())
+        .filter(subject -> {
+          List<String> owners = accountsOf(issuer, subject).names;
+          return hasAccounts(issuer) && !owners.isEmpty() && owners.getLast().equals(login.account());
+        }).findFirst();
+  }
+
   /** A warning if someone could evade the block of one of these subjects by changing it. */
   Optional<String> warningAbout(Issuer issuer, List<String> blocked) {
     String claim = IssuerNames.subjectClaimName(issuer);

@@ -6,9 +6,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
-import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Records which of the roles that bind a group each login has lost. Tokens are stateless, so it cannot know who has held
@@ -122,7 +123,15 @@ public final class RoleDirectory {
     // Reports would take the rejected ID as one that the person has used.
     Caller caller = new Caller(nodeId, "a rejected login lacked a group", address);
     updater.update(Cause.sideEffect(Call.deadlineFromNow()), () -> {
-      RoleStatusUpdate update = prepare(issuer, login, accounts.earlierSubjects(issuer, login));
+      // Any account at the provider may claim another person's name.
+      Optional<String> subject = accounts.ownedSubject(issuer, login);
+      if (subject.isEmpty()) {
+        return Plan.unchanged(false);
+      }
+      TrustedIssuer.Identity owner = new TrustedIssuer.Identity(login.id(), login.role(), subject.get(),
+          login.account(),
+          login.groups(), login.roles());
+      RoleStatusUpdate update = prepare(issuer, owner, accounts.earlierSubjects(issuer, owner));
       update.applyLosses();
       return new Plan<>(true, update.mutations(), _ -> new LogWriter.Authorized(tenantOf(issuer), caller, true));
     });
