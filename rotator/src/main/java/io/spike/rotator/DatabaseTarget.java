@@ -146,9 +146,12 @@ final class DatabaseTarget implements Target {
   private void confirmReset(String user, String password, CredentialList credentials) {
     // Stands in for passwords that are gone or were rejected before. It finds a server that accepts any password.
     String wrong = Values.randomText(rotation.rule().length());
+    // An earlier rejection may have come from this target alone, which is not enough for a revocation.
+    boolean retriesRejected = !accounts.others().isEmpty() && completelyReset.contains(user);
     Map<String, Login> results = new HashMap<>();
     for (PublishedCredential each : credentials.replaced().stream().filter(each -> each.user().equals(user)).toList()) {
-      Optional<String> old = credentials.valuesOf(each).filter(_ -> each.mayLogIn()).map(accounts::passwordOf);
+      Optional<String> old = credentials.valuesOf(each).filter(_ -> each.mayLogIn() || retriesRejected)
+          .map(accounts::passwordOf);
       Login login = results.computeIfAbsent(old.orElse(wrong), tried -> tryBetweenLogins(user, password, tried));
       switch (login.outcome()) {
         case ACCEPTED -> {
@@ -162,13 +165,19 @@ final class DatabaseTarget implements Target {
         case UNREACHABLE ->
           warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
         case REJECTED -> credentials.mark(each, completelyReset.contains(user)
-            ? revokedState(each)
+            ? revokedState(each, old.isPresent())
             : old.isPresent() || !each.mayLogIn() ? State.REJECTED : State.UNTESTED);
       }
     }
   }
 
-  private State revokedState(PublishedCredential credential) {
+  private State revokedState(PublishedCredential credential, boolean wasTried) {
+    if (!wasTried && !accounts.others().isEmpty()) {
+      warnings
+          .add(credential.label() + " cannot be read, so it was not tried at the other targets that use this secret;"
+              + " revoke it there by hand");
+      return State.REVOKED_UNVERIFIED;
+    }
     if (credential.acceptedBy().isEmpty() || credential.acceptedBy().equals(accounts.server())) {
       return State.REVOKED;
     }
@@ -187,6 +196,10 @@ final class DatabaseTarget implements Target {
     }
     Login result = accounts.tryReplaced(user, old);
     logins.tryDirect(user, password);
+    if (result.outcome() == Login.Outcome.REJECTED) {
+      // A replica has the new password too, but its own count.
+      accounts.others().forEach(other -> other.tryDirect(accounts.loginName(user), password));
+    }
     return result;
   }
 

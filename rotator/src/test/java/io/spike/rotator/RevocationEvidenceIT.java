@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.DerivedKey;
 import io.spike.api.OpenIncidentRequest;
+import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
+import io.spike.api.RotationVerification;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.identity.dev.HeldPorts;
@@ -128,6 +130,49 @@ class RevocationEvidenceIT extends DatabaseFixture {
     spike.rotate(path, true);
     assertThat(states(id)).containsExactly("resolved " + path);
     assertThat(spike.incidentItems(id).getFirst().detail()).endsWith("revoked at target twice");
+  }
+
+  @Test
+  void refusedPasswordIsStillTriedAtAnotherTarget() throws Exception {
+    String path = create("refused", "refused");
+    second.createUser("refused", "first-refused");
+    defineAtSecond("accepting", path, "tenants/refused/other", "accepting");
+    String id = leak(path);
+    database.execute("alter user refused password 'another'");
+    spike.setRule(path, "refused", 7200);
+    assertThat(Objects.requireNonNull(spike.settle(path).verification()).credentials())
+        .extracting(PublishedCredential::state).containsExactly(PublishedCredential.State.REJECTED);
+
+    spike.rotate(path, true);
+
+    assertThat(states(id)).containsExactly("exposed " + path);
+  }
+
+  @Test
+  void destroyedPasswordIsUnverifiedAtAnotherTarget() throws Exception {
+    String path = create("gone", "gone");
+    second.createUser("gone", "first-gone");
+    defineAtSecond("untried", path, "tenants/gone/other", "untried");
+    spike.settle(path);
+    spike.rotate(path, true);
+    spike.admin.destroy(path, List.of(1L));
+
+    RotationVerification result = Objects.requireNonNull(spike.rotate(path, true).verification());
+
+    assertThat(result.credentials().getFirst().state()).isEqualTo(PublishedCredential.State.REVOKED_UNVERIFIED);
+    assertThat(result.warnings()).singleElement().asString().contains("version 1 (gone)", "other targets");
+  }
+
+  @Test
+  void newPasswordFollowsRefusalAtAnotherTarget() throws Exception {
+    String path = create("counted", "counted");
+    second.createUser("counted", "another");
+    defineAtSecond("counting", path, "tenants/counted/other", "counting");
+
+    spike.rotate(path, true);
+
+    assertThat(second.log().lines()).as("it is not a replica, so it refuses both")
+        .filteredOn(line -> line.contains("authentication failed for user \"counted\"")).hasSize(2);
   }
 
   @Test

@@ -22,7 +22,7 @@ public final class RotationText {
       case UNTESTED -> "not tested, and may work";
       case REJECTED -> "refused, but not revoked: an earlier connection could set it again";
       case REVOKED -> "revoked";
-      case REVOKED_UNVERIFIED -> credential.acceptedBy().isEmpty()
+      case REVOKED_UNVERIFIED -> credential.user().isEmpty()
           ? "revoked by the program, unverified"
           : "revoked only at the target's present address";
     };
