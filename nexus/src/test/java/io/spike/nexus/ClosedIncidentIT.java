@@ -2,11 +2,15 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.jwk.JWKSet;
 import io.spike.api.Incident;
 import io.spike.api.IncidentItem;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +87,45 @@ class ClosedIncidentIT {
     t.pilot.ok(Routes.ISSUERS, own.definition(t.name, "renamed", role));
 
     assertReopened(t, id, "exposed issuer " + t.login("renamed"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ci", "sso", "renamed"})
+  void signingKeyIsTrustedInAnotherKeySet(String name, TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "key-set-" + name);
+    TestIssuer own = new TestIssuer();
+    String role = "{'name':'default','spiffeId':'/tenant/" + t.name + "/ci/{sub}'}";
+    String jwks = new JWKSet(List.of(own.key(), t.provider.key())).toString().replace("\"", "\\\"");
+    t.logIn("pilot", "sam").ok(Routes.ISSUERS, TestIssuer.definition(t.name, "ci", "'keys':'" + jwks + "'", role));
+    String id = t.block("sam");
+    t.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + t.name + "','name':'ci'}");
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    t.pilot.ok(Routes.ISSUERS,
+        TestIssuer.definition(t.name, name, "'keys':'" + pem(t.provider) + pem(own) + "'", role));
+
+    assertReopened(t, id, "exposed issuer " + t.login(name));
+  }
+
+  private static String pem(TestIssuer issuer) throws Exception {
+    return "-----BEGIN PUBLIC KEY-----" + Base64.getEncoder().encodeToString(issuer.key().toPublicKey().getEncoded())
+        + "-----END PUBLIC KEY-----";
+  }
+
+  @Test
+  void newBlockDoesNotAttachToClosedIncident(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-block");
+    t.logIn("default", "ann");
+    String id = t.responder.open("sso:ann");
+    Callable<String> block = () -> PeopleFixture.call(t.pilot, AuthEndpoints.BLOCK,
+        "{'tenant':'again-block','issuer':'sso','subject':'ann','incident':'" + id + "'}").incident();
+    assertThat(block.call()).isEqualTo(id);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+    assertThat(block.call()).as("a repeated block").isEqualTo(id);
+    new Responder(t.admin).unblock(t.name, "sso", "ann");
+    t.responder.resolve(id, item -> item.kind().equals("login"), true);
+
+    assertThat(block.call()).isNotEmpty().isNotEqualTo(id);
   }
 
   @Test

@@ -96,6 +96,22 @@ class IncidentReopeningIT {
   }
 
   @Test
+  void confirmedGapDoesNotCoverLaterVersion() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "later-gap");
+    AuditCaller ann = t.logIn("default", "ann");
+    String id = t.responder.open("sso:ann");
+
+    for (int version = 1; version <= 2; version++) {
+      t.pilot.put(t.path("shared/login"), "{'secret_id':'" + UUID.randomUUID() + "'}");
+      t.read(ann, "shared/login");
+
+      assertThat(t.responder.unresolved(id)).as("version %d", version)
+          .containsOnlyOnce("unknown gap credential_unknown later-gap");
+      t.responder.confirm(id, UNKNOWN);
+    }
+  }
+
+  @Test
   void forgottenSecretIdDoesNotReopenIncident() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "forgotten-id");
     String secretId = t.createSecretId(t.pilot);
@@ -216,6 +232,8 @@ class IncidentReopeningIT {
           .replace("\"roles\"", "\"subjectClaim\":\"email\",\"roles\"")
           .replace("issuer.example.org", name.equals("same") ? "issuer.example.org" : "foreign.example.org"));
     }
+    t.pilot.ok(Routes.ISSUERS, new TestIssuer().definition(t.name, "foreign-keys", role)
+        .replace("\"roles\"", "'subjectClaim':'email','roles'"));
 
     assertThat(Responder.unresolved(new Responder(t.admin).preview("eve@example.org")))
         .contains("exposed login corp:eve@example.org", "exposed login " + t.login("same:eve@example.org"))

@@ -5,8 +5,9 @@ import io.spike.api.Issuer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.issuer.IssuerHistory;
-import io.spike.store.incident.Finding;
+import io.spike.nexus.issuer.KeySourceIds;
 import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
@@ -120,10 +121,16 @@ final class Discovery {
         .toString();
     Set<String> used = knownLogins.map(login -> login.toLowerCase(Locale.ROOT))
         .collect(Collectors.toSet());
-    Set<String> providers = issuers.stream().filter(issuer -> issuer.tenant().equals(incident.id.tenantName())
-        || used.contains(loginAt.apply(issuer).toLowerCase(Locale.ROOT))).map(Issuer::issuer)
+    Set<List<String>> providers = issuers.stream().filter(issuer -> issuer.tenant().equals(incident.id.tenantName())
+        || used.contains(loginAt.apply(issuer).toLowerCase(Locale.ROOT))).flatMap(Discovery::providersOf)
         .collect(Collectors.toSet());
-    issuers.stream().filter(issuer -> providers.contains(issuer.issuer())).map(loginAt).forEach(this::addLogin);
+    issuers.stream().filter(issuer -> providersOf(issuer).anyMatch(providers::contains)).map(loginAt)
+        .forEach(this::addLogin);
+  }
+
+  /** Includes the key source, because a tenant's pilot can pair any {@code iss} with its own keys. */
+  private static Stream<List<String>> providersOf(Issuer issuer) {
+    return KeySourceIds.of(issuer).stream().map(source -> List.of(issuer.issuer(), source));
   }
 
   private void addLoginsOf(String address) {

@@ -5,8 +5,10 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.ShellWord;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.issuer.KeySourceIds;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.policy.ActivePolicy;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +30,18 @@ record GrantStatus(ScanContext scan) {
     OptionalLong removal = firstEntryWithout(newest, _ -> true);
     boolean isBack = scan.issuers().current(newest.tenant(), newest.name())
         .filter(current -> changes.entrySet().stream().anyMatch(change -> change.getValue().stream()
-            .anyMatch(field -> IssuerTrust.isEqual(field, change.getKey(), current))))
+            .anyMatch(field -> IssuerTrust.isEqual(field, change.getKey(), current))
+            || trustsKeyOf(change.getKey(), current)))
         .isPresent();
     return removal.isPresent() && !isBack
         ? Status.resolved(name, detail, removed("the issuer was deleted, with its tokens", removal.getAsLong()))
         : Status.exposed(name, detail + advice("what its logins did"),
             "spike auth issuer delete " + newest.name() + tenantFlag(newest));
+  }
+
+  private boolean trustsKeyOf(Issuer written, Issuer current) {
+    return !Collections.disjoint(IssuerTrust.suspectKeySources(written, scan.issuers().previous(written)),
+        KeySourceIds.of(current));
   }
 
   Status ofRole(Item item) {

@@ -97,7 +97,8 @@ public final class Incidents {
     Opening opening = new Opening(SubjectType.LOGIN, login.toString(), 0, 0, 0, 0);
     if (!chosen.isEmpty()) {
       StoredIncident incident = records.load(require(call, chosen));
-      if (subjects.isSameSubject(opening, incident.opening) || incident.item(item).isPresent()) {
+      if ((subjects.isSameSubject(opening, incident.opening) || incident.item(item).isPresent())
+          && (wasBlocked || isStillCollecting(incident.id))) {
         return incident.id.toString();
       }
     }

@@ -1,12 +1,15 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.Issuer;
+import io.spike.nexus.issuer.KeySourceIds;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The settings of an issuer that decide whose JWTs it accepts. */
 final class IssuerTrust {
@@ -24,9 +27,11 @@ final class IssuerTrust {
     return FIELDS.keySet().stream().filter(field -> !isEqual(field, written, old)).toList();
   }
 
-  /** Those of them that now say where its keys come from. */
-  static List<String> changedKeySources(Issuer written, Optional<Issuer> before) {
-    return changedFields(written, before).stream().filter(changedFields(written, Optional.empty())::contains).toList();
+  /** The {@link KeySourceIds} that a write added, and whose private keys its author may have. */
+  static Set<String> suspectKeySources(Issuer written, Optional<Issuer> before) {
+    Set<String> old = before.map(KeySourceIds::of).orElse(Set.of());
+    return KeySourceIds.of(written).stream().filter(id -> !old.contains(id) && !KeySourceIds.isWellKnown(id))
+        .collect(Collectors.toSet());
   }
 
   static boolean isEqual(String field, Issuer one, Issuer other) {

@@ -50,7 +50,7 @@ final class StoredCredentials {
     List<IssuerHistory.FoundSecretId> secretIds = new ArrayList<>();
     scan.values().forEachCredential(version, text -> {
       scan.services().tokens().parse(text).filter(token -> token.maxExpiresAt() > knownFrom)
-          .ifPresent(token -> addToken(token, source, knownFrom));
+          .ifPresent(token -> addToken(token, source, version, knownFrom));
       findSecretId(text).ifPresent(secretIds::add);
     });
     secretIds.stream().filter(found -> found.validUntil() > knownFrom - ScanContext.CLOCK_SKEW_NANOS)
@@ -62,7 +62,7 @@ final class StoredCredentials {
         && scan.values().sensitiveKeys(version).orElse(Set.of()).stream()
             .anyMatch(SECRET_ID_KEY.asPredicate())
         && hasAppRoleIssuer(source.finding.tenant())) {
-      addGap(source);
+      addGap(source, version);
     }
   }
 
@@ -82,11 +82,11 @@ final class StoredCredentials {
     return IntStream.of(0, tenant).mapToObj(scan.issuers()::list).flatMap(List::stream).anyMatch(Issuer::isAppRole);
   }
 
-  private void addToken(Token token, Item source, long knownFrom) {
+  private void addToken(Token token, Item source, long version, long knownFrom) {
     Credential.Login login = token.login();
     String owner = login == null ? scan.services().authorizer().principal(token.id()).tenant() : token.tenant();
     if (scan.incident().id.scope() != null && !scan.incident().id.tenantName().equals(owner)) {
-      addGap(source);
+      addGap(source, version);
       return;
     }
     String holder = login == null
@@ -98,9 +98,9 @@ final class StoredCredentials {
         issuedUntil, 0, source.finding.actor()));
   }
 
-  private void addGap(Item source) {
+  private void addGap(Item source, long version) {
     scan.incident().add(Item.newFinding(Kind.GAP, source.finding.tenant(),
-        GapSearch.CREDENTIAL_UNKNOWN + " " + source.finding.id(), GapSearch.CREDENTIAL_UNKNOWN, 0)
+        GapSearch.CREDENTIAL_UNKNOWN + " " + source.finding.id() + " " + version, GapSearch.CREDENTIAL_UNKNOWN, 0)
         .addOrigin(source.finding.id()));
   }
 }

@@ -46,6 +46,10 @@ record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<St
       new PublicIdentityProvider(List.of("https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0"),
           NO_PREFIX, List.of("sub", "oid", "email")));
 
+  static Stream<String> urls() {
+    return ALL.stream().flatMap(service -> service.issuers.stream()).filter(issuer -> issuer.startsWith("https://"));
+  }
+
   /** The issuer's service, if the bound claims of the issuer and the role do not exclude its other customers. */
   static Optional<PublicIdentityProvider> findIfAdmitsOutsiders(Issuer issuer, IssuerRole role) {
     return findIfAdmitsOutsiders(issuer, role, "");

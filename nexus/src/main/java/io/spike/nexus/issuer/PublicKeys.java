@@ -49,6 +49,11 @@ final class PublicKeys {
     return usableKeys(parseJwks(json));
   }
 
+  /** The same for every encoding of a usable key. That of RFC 7638 changes with a number's leading zeros. */
+  static String thumbprint(JWK key) {
+    return (key instanceof RSAKey rsa ? rsa.getModulus() : key.toECKey().getX()).decodeToBigInteger().toString(16);
+  }
+
   private static List<JWK> usableKeys(List<JWK> keys) {
     List<JWK> usable = keys.stream().filter(PublicKeys::isSigningKey)
         .filter(key -> key instanceof ECKey || (key instanceof RSAKey && key.size() >= MIN_RSA_BITS)).toList();
