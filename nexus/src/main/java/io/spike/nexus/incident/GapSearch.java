@@ -2,6 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.api.AuditGap;
 import io.spike.api.IncidentItem.State;
+import io.spike.api.Issuer;
 import io.spike.api.SecretType;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.inspect.query.AuditCoverage;
@@ -16,6 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds what a scan could not see. Each gap becomes an item, so that it is never taken for safety. Not thread-safe. */
 final class GapSearch {
@@ -23,6 +28,7 @@ final class GapSearch {
   static final String NODE_UNREACHABLE = "node_unreachable";
   static final String KUBERNETES_READERS = "kubernetes_readers";
   static final String ACCOUNT_UNKNOWN = "account_unknown";
+  static final String PROVIDER_UNVERIFIED = "provider_unverified";
   static final String OUTSIDE_TENANT = "outside_tenant";
   static final String ITEMS_TRUNCATED = "items_truncated";
 
@@ -86,11 +92,30 @@ final class GapSearch {
             .ifPresent(warning -> add(ACCOUNT_UNKNOWN, login.tenant(), warning));
       }
     }
+    if (scan.opening().type() == SubjectType.ADDRESS) {
+      findUnverifiedProviders(subject);
+    }
     String tenant = scan.incident().id.tenantName();
     if (!tenant.isEmpty() && !(scan.opening().type() == SubjectType.LOGIN && subject.startsWith("tenants/"))) {
       add(OUTSIDE_TENANT, tenant, "the subject may have acted outside this tenant, or created credentials there; have a"
           + " superuser open an incident for all tenants");
     }
+  }
+
+  /** Such an issuer may hold a copy of the provider's keys, or only claim its name to learn addresses from blocks. */
+  private void findUnverifiedProviders(String address) {
+    List<Issuer> issuers = scan.names().tenantsIn(scan.incident().id.scope()).stream().map(scan.issuers()::list)
+        .flatMap(List::stream).filter(IssuerHistory::hasPersonalSubjects).toList();
+    Function<Issuer, String> loginAt = issuer -> new IssuerScopedName(issuer.tenant(), issuer.name(), address)
+        .toString();
+    Predicate<Issuer> hasItem = issuer -> scan.incident().item(Item.newFinding(Kind.LOGIN, loginAt.apply(issuer)).id())
+        .isPresent();
+    Set<String> providers = issuers.stream().filter(hasItem).map(Issuer::issuer).collect(Collectors.toSet());
+    issuers.stream().filter(hasItem.negate()).filter(issuer -> providers.contains(issuer.issuer()))
+        .collect(Collectors.groupingBy(Issuer::tenant, Collectors.mapping(loginAt, Collectors.joining(", "))))
+        .forEach((tenant, logins) -> add(PROVIDER_UNVERIFIED, tenant,
+            "this tenant names the subject's provider with other keys; if they are"
+                + " the provider's, the subject can still log in, so run 'spike auth block' for " + logins));
   }
 
   /** Copies can be in any tenant, also in one where the subject has no records. */
