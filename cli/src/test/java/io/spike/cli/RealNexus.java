@@ -67,12 +67,18 @@ final class RealNexus implements AutoCloseable {
   }
 
   RealNexus(Path data) throws Exception {
+    this(data, Map.of(), true);
+  }
+
+  /** @param bootstraps false for an empty cluster to restore into */
+  RealNexus(Path data, Map<String, String> variables, boolean bootstraps) throws Exception {
     Roles roles = Roles.from(Map.of());
     URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
     address = URI.create("https://127.0.0.1:" + ports.next());
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
-    node = NexusNode.start(NexusConfig.read(List.of(), Map.of(
+    Map<String, String> environment = new HashMap<>(variables);
+ environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
@@ -80,11 +86,14 @@ final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString(),
         "SPIKE_NEXUS_SHAMIR_SHARES", "1",
         "SPIKE_NEXUS_SHAMIR_THRESHOLD", "1",
-        "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString())), identity("spike/nexus"), audit);
+        "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
+    node = NexusNode.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit);
+    if (bootstraps) {
     new Bootstrap(identity("spike/bootstrap"), roles,
         new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
         _ -> {}).run();
     InProcessCluster.await("the node serves", node.state()::isServing);
+ }
     admin = client(SUPERUSER);
   }
 
@@ -112,7 +121,11 @@ final class RealNexus implements AutoCloseable {
 
   /** A new shell of a superuser. */
   Shell shell() {
-    Shell shell = new Shell((_, _) -> client(SUPERUSER));
+    return shell(SUPERUSER);
+  }
+
+  Shell shell(String identity) {
+    Shell shell = new Shell((_, _) -> client(identity));
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
     return shell;
   }

@@ -140,9 +140,10 @@ class ContinuousBackupIT {
     transit("encrypt/orders", PLAINTEXT);
     assertThat(history().end()).isGreaterThanOrEqualTo(key);
 
+    admin().ok("/v1/acl/policy", "{'name':'app','spiffeidPattern':'^spiffe://spike[.]ist/tenant/acme/app$','pathPattern':'.*','permissions':['execute']}");
     long beforeCipherKey = put("tenants/acme/db");
     admin().ok(Routes.OPERATOR_ROTATE, "{'key':'cipher','tenant':'acme'}");
-    caller(AuditCaller.SCOPED + "acme").ok(Routes.CIPHER_ENCRYPT, PLAINTEXT);
+    caller("spiffe://spike.ist/tenant/acme/app").ok(Routes.CIPHER_ENCRYPT, PLAINTEXT);
     assertThat(history().end()).isGreaterThan(beforeCipherKey);
 
     Path aside = Files.move(target, data.resolve("aside"));

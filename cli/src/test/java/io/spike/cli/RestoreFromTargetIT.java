@@ -1,0 +1,194 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.RecoverAnswer;
+import io.spike.api.Routes;
+import io.spike.api.wire.RecoveryText;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.store.files.FileTrees;
+import io.spike.testkit.InProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores from copies of one real cluster's backup directory, each of them damaged in another way. */
+@Tag("faults")
+@SuppressWarnings("NullAway.Init")
+class RestoreFromTargetIT {
+
+  private static final String RESTORE = "operator backup restore --from target";
+
+  @RegisterExtension
+  static final FakeNexus empty = new FakeNexus();
+  @TempDir
+  static Path original;
+  private static String logKey;
+
+  @TempDir
+  Path directory;
+  private final Shell shell = empty.shell();
+  private final AtomicInteger uploads = new AtomicInteger();
+
+  /** Leaves the target as of the last write, and in {@code rotated} after a root key rotation and a second backup. */
+  @BeforeAll
+  static void runCluster() throws Exception {
+    Path target = Files.createDirectory(original.resolve("rotated"));
+    try (RealNexus nexus = new RealNexus(original.resolve("cluster"),
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
+      exportShard(nexus, "old-shard");
+      writeSafely(nexus, "first");
+      nexus.run("operator backup save " + original.resolve("behind"));
+      writeSafely(nexus, "second");
+      writeSafely(nexus, "third");
+      logKey = nexus.run("audit key").out().strip();
+      assertThat(nexus.run("status").out()).containsPattern("Safe +up to 1\\.\\d+; ");
+      copy(target, original.resolve("target"));
+      nexus.run("secret put db password=unshipped", "operator backup save " + original.resolve("ahead"), "operator rotate root");
+      exportShard(nexus, "new-shard");
+      writeSafely(nexus, "rotated");
+      InProcessCluster.await("a second backup is verified", () -> nexus.run("status").out().contains("1 older backup"));
+    }
+  }
+
+  private static void exportShard(RealNexus nexus, String file) throws IOException {
+    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover"); RecoverAnswer recovery = recoverer.recover()) {
+      Files.write(original.resolve(file), RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
+    }
+  }
+
+  private static void writeSafely(RealNexus nexus, String value) {
+    nexus.run("secret put db password=" + value, "secret get db");
+    InProcessCluster.await("the write is safe", () -> nexus.run("status").out().contains("no later changes"));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    FileTrees.delete(to);
+    Files.createDirectories(to.resolve("increments"));
+    for (String folder : List.of("", "increments")) {
+      for (String name : Objects.requireNonNull(from.resolve(folder).toFile().list((_, each) -> each.matches(".*\\.(backup|proven|increment)")))) {
+        Files.copy(from.resolve(folder).resolve(name), to.resolve(folder).resolve(name));
+      }
+    }
+  }
+
+  @BeforeEach
+  void copyTarget() throws IOException {
+    copy(original.resolve("target"), directory.resolve("target"));
+    empty.respond(Routes.BACKUP_RESTORE, 200, "{}").onRequest(_ -> uploads.incrementAndGet());
+    shell.directory = directory;
+  }
+
+  /** Newest first. */
+  private List<Path> files(String suffix) throws IOException {
+    try (Stream<Path> files = Files.walk(directory.resolve("target"))) {
+      return files.filter(file -> file.toString().endsWith(suffix)).sorted(Comparator.reverseOrder()).toList();
+    }
+  }
+
+  private static void damage(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+  }
+
+  private void assertRefused(String flags, int exitCode, String... texts) {
+    Shell.Result result = shell.run(RESTORE + flags);
+    assertThat(result.err()).contains(texts);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+    assertThat(uploads).hasValue(0);
+    assertThat(directory.toFile().list()).containsExactly("target");
+  }
+
+  private String restoredPassword(String flags, String shard) throws Exception {
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
+      Shell restorer = nexus.shell("spike/pilot/role/restore");
+      restorer.directory = directory;
+      Shell.Result result = restorer.run(RESTORE + flags);
+      assertThat(result.exitCode()).as(result.err()).isZero();
+      restorer.input = Files.readAllBytes(original.resolve(shard));
+      assertThat(restorer.run("operator restore").out()).contains("is now restored");
+      return nexus.run("secret get db password").out().strip();
+    }
+  }
+
+  @Test
+  void restoresLatestChange() throws Exception {
+    assertThat(shell.run("operator backup list --from target").out()).containsPattern(" true +1\\.\\d+ ");
+    assertThat(shell.run("operator backup list --from target -f yaml").out()).contains("verified: true");
+    assertThat(restoredPassword(" --log-key " + logKey, "old-shard")).isEqualTo("third");
+  }
+
+  @Test
+  void damagedBackupFallsBackAcrossRootKeyRotation() throws Exception {
+    copy(original.resolve("rotated"), directory.resolve("target"));
+    assertThat(shell.run(RESTORE + " --dry-run").out()).contains("1 of 1, root epoch 2.");
+    Path newest = files(".backup").getFirst();
+    damage(newest);
+
+    assertRefused(" --shard " + original.resolve("old-shard"), ExitCode.VERIFICATION_FAILED, "warning: " + newest.getFileName(),
+        "recovery shards of root epoch 2 with --shard");
+    assertThat(restoredPassword(" --shard " + original.resolve("new-shard"), "new-shard")).isEqualTo("rotated");
+  }
+
+  @Test
+  void missingIncrementNeedsConsent() throws Exception {
+    List<Path> increments = files(".increment");
+    Files.delete(increments.get(1));
+
+    assertThat(shell.run("operator backup list --from target").err()).contains("no full backup reaches");
+    assertRefused("", ExitCode.VERIFICATION_FAILED, "are missing between", increments.getFirst().getFileName().toString());
+    assertThat(shell.run(RESTORE + " --allow-incomplete").err()).contains("later changes are lost");
+    assertThat(uploads).hasPositiveValue();
+  }
+
+  @Test
+  void damagedLastIncrementIsNamed() throws Exception {
+    Path last = files(".increment").getFirst();
+    damage(last);
+    assertRefused("", ExitCode.VERIFICATION_FAILED, last.getFileName() + ": it is damaged, or from another cluster");
+  }
+
+  @Test
+  void incrementUnderAnotherNameIsNamed() throws Exception {
+    List<Path> increments = files(".increment");
+    Files.copy(increments.getFirst(), increments.get(1), StandardCopyOption.REPLACE_EXISTING);
+    assertRefused("", ExitCode.VERIFICATION_FAILED, increments.get(1).getFileName() + ": it has the content of");
+  }
+
+  @Test
+  void historyIsNeverGuessed() throws Exception {
+    Path backup = files(".backup").getFirst();
+    Files.copy(backup, backup.resolveSibling(backup.getFileName().toString().replaceFirst("\\.\\w{16}-", ".0123456789abcdef-")));
+
+    assertRefused("", ExitCode.USAGE, "several histories");
+    assertRefused(" --history 0123456789abcdef", ExitCode.VERIFICATION_FAILED, "it has the content of history");
+  }
+
+  @Test
+  void wrongKeyOrLocationUploadsNothing() {
+    assertRefused(" --log-key spike+00+AAAA", ExitCode.VERIFICATION_FAILED, "signed by another key");
+    assertRefused("/increments", ExitCode.NOT_FOUND, "has no backups");
+    assertRefused("/missing", ExitCode.UNAVAILABLE, "does not exist");
+  }
+
+  @Test
+  void laterOfFileAndTargetIsUsed() {
+    assertThat(shell.run(RESTORE + " --dry-run " + original.resolve("behind")).err()).contains("using the target");
+    assertThat(shell.run(RESTORE + " --dry-run " + original.resolve("ahead")).err()).contains("using the file");
+  }
+}
