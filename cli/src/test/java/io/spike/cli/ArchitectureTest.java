@@ -27,7 +27,8 @@ class ArchitectureTest {
   /** The backup commands read a target or a stopped node's files, and run on the full class path. */
   @ArchTest
   static final ArchRule NO_DEPENDENCY_ON_SERVERS = noClasses().should().dependOnClassesThat(
-      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(resideInAPackage("io.spike.nexus.backup"))));
+      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..")
+          .and(not(resideInAnyPackage("io.spike.nexus.backup", "io.spike.nexus.restore"))));
 
   @ArchTest
   static final ArchRule ONLY_BACKUP_COMMANDS_READ_A_TARGET = noClasses()

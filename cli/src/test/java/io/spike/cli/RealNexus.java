@@ -17,7 +17,6 @@ import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -78,7 +77,7 @@ final class RealNexus implements AutoCloseable {
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
     Map<String, String> environment = new HashMap<>(variables);
- environment.putAll(Map.of(
+    environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
@@ -89,11 +88,11 @@ final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
     node = NexusNode.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit);
     if (bootstraps) {
-    new Bootstrap(identity("spike/bootstrap"), roles,
-        new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
-        _ -> {}).run();
-    InProcessCluster.await("the node serves", node.state()::isServing);
- }
+      new Bootstrap(identity("spike/bootstrap"), roles,
+          new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
+          _ -> {}).run();
+      InProcessCluster.await("the node serves", node.state()::isServing);
+    }
     admin = client(SUPERUSER);
   }
 
@@ -109,13 +108,20 @@ final class RealNexus implements AutoCloseable {
   }
 
   /** Sends a request of a superuser to the Vault API, which must succeed; {@code '} stands for a double quote. */
-  void callVault(String method, String path, String body) throws IOException, InterruptedException {
-    try (HttpClient http = HttpClient.newBuilder().sslContext(Tls.client(identity(SUPERUSER), FakeNexus.NEXUS::equals))
-        .build()) {
-      HttpResponse<String> response = http.send(HttpRequest.newBuilder(address.resolve("/v1/" + path))
-          .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
-          HttpResponse.BodyHandlers.ofString());
-      assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+  void callVault(String method, String path, String body) {
+    HttpResponse<String> response = sendVault(method, path, body, "");
+    assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+  }
+
+  /** @param token empty to call as a superuser */
+  HttpResponse<String> sendVault(String method, String path, String body, String token) {
+    try (HttpClient http = HttpClient.newBuilder()
+        .sslContext(Tls.client(identity(token.isEmpty() ? SUPERUSER : "presenter"), FakeNexus.NEXUS::equals)).build()) {
+      HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve("/v1/" + path)).method(method,
+          HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+      if (!token.isEmpty())
+        request.header("X-Vault-Token", token);
+      return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     }
   }
 

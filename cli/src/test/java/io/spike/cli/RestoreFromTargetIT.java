@@ -58,7 +58,8 @@ class RestoreFromTargetIT {
       logKey = nexus.run("audit key").out().strip();
       assertThat(nexus.run("status").out()).containsPattern("Safe +up to 1\\.\\d+; ");
       copy(target, original.resolve("target"));
-      nexus.run("secret put db password=unshipped", "operator backup save " + original.resolve("ahead"), "operator rotate root");
+      nexus.run("secret put db password=unshipped", "operator backup save " + original.resolve("ahead"),
+          "operator rotate root");
       exportShard(nexus, "new-shard");
       writeSafely(nexus, "rotated");
       InProcessCluster.await("a second backup is verified", () -> nexus.run("status").out().contains("1 older backup"));
@@ -66,8 +67,10 @@ class RestoreFromTargetIT {
   }
 
   private static void exportShard(RealNexus nexus, String file) throws IOException {
-    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover"); RecoverAnswer recovery = recoverer.recover()) {
-      Files.write(original.resolve(file), RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
+    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover");
+        RecoverAnswer recovery = recoverer.recover()) {
+      Files.write(original.resolve(file),
+          RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
     }
   }
 
@@ -80,7 +83,8 @@ class RestoreFromTargetIT {
     FileTrees.delete(to);
     Files.createDirectories(to.resolve("increments"));
     for (String folder : List.of("", "increments")) {
-      for (String name : Objects.requireNonNull(from.resolve(folder).toFile().list((_, each) -> each.matches(".*\\.(backup|proven|increment)")))) {
+      for (String name : Objects.requireNonNull(
+          from.resolve(folder).toFile().list((_, each) -> each.matches(".*\\.(backup|proven|increment)")))) {
         Files.copy(from.resolve(folder).resolve(name), to.resolve(folder).resolve(name));
       }
     }
@@ -140,7 +144,8 @@ class RestoreFromTargetIT {
     Path newest = files(".backup").getFirst();
     damage(newest);
 
-    assertRefused(" --shard " + original.resolve("old-shard"), ExitCode.VERIFICATION_FAILED, "warning: " + newest.getFileName(),
+    assertRefused(" --shard " + original.resolve("old-shard"), ExitCode.VERIFICATION_FAILED,
+        "warning: " + newest.getFileName(),
         "recovery shards of root epoch 2 with --shard");
     assertThat(restoredPassword(" --shard " + original.resolve("new-shard"), "new-shard")).isEqualTo("rotated");
   }
@@ -151,7 +156,8 @@ class RestoreFromTargetIT {
     Files.delete(increments.get(1));
 
     assertThat(shell.run("operator backup list --from target").err()).contains("no full backup reaches");
-    assertRefused("", ExitCode.VERIFICATION_FAILED, "are missing between", increments.getFirst().getFileName().toString());
+    assertRefused("", ExitCode.VERIFICATION_FAILED, "are missing between",
+        increments.getFirst().getFileName().toString());
     assertThat(shell.run(RESTORE + " --allow-incomplete").err()).contains("later changes are lost");
     assertThat(uploads).hasPositiveValue();
   }
@@ -173,7 +179,8 @@ class RestoreFromTargetIT {
   @Test
   void historyIsNeverGuessed() throws Exception {
     Path backup = files(".backup").getFirst();
-    Files.copy(backup, backup.resolveSibling(backup.getFileName().toString().replaceFirst("\\.\\w{16}-", ".0123456789abcdef-")));
+    Files.copy(backup,
+        backup.resolveSibling(backup.getFileName().toString().replaceFirst("\\.\\w{16}-", ".0123456789abcdef-")));
 
     assertRefused("", ExitCode.USAGE, "several histories");
     assertRefused(" --history 0123456789abcdef", ExitCode.VERIFICATION_FAILED, "it has the content of history");

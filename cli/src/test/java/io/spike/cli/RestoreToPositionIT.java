@@ -85,7 +85,7 @@ class RestoreToPositionIT {
   @Test
   void shardsNameEveryChangedKey() {
     Shell.Result result = restore(beforeKeyChanges + " --dry-run --shard shard");
-    assertThat(result.err().lines().filter(line -> line.startsWith("  "))
+    assertThat(result.err().lines().filter(line -> line.matches("  (cipher|transit) key .*"))
         .map(line -> line.strip().replaceFirst(" at 1\\..*", "")))
         .as(result.err()).containsExactlyInAnyOrder("cipher key of tenant acme: loses version 2, created",
             "cipher key of tenant later: lost with the tenant, created",
@@ -95,6 +95,7 @@ class RestoreToPositionIT {
             "transit key recreated of tenant acme: loses version 1; decrypts again with version 1; returns to its earlier settings",
             "transit key retired of tenant acme: decrypts again with version 1; returns to its earlier settings",
             "transit key (name encrypted) of tenant sealed: versions may be lost, or deleted ones return; changed");
+    assertThat(result.err()).contains("tenant sealed: sealed", "of tenant sealed: 2 unreadable changes");
     assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(uploads).hasValue(0);
   }
@@ -119,13 +120,30 @@ class RestoreToPositionIT {
   @Test
   void otherRecordsCauseNoPrompt() {
     shell.terminal = true;
-    Shell.Result result = restore(afterKeyChanges);
+    Shell.Result result = restore(afterKeyChanges + " --shard shard");
     assertThat(result.err()).doesNotContain("transit key");
     assertThat(result.out()).contains("is restored");
   }
 
   @Test
+  void unreadableRecordsGetNoAllClear() {
+    assertThat(restore(afterKeyChanges + " --dry-run").exitCode()).isEqualTo(ExitCode.CHANGES);
+  }
+
+  @Test
+  void timeAfterLastEntryRestoresTheEnd() {
+    Shell.Result result = restore("2200-01-01T00:00:00+02:00 --dry-run");
+    assertThat(result.err()).contains("is after the last entry, so the restore ends at 20");
+    assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
   void badInputUploadsNothing() {
+    assertThat(restore("2001-01-01T00:00:00Z").err()).contains("is before the log starts");
+    assertThat(restore("yesterday").err()).contains("RFC 3339");
+    assertThat(restore(beforeKeyChanges + " --except 1.9-1.8").err()).contains("ends before it starts");
+    assertThat(restore(beforeKeyChanges + " --except 1.2").err()).contains("the restore keeps 1.2");
+    assertThat(restore(beforeKeyChanges + " --reapply-revocations").err()).contains("needs 1 of the 1 recovery shards");
     shell.input = RecoveryText.print(1, "x".repeat(32).getBytes(UTF_8));
     assertThat(restore(beforeKeyChanges + " --shard=-").err()).contains("shard 1 does not belong to this backup");
     assertThat(restore(beforeKeyChanges + " --shard missing").err()).contains("cannot read a shard file");

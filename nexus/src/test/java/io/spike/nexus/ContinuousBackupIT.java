@@ -140,7 +140,8 @@ class ContinuousBackupIT {
     transit("encrypt/orders", PLAINTEXT);
     assertThat(history().end()).isGreaterThanOrEqualTo(key);
 
-    admin().ok("/v1/acl/policy", "{'name':'app','spiffeidPattern':'^spiffe://spike[.]ist/tenant/acme/app$','pathPattern':'.*','permissions':['execute']}");
+    admin().ok("/v1/acl/policy",
+        "{'name':'app','spiffeidPattern':'^spiffe://spike[.]ist/tenant/acme/app$','pathPattern':'.*','permissions':['execute']}");
     long beforeCipherKey = put("tenants/acme/db");
     admin().ok(Routes.OPERATOR_ROTATE, "{'key':'cipher','tenant':'acme'}");
     caller("spiffe://spike.ist/tenant/acme/app").ok(Routes.CIPHER_ENCRYPT, PLAINTEXT);

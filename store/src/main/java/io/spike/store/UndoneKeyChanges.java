@@ -8,6 +8,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.transit.TransitKey;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -90,6 +92,9 @@ public final class UndoneKeyChanges {
   private Optional<String> describeTransitKey(List<Header> changes) {
     Header first = changes.getFirst();
     Header last = changes.getLast();
+    if (Objects.requireNonNull(store.state().tenants().get(first.tenant())).state() == Tenant.State.ERASED) {
+      return Optional.empty();
+    }
     String owner = owner(first.tenant());
     String unknown = "versions may be lost, or deleted ones return; changed " + (changes.size() == 1
         ? "at " + when(first)
@@ -102,7 +107,7 @@ public final class UndoneKeyChanges {
           long kept = first.previousSequence();
           String effect = kept == 0 || store.log().hasPayload(kept, PayloadType.VALUE)
               ? compare(kept, last.sequence())
-              : unknown;
+              : "its state of that time was erased";
           return effect.isEmpty()
               ? Optional.empty()
               : Optional.of("transit key " + name + " of " + owner + ": " + effect);
@@ -155,11 +160,17 @@ public final class UndoneKeyChanges {
   }
 
   private String owner(int tenant) {
+    return describeTenant(store, tenant);
+  }
+
+  /** By number if the store is sealed. */
+  public static String describeTenant(EventStore store, int tenant) {
     Optional<String> name = store.sealManager().isUnsealed() ? store.tenants().name(tenant) : Optional.empty();
     return tenant == 0 ? "the system tenant" : "tenant " + name.orElse("#" + Integer.toUnsignedString(tenant));
   }
 
-  private static String when(Header header) {
+  /** An entry's position and time. */
+  public static String when(Header header) {
     return new LogPosition(header.clusterEpoch(), header.sequence()) + " ("
         + Instant.ofEpochSecond(0, header.logTime()).truncatedTo(ChronoUnit.SECONDS) + ")";
   }

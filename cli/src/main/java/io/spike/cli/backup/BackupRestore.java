@@ -1,6 +1,5 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Position;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -9,6 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.nexus.call.Call;
 import io.spike.store.backup.Backup;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,14 +38,17 @@ public final class BackupRestore extends ClusterVerb {
             "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
             "original's. Afterwards, submit the backup's recovery shards with 'spike operator restore'.\n"
                 + "If the restore is interrupted, run it again to resume.\n"
-                + "With --to, first lists the transit and cipher keys that it changes, and prompts on a terminal."
+                + "With --to, first lists the keys and revocations that it undoes, and prompts on a terminal."
                 + "\nWith --from, restores the latest change at a backup target; with a file too, whichever is ahead.\n"
                 + TargetFlags.BUCKET_HELP + "\n\nExamples:"
                 + "\n  spike operator backup restore spike.backup"
                 + "\n  spike operator backup restore --from s3://bucket/spike"))
         .with(Flag.value("DIR", "where to keep temporary copies (default: the file's directory, or the current one)",
             TEMP_DIR))
-        .with(Flag.value("POSITION", "restore only up to this log position, such as 1.4711", TO))
+        .with(Flag.value("POINT", "restore only up to this log position, such as 1.4711, or RFC 3339 time", TO))
+        .with(Flag.toggle("with --to and --shard, apply later revocations and blocks again", RestorePoint.REAPPLY))
+        .with(Flag.value("POSITION", "do not reapply the change at this position, or in a range such as 1.50-1.90",
+            RestorePoint.EXCEPT).repeatable())
         .with(Flag
             .value("FILE", "a recovery shard file or -, used locally with --to, or to pass a root key rotation", SHARD)
             .repeatable())
@@ -68,7 +71,7 @@ public final class BackupRestore extends ClusterVerb {
     boolean fromTarget = parsed.has(TargetFlags.FROM);
     Optional<String> name = parsed.arguments(fromTarget ? 0 : 1, 1).stream().findFirst();
     TargetFlags.requireFrom(parsed);
-    Position to = position(parsed.value(TO, ""));
+    RestorePoint to = RestorePoint.parse(parsed);
     if (to == null && !fromTarget && (parsed.has(SHARD) || parsed.has(DRY_RUN)))
       throw CommandException.usage(SHARD + " and " + DRY_RUN + " require " + TO + " or " + TargetFlags.FROM
           + "; a full restore keeps all of the backup's keys.");
@@ -89,36 +92,27 @@ public final class BackupRestore extends ClusterVerb {
           return new TargetRestore(job).run(client, file, to);
         return to == null
             ? BackupUpload.run(client, name.orElseThrow(), job)
-            : EarlierRestore.run(client, file.orElseThrow(), backup.orElseThrow(), to, job);
+            : new EarlierRestore(client, backup.orElseThrow(), to, job).run(file.orElseThrow(), Optional.empty());
       }
     };
   }
 
-  private static Backup readFile(String name, @Nullable Position to, ParsedArguments parsed, Console console)
+  private static Backup readFile(String name, @Nullable RestorePoint to, ParsedArguments parsed, Console console)
       throws CommandException {
     Backup backup = BackupInspector.read(name, console);
     if (!backup.signed() && !parsed.has(UNSIGNED))
       throw CommandException.usage("this backup is not signed; if you trust its source, add " + UNSIGNED + ".");
-    if (!parsed.has(REHEARSAL))
-      requireNoRehearsal(backup, to);
+    if (to == null && !parsed.has(REHEARSAL))
+      requireNoRehearsal(backup);
     return backup;
   }
 
   /** The server would keep the copy a rehearsal, which is not what was requested. */
-  private static void requireNoRehearsal(Backup backup, @Nullable Position to) throws CommandException {
-    long start = backup.origin().rehearsalSequence();
-    if (backup.origin().isRehearsal() && (to == null || to.sequence() >= start))
+  static void requireNoRehearsal(Backup backup) throws CommandException {
+    if (backup.origin().isRehearsal())
       throw CommandException.usage("this backup was saved from a rehearsal; add " + REHEARSAL
           + ", or omit the rehearsal's changes with " + TO + " " + BackupInspector.positionBeforeRehearsal(backup)
           + ".");
-  }
-
-  private static @Nullable Position position(String text) throws CommandException {
-    try {
-      return text.isEmpty() ? null : Position.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(TO + ": " + e.getMessage() + ".");
-    }
   }
 
 }

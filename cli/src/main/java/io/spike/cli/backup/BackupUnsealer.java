@@ -1,7 +1,6 @@
 package io.spike.cli.backup;
 
 import io.spike.api.RestoreRequest;
-import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
@@ -10,6 +9,8 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
+import io.spike.store.restore.LocalWriter;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,7 @@ final class BackupUnsealer {
 
   private BackupUnsealer() {}
 
-  /** Leaves the store sealed, with a notice, if the shards are valid but do not suffice. */
-  static void unseal(EventStore store, List<RestoreRequest> submitted, Console console) throws CommandException {
+  static void requireKnownShards(EventStore store, List<RestoreRequest> submitted) throws CommandException {
     Cluster cluster = store.state().requireCluster();
     List<RootEpoch> allEpochs = store.rootRotation().epochs();
     for (RestoreRequest each : submitted) {
@@ -31,13 +31,16 @@ final class BackupUnsealer {
         throw CommandException.usage("shard " + each.id() + " does not belong to this backup, which needs "
             + BackupInspector.describeRequiredShards(cluster) + ".");
     }
+  }
+
+  /** Leaves the store sealed if the shards do not suffice. */
+  static void unseal(LocalWriter writer, List<RestoreRequest> submitted) throws IOException {
+    Cluster cluster = writer.store().state().requireCluster();
     for (RootEpoch epoch : cluster.validRootEpochs()) {
-      if (findRootKey(submitted, cluster.clusterId(), epoch).filter(store.sealManager()::unseal).isPresent())
+      Optional<SecretBytes> key = findRootKey(submitted, cluster.clusterId(), epoch);
+      if (key.isPresent() && writer.unseal(key.get()))
         return;
     }
-    console.notice("key names stay encrypted: " + (cluster.sealed()
-        ? "an operator had sealed the cluster"
-        : "too few recovery shards; the backup needs " + BackupInspector.describeRequiredShards(cluster)));
   }
 
   /** Empty if too few of the shards belong to this root key. The caller closes it. */

@@ -36,11 +36,14 @@ final class BackupUpload {
       console.notice("this cluster is permanently a rehearsal. It has the original's secrets and keys, without the "
           + "revocations after " + BackupInspector.time(restored)
           + ", so keep clients away and delete it afterwards");
+      job.undoneNotice.ifPresent(console::notice);
       return ExitCode.OK;
     }
-    console.notice("everything after " + BackupInspector.time(restored) + " is undone, including revocations. After "
+    console.notice(job.undoneNotice.orElse("everything after " + BackupInspector.time(restored)
+        + " is undone, including revocations. After "
         + "unsealing, repeat later deletions of policies and issuers, login blocks, token and secret ID revocations, tenant suspensions and "
-        + "erasures, and secret rotations; an audit export of the old cluster lists them. Keep the old cluster stopped");
+        + "erasures, and secret rotations; an audit export of the old cluster lists them")
+        + ". Keep the old cluster stopped");
     console.notice("check 'spike secret rotation list': a waiting rule runs only after 'spike secret rotate' or "
         + "'spike secret rotation resume'");
     return ExitCode.OK;

@@ -1,63 +1,137 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Position;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.ShellWord;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
+import io.spike.nexus.backup.TargetHistory;
+import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
+import io.spike.store.backup.BackupFile;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.log.LogCopy;
+import io.spike.store.log.LogStore;
+import io.spike.store.log.RestoreMode;
+import io.spike.store.restore.LocalWriter;
+import io.spike.store.restore.Rollback;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
 
-/** Restores a backup only up to an earlier position. */
+/** Restores a backup only up to an earlier point. The cluster gets the finished state, so it never serves another. */
 final class EarlierRestore {
 
-  private EarlierRestore() {}
+  private final SpikeClient client;
+  private final Backup source;
+  private final RestorePoint point;
+  private final RestoreJob job;
+  private final Console console;
+  private final RestoreMode mode;
 
-  static int run(SpikeClient client, Path file, Backup backup, Position to, RestoreJob job) throws CommandException {
-    Console console = job.console;
-    if (!backup.cluster().containsPosition(to.epoch(), to.sequence())) {
-      throw CommandException
-          .usage(BackupRestore.TO + ": position " + to + " is not in this backup, which ends at " + backup.position()
-              + ".");
-    }
-    Path truncatedFile = job.tempPath("earlier");
-    List<String> keyChanges;
-    try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
-      keyChanges = TruncatedBackup.write(file, to.sequence(), Files.createDirectory(job.tempPath("truncation")),
-          truncatedFile, job.shards, console);
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(BackupRestore.TO + ": " + e.getMessage() + ".");
+  EarlierRestore(SpikeClient client, Backup source, RestorePoint point, RestoreJob job) {
+    this.client = client;
+    this.source = source;
+    this.point = point;
+    this.job = job;
+    this.console = job.console;
+    this.mode = job.parsed.has(BackupRestore.REHEARSAL) ? RestoreMode.REHEARSAL : RestoreMode.REPLACEMENT;
+  }
+
+  int run(Path file, Optional<TargetHistory> history) throws CommandException {
+    Path truncatedFile = job.tempPath("truncated");
+    try (EventStore latest = EventStore.open(job.tempPath("latest-store"));
+        EventStore earlier = EventStore.open(job.tempPath("earlier-store"))) {
+      BackupInspector.read(file.toString(), console, "loading the backup", (_, chunk) -> latest.log().load(chunk));
+      BackupUnsealer.requireKnownShards(latest, job.shards);
+      Backup truncated = new TruncatedBackup(latest.log(), source, history, job).write(point, truncatedFile);
+      if (mode != RestoreMode.REHEARSAL)
+        BackupRestore.requireNoRehearsal(truncated);
+      return reviewAndUpload(new Rollback(latest, earlier, truncated.position().sequence()), truncated, truncatedFile);
     } catch (IOException e) {
       throw CommandException.usage("cannot replay the backup to an earlier position: " + e.getMessage() + ".");
+    } catch (InterruptedException e) {
+      throw TargetHistories.failure(e);
     }
+  }
+
+  private int reviewAndUpload(Rollback rollback, Backup truncated, Path truncatedFile)
+      throws IOException, CommandException {
+    LocalWriter writer = new LocalWriter(rollback.earlier(), InstantSource.system());
+    try (InputStream in = new BufferedInputStream(
+        Progress.openFile(truncatedFile, console, "loading the earlier state"))) {
+      writer.restore(in, mode);
+    }
+    BackupUnsealer.unseal(writer, job.shards);
+    BackupUnsealer.unseal(new LocalWriter(rollback.latest(), writer.clock()), job.shards);
+    long unchanged = rollback.earlier().state().sequence();
+    console.notice("the restore goes back to " + truncated.position() + " (" + BackupInspector.time(truncated)
+        + "). Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(truncated.cluster()));
     console
         .notice("token renewals, and secret IDs with limited uses or a TTL of at most a day, may not survive a restore "
             + "to an earlier position; log in or create them again");
-    if (!keyChanges.isEmpty())
-      warnOfKeyChanges(keyChanges, to, !job.shards.isEmpty(), console);
+    RollbackReview review = new RollbackReview(rollback, writer, point, job);
+    boolean undoesAny = review.run();
     if (job.parsed.has(BackupRestore.DRY_RUN)) {
-      if (keyChanges.isEmpty())
-        console.notice("a restore to " + to + " keeps all of the backup's transit and cipher keys");
-      return keyChanges.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+      if (!undoesAny)
+        console.notice(
+            "a restore to " + point.to() + " keeps all of the backup's transit and cipher keys, and its revocations");
+      return undoesAny ? ExitCode.CHANGES : ExitCode.OK;
     }
-    if (!keyChanges.isEmpty() && console.isInteractive() && !Confirmation.confirm(job.parsed, console, "Continue?"))
+    if (undoesAny && console.isInteractive() && !Confirmation.confirm(job.parsed, console, "Continue?"))
       return ExitCode.OK;
-    return BackupUpload.run(client, truncatedFile.toString(), job);
+    boolean isChanged = rollback.earlier().state().sequence() > unchanged;
+    if (isChanged && truncated.cluster().sealed())
+      writer.seal();
+    rollback.latest().sealManager().seal();
+    rollback.earlier().sealManager().seal();
+    if (!isChanged)
+      return BackupUpload.run(client, truncatedFile.toString(), job);
+    Files.delete(truncatedFile);
+    job.undoneNotice = Optional
+        .of("everything after " + BackupInspector.time(truncated) + " is undone, except what is listed above as "
+            + "reapplied or in force. Secret rotations are undone too, and revocations after "
+            + BackupInspector.time(source) + " are unknown");
+    return uploadPrepared(rollback.earlier().log(),
+        Crypto.sha256(truncated.hash(), (mode + " " + review.repeated()).getBytes(UTF_8)));
   }
 
-  private static void warnOfKeyChanges(List<String> changes, Position to, boolean hasShards, Console console) {
-    console.notice("a restore to " + to + " changes these keys:");
-    changes.forEach(change -> console.err().println("  " + change));
-    if (!hasShards)
-      console.notice("for names and versions, pass the recovery shards with " + BackupRestore.SHARD);
-    console.notice(
-        "only a full restore of this backup can decrypt what a lost version encrypted, so keep the file. To keep "
-            + "all keys, restore without " + BackupRestore.TO + " and roll secrets back with 'spike tenant restore'");
+  /** New entries differ in each run, so only the same file can resume an upload. */
+  private int uploadPrepared(LogStore log, byte[] planHash) throws IOException, CommandException {
+    Path draft = job.tempPath("prepared");
+    Path tempDirectory = Objects.requireNonNull(draft.getParent());
+    Path file = tempDirectory.resolveSibling("spike-restore-" + HexFormat.of().formatHex(planHash, 0, 8) + ".backup");
+    // It is unsigned, and other users may be able to write to the directory.
+    if (Files.exists(file) && Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(tempDirectory))) {
+      console.notice("resuming the upload of " + file);
+    } else {
+      Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      try (Progress progress = Progress.start(console, "preparing the upload");
+          LogCopy copy = log.copy().orElseThrow();
+          OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(draft)))) {
+        BackupFile.write(copy, Optional.empty(), out);
+      }
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+    console.notice("if the upload is interrupted, run this command again, or: spike operator backup restore --unsigned "
+        + (mode == RestoreMode.REHEARSAL ? BackupRestore.REHEARSAL + " " : "") + ShellWord.of(file.toString()));
+    int exitCode = BackupUpload.run(client, file.toString(), job);
+    Files.delete(file);
+    return exitCode;
   }
-
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -22,6 +23,8 @@ final class RestoreJob implements AutoCloseable {
   final ParsedArguments parsed;
   final Console console;
   final List<RestoreRequest> shards = new ArrayList<>();
+  /** Says what is lost, if the uploaded file ends with repeated changes, so that its time does not. */
+  Optional<String> undoneNotice = Optional.empty();
   private final Path tempDirectory;
   private final Thread cleanup = new Thread(this::deleteFiles);
 

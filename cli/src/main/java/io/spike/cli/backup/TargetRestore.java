@@ -1,6 +1,5 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Position;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
@@ -39,12 +38,13 @@ final class TargetRestore {
   }
 
   /** @param survivor a backup of the same history, which is used instead if it is ahead */
-  int run(SpikeClient client, Optional<Path> survivor, @Nullable Position to) throws CommandException {
+  int run(SpikeClient client, Optional<Path> survivor, @Nullable RestorePoint to) throws CommandException {
     TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), console);
     Path file = job.tempPath("latest");
     Backup backup;
+    Optional<TargetHistory> history;
     try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
-      Optional<TargetHistory> history = other == null
+      history = other == null
           ? Optional.of(histories.select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
       backup = join(history, other, file);
@@ -57,7 +57,7 @@ final class TargetRestore {
     console.notice("the log is verified up to " + backup.position() + " (" + BackupInspector.time(backup)
         + "), with the key " + backup.key());
     if (to != null)
-      return EarlierRestore.run(client, file, backup, to, job);
+      return new EarlierRestore(client, backup, to, job).run(file, history);
     if (!parsed.has(BackupRestore.DRY_RUN))
       return BackupUpload.run(client, file.toString(), job);
     console.out()

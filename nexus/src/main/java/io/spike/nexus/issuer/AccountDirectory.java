@@ -232,7 +232,7 @@ public final class AccountDirectory {
     return read(issuer, RecordKind.SUBJECT_ACCOUNTS, linksOf(issuer).subjectKey(subject));
   }
 
-  private static LoginLinks linksOf(Issuer issuer) {
+  static LoginLinks linksOf(Issuer issuer) {
     return new LoginLinks(issuer.name(), issuer.issuer(), IssuerNames.subjectClaimName(issuer));
   }
 

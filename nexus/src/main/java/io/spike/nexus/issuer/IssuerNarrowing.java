@@ -24,7 +24,7 @@ final class IssuerNarrowing {
                     || PublicIdentityProvider.findIfAdmitsOutsiders(old, previous).isEmpty())));
   }
 
-  private static Issuer fixedFields(Issuer issuer) {
+  static Issuer fixedFields(Issuer issuer) {
     return issuer.toBuilder().audiences(List.of()).keys("").boundClaims(Map.of()).roles(List.of()).version(0)
         .blocks(List.of()).build();
   }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -156,24 +157,29 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    return minFeatureLevelOfOptions(issuer).orElseGet(() -> issuer.roles().stream()
+        .mapToInt(role -> new IssuerRoleBinding(role, trustRoots).minFeatureLevel()).max().orElse(FeatureLevel.FIRST));
+  }
+
+  /** Empty if only the identities of its roles decide. */
+  static OptionalInt minFeatureLevelOfOptions(Issuer issuer) {
     if (issuer.roles().stream().anyMatch(role -> !role.groupsFilter().isEmpty())) {
-      return FeatureLevel.GROUP_FILTERS;
+      return OptionalInt.of(FeatureLevel.GROUP_FILTERS);
     }
     if (issuer.blocks().size() > BlockedLogins.MAX_BLOCKS_AT_LEVEL_5) {
-      return FeatureLevel.REVOCATIONS;
+      return OptionalInt.of(FeatureLevel.REVOCATIONS);
     }
     if (issuer.isAppRole()) {
-      return FeatureLevel.APP_ROLE;
+      return OptionalInt.of(FeatureLevel.APP_ROLE);
     }
     if (!issuer.blocks().isEmpty()) {
-      return FeatureLevel.LOGIN_BLOCKS;
+      return OptionalInt.of(FeatureLevel.LOGIN_BLOCKS);
     }
     if (!issuer.clientSecret().isEmpty()
         || issuer.roles().stream().anyMatch(role -> PublicIdentityProvider.isForGitLabPeople(issuer, role))) {
-      return FeatureLevel.PROVIDER_OPTIONS;
+      return OptionalInt.of(FeatureLevel.PROVIDER_OPTIONS);
     }
-    return issuer.roles().stream().mapToInt(role -> new IssuerRoleBinding(role, trustRoots).minFeatureLevel()).max()
-        .orElse(FeatureLevel.FIRST);
+    return OptionalInt.empty();
   }
 
   /**

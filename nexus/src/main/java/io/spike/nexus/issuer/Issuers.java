@@ -302,7 +302,7 @@ public final class Issuers {
   }
 
   /** A role keeps its ID, and so its tokens, only while it accepts the same JWTs and yields the same identities. */
-  private static Issuer withRoleIds(Issuer sent, @Nullable Issuer old) throws Failure {
+  static Issuer withRoleIds(Issuer sent, @Nullable Issuer old) throws Failure {
     Issuer draft = sent.isAppRole() ? AppRoleRules.withRoleIds(sent, old) : sent;
     List<IssuerRole> reusableRoles = old != null && old.issuer().equals(draft.issuer())
         && IssuerNames.subjectClaimName(old).equals(IssuerNames.subjectClaimName(draft))
@@ -320,7 +320,7 @@ public final class Issuers {
   }
 
   /** Random, so that no ID repeats after a deletion or a restore; 53 bits, so that every JSON parser keeps it. */
-  private static long newRoleId() {
+  static long newRoleId() {
     return (ByteBuffer.wrap(Crypto.random(Long.BYTES)).getLong() >>> 11) | 1;
   }
 

@@ -16,7 +16,8 @@ class BatchBufferTest {
   private final BatchBuffer buffer = new BatchBuffer(() -> sequence, () -> TimeUnit.SECONDS.toNanos(seconds), 10_000);
 
   private void apply(Content content) {
-    buffer.onBatchApplied(() -> AppliedBatch.newBuilder().setAfter(sequence).setLast(++sequence).setContent(content).build());
+    buffer.onBatchApplied(
+        () -> AppliedBatch.newBuilder().setAfter(sequence).setLast(++sequence).setContent(content).build());
   }
 
   private boolean isDueAfter(long elapsed) {

@@ -4,6 +4,7 @@ import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.Subject;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
@@ -62,6 +63,15 @@ public final class LogCopy implements AutoCloseable {
     void accept(LogChunk chunk) throws IOException;
   }
 
+  /** A later entry has removed what the earlier state needs. An older copy of the log may still have it. */
+  public static final class IrreversibleException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    private IrreversibleException(String message) {
+      super(message);
+    }
+  }
+
   private LogCopy(LogState state, Rows rows, AutoCloseable resource) {
     this.state = state;
     this.rows = rows;
@@ -117,6 +127,31 @@ public final class LogCopy implements AutoCloseable {
     }
   }
 
+  /**
+   * Like the other {@code asOf}, from an older copy of the log, but without the values that {@code latest} has lost. The
+   * caller must still erase the tenants, and replace the records, that were erased since.
+   */
+  public static LogCopy asOf(LogStore older, LogStore latest, long sequence, Path scratch) throws IOException {
+    long last = lastRestorable(latest, sequence);
+    if (!Arrays.equals(older.tree().root(last), latest.tree().root(last))) {
+      throw new IllegalArgumentException("the older backup has other entries than the latest one; check the target");
+    }
+    LogCopy copy = asOf(older, last, scratch);
+    return new LogCopy(copy.state, (family, from, row) -> copy.rows.scan(family, from,
+        (key, value) -> (family == Family.PAYLOADS && isRemovedValue(key, older, latest)) || row.visit(key, value)),
+        copy);
+  }
+
+  private static boolean isRemovedValue(byte[] key, LogStore older, LogStore latest) {
+    if (key.length != Long.BYTES + 1 || SegmentKeys.table(key) != 0 || key[Long.BYTES] != PayloadType.VALUE.code()
+        || latest.rows.has(Family.PAYLOADS, key)) {
+      return false;
+    }
+    // Audit records may only have been packed, and policies leave with their tenant's erasure.
+    Subject subject = older.requireEntry(ByteBuffer.wrap(key).getLong()).header().kind().subject();
+    return subject == Subject.SECRET || subject == Subject.NOTE;
+  }
+
   /** Includes a proposal's entries either all or not at all, and ends where the tree's hashes are still known. */
   private static long lastRestorable(LogStore log, long sequence) {
     Header header = log.entryAtOrAfter(sequence).header();
@@ -140,9 +175,9 @@ public final class LogCopy implements AutoCloseable {
     });
     Header found = newest.get();
     if (found != null) {
-      throw new IllegalArgumentException("entry " + found.sequence() + " (" + found.kind().label()
+      throw new IrreversibleException("entry " + found.sequence() + " (" + found.kind().label()
           + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
-          + "to an earlier position; use an older backup");
+          + "to an earlier position; restore to that entry or later");
     }
   }
 
@@ -163,9 +198,9 @@ public final class LogCopy implements AutoCloseable {
       return true;
     });
     if (firstReplacement[0] <= erasedUpTo[0]) {
-      throw new IllegalArgumentException(
+      throw new IrreversibleException(
           "the transit keys or secret IDs of that time were erased 30 days after they had been replaced; restore to entry "
-              + erasedUpTo[0] + " or later, or use an older backup");
+              + erasedUpTo[0] + " or later");
     }
   }
 

@@ -1,0 +1,296 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.ContinuousBackupStatus;
+import io.spike.api.LoginRequest;
+import io.spike.api.Position;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.RecoverAnswer;
+import io.spike.api.RotateRequest;
+import io.spike.api.Routes;
+import io.spike.api.wire.RecoveryText;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.store.backup.BackupFile;
+import io.spike.testkit.InProcessCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes access away after a point, restores to that point, and asks the restored cluster who gets in. */
+@Tag("faults")
+@SuppressWarnings("NullAway.Init")
+class PointInTimeRestoreIT {
+
+  private static final String RESTORER = "spike/pilot/role/restore";
+  private static final String DB = "tenants/acme/db";
+  private static final String ROLES = "auth/approle/role/";
+
+  @RegisterExtension
+  static final FakeNexus fake = new FakeNexus();
+  @TempDir
+  static Path directory;
+  private static KeyPair providerKey;
+  private static Instant point;
+  private static String mistake;
+  private static final Map<String, String> secretIds = new HashMap<>();
+  private static final Map<String, String> tokens = new HashMap<>();
+
+  @BeforeAll
+  static void recordHistory() throws Exception {
+    providerKey = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    Path target = Files.createDirectory(directory.resolve("target"));
+    try (RealNexus nexus = new RealNexus(directory.resolve("original"),
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
+      exportShard(nexus, "old");
+      grantAccess(nexus);
+      awaitShipped(nexus);
+      point = Instant.now();
+      nexus.run("secret put " + DB + " password=wrong");
+      Position first = position(nexus);
+      nexus.admin.deletePolicy("needed", OptionalLong.empty());
+      nexus.callVault("DELETE", ROLES + "needed", "");
+      mistake = first + "-" + position(nexus);
+      revokeAccess(nexus);
+      nexus.run("operator backup save " + directory.resolve("reversible.backup"));
+      nexus.admin.tenants().erase("gone");
+      nexus.admin.rotate(RotateRequest.root(false));
+      exportShard(nexus, "new");
+      InProcessCluster.await("keys are rewrapped", () -> !nexus.admin.log(0, 0, "KeysRewrapped").entries().isEmpty());
+      awaitShipped(nexus);
+      nexus.run("operator backup save " + directory.resolve("irreversible.backup"));
+    }
+  }
+
+  private static void grantAccess(RealNexus nexus) throws Exception {
+    for (String path : List.of("acme/db", "acme/leaked", "acme/bound", "gone/db", "paused/db")) {
+      nexus.run("secret put tenants/" + path + " password=right");
+    }
+    List.of("leaver", "needed", "narrowed").forEach(name -> putPolicy(nexus, name, "^tenants/acme/.*$"));
+    List.of("widened", "moved").forEach(name -> putPolicy(nexus, name, "^tenants/acme/bound$"));
+    nexus.callVault("POST", "sys/auth/retired", "{'type':'approle'}");
+    nexus.callVault("POST", "sys/auth/approle", "{'type':'approle'}");
+    for (String role : List.of("blocked", "needed", "removed", "recreated", "revoked", "used", "cutoff", "logout")) {
+      nexus.callVault("POST", ROLES + role, "{'role_id':'" + role + "','token_type':'service','secret_id_num_uses':"
+          + (role.equals("used") ? 3 : 0) + "}");
+      secretIds.put(role, nexus.run("auth secret-id create approle " + role).out().strip());
+      tokens.put(role, logIn(nexus, role).body().replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1"));
+    }
+    Path issuer = Files.writeString(directory.resolve("sso.yaml"), """
+        name: sso
+        issuer: https://sso.invalid
+        audiences: [spike]
+        subjectClaim: email
+        keys: "-----BEGIN PUBLIC KEY-----%s-----END PUBLIC KEY-----"
+        roles:
+          - {name: default, spiffeId: "/user/{sub}", groupsClaim: groups}
+          - {name: payer, spiffeId: "/payer/{sub}", boundClaims: {groups: [pay]}}
+        """.formatted(Base64.getEncoder().encodeToString(providerKey.getPublic().getEncoded())));
+    nexus.run("auth issuer apply --file " + issuer,
+        "policy create --name pay --group sso:pay --path-pattern ^tenants/acme/db$ --permissions read");
+    tokens.put("member", logIn(nexus, "default", "ann", "ann", "pay"));
+    tokens.put("payer", logIn(nexus, "payer", "ann", "ann", "pay"));
+  }
+
+  private static void revokeAccess(RealNexus nexus) throws Exception {
+    nexus.admin.deletePolicy("leaver", OptionalLong.empty());
+    putPolicy(nexus, "narrowed", "^tenants/acme/bound$");
+    putPolicy(nexus, "widened", "^tenants/.*$");
+    putPolicy(nexus, "moved", "^tenants/acme/db$");
+    nexus.callVault("DELETE", "sys/auth/retired", "");
+    nexus.callVault("DELETE", ROLES + "removed", "");
+    nexus.callVault("DELETE", ROLES + "recreated", "");
+    nexus.callVault("POST", ROLES + "recreated",
+        "{'role_id':'recreated','token_type':'service','secret_id_num_uses':1}");
+    nexus.callVault("POST", ROLES + "revoked/secret-id/destroy", "{'secret_id':'" + secretIds.get("revoked") + "'}");
+    logIn(nexus, "used");
+    nexus.sendVault("POST", "auth/token/revoke-self", "", token("logout"));
+    logIn(nexus, "default", "ann", "ann", "other");
+    logIn(nexus, "default", "bob", "bob", "pay");
+    nexus.admin.destroy("tenants/acme/leaked", List.of(1L));
+    nexus.run("auth block approle:blocked", "auth block sso:bob@example.org", "auth revoke-tokens approle:cutoff",
+        "auth revoke-tokens spiffe://spike.ist/leaver", "tenant suspend paused",
+        "secret put tenants/acme/bound password=new --type workload --spiffe-id spiffe://spike.ist/narrowed");
+  }
+
+  @Test
+  void mistakeIsUndoneWhileRevocationsAndErasuresStayInForce() throws Exception {
+    String flags = "--from " + directory.resolve("target") + " --to " + point
+        + " --shard old --shard new --reapply-revocations --except " + mistake;
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
+      interruptUpload(nexus, flags);
+      Shell.Result result = restore(nexus.shell(RESTORER), flags);
+      assertThat(result.exitCode()).as(result.err()).isZero();
+      assertThat(result.err())
+          .contains("resuming the upload", "root key: its rotation is undone",
+              "policy moved of the system tenant: changed", "incident 1 of the system tenant: is lost")
+          .doesNotContain("widened", "could not be reapplied");
+      assertThat(result.out()).contains("root epoch 1");
+      assertThat(directory).isDirectoryNotContaining("glob:**spike-restore-*");
+      unseal(nexus);
+
+      assertThat(nexus.run("secret get " + DB).out()).contains("right");
+      assertThat(List.of("leaver", "needed", "narrowed", "widened", "moved"))
+          .filteredOn(reader -> canRead(nexus, reader, DB)).containsExactly("needed");
+      assertThat(List.of("needed", "narrowed")).filteredOn(reader -> canRead(nexus, reader, "tenants/acme/bound"))
+          .containsExactly("narrowed");
+      assertThat(secretIds.keySet()).filteredOn(role -> logIn(nexus, role).statusCode() == 200)
+          .containsExactlyInAnyOrder("needed", "used", "cutoff", "logout");
+      assertThat(logIn(nexus, "used").statusCode()).isEqualTo(400);
+      assertThat(tokens.keySet()).filteredOn(name -> get(nexus, "auth/token/lookup-self", name) == 200)
+          .containsExactlyInAnyOrder("needed", "revoked", "used", "member");
+      assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(403);
+      assertThatThrownBy(() -> logIn(nexus, "default", "bob", "robert", "pay")).hasMessageContaining("blocked");
+      assertThat(nexus.run("auth issuer list").out()).doesNotContain("retired");
+      assertThat(nexus.shell().run("secret get tenants/paused/db").err()).contains("suspended");
+      assertThat(nexus.shell().run("secret get tenants/gone/db").err()).contains("erased");
+      assertThat(nexus.shell().run("secret get tenants/acme/leaked").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+      assertThat(nexus.sendVault("GET", "acme/secret/metadata/leaked", "", "").body()).contains("\"destroyed\":true");
+      assertThat(nexus.run("operator log --kind PolicyDeleted -f json").out()).contains("backup-restore",
+          "restore: repeats 1.");
+    }
+  }
+
+  /** Leaves the cluster with only the first chunk. */
+  private static void interruptUpload(RealNexus nexus, String flags) throws Exception {
+    fake.respond(Routes.BACKUP_RESTORE, 400, "{}");
+    Shell.Result failed = restore(fake.shell(), flags);
+    assertThat(failed.err()).contains("restore --unsigned");
+    try (InputStream file = Files.newInputStream(Path.of(failed.err().replaceFirst("(?s).*--unsigned (\\S+).*", "$1")));
+        SpikeClient client = nexus.client(RESTORER)) {
+      BackupFile.read(file, (chunk, bytes) -> {
+        if (chunk.number() == 0)
+          client.backups().restore(bytes);
+      });
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void scriptWithoutShardsIsWarnedAndGetsAccessBackButNoDestroyedValue() throws Exception {
+    try (RealNexus nexus = new RealNexus(directory.resolve("plain"), Map.of(), false)) {
+      assertThat(restore(nexus.shell(RESTORER), "reversible.backup --to " + point).err()).contains(
+          "policy (name encrypted) of the system tenant: deleted", "unreadable changes up to 1.",
+          ": suspended; needs 1 of the 1");
+      unseal(nexus);
+
+      assertThat(canRead(nexus, "leaver", DB)).isTrue();
+      assertThat(secretIds.keySet()).allMatch(role -> logIn(nexus, role).statusCode() == 200);
+      assertThat(tokens.keySet()).allMatch(name -> get(nexus, "auth/token/lookup-self", name) == 200);
+      assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(200);
+      assertThat(nexus.shell().run("secret get tenants/acme/leaked").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void terminalOffersToReapply() {
+    Shell shell = fake.shell();
+    shell.terminal = true;
+    shell.input = "y\nn\n".getBytes(UTF_8);
+    Shell.Result result = restore(shell, "reversible.backup --shard old --to " + point);
+    assertThat(result.out()).contains("Reapply these revocations?", "Operation canceled");
+    assertThat(result.err()).contains("the restore reapplies");
+  }
+
+  @Test
+  @Tag("nightly")
+  void refusesToReviveErasedData() {
+    assertThat(restore(fake.shell(), "irreversible.backup --to " + point).err()).contains("or use --from");
+    assertThat(restore(fake.shell(), "--from " + directory.resolve("target") + " --shard new --to " + point).err())
+        .contains("nothing was restored", "tenant gone: erased", "shards of root epoch 1");
+  }
+
+  private static Shell.Result restore(Shell shell, String flags) {
+    shell.directory = directory;
+    return shell.run("operator backup restore " + flags);
+  }
+
+  private static void unseal(RealNexus nexus) throws IOException {
+    Shell shell = nexus.shell(RESTORER);
+    shell.input = Files.readAllBytes(directory.resolve("old"));
+    assertThat(shell.run("operator restore").exitCode()).isZero();
+    InProcessCluster.await("it serves", () -> nexus.shell().run("secret get " + DB).exitCode() == 0);
+  }
+
+  private static void exportShard(RealNexus nexus, String file) throws IOException {
+    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover");
+        RecoverAnswer recovery = recoverer.recover()) {
+      Files.write(directory.resolve(file),
+          RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
+    }
+  }
+
+  private static Position position(RealNexus nexus) {
+    nexus.admin.audit().storage();
+    return Objects.requireNonNull(nexus.admin.position());
+  }
+
+  private static void awaitShipped(RealNexus nexus) {
+    long end = position(nexus).sequence();
+    nexus.run("secret put marker key=value");
+    InProcessCluster.await("the changes are safe", () -> Optional.ofNullable(nexus.admin.cluster().continuousBackup())
+        .map(ContinuousBackupStatus::safePosition).filter(safe -> safe.sequence() > end).isPresent());
+  }
+
+  private static void putPolicy(RealNexus nexus, String reader, String paths) {
+    nexus.admin.putPolicy(new PutPolicyRequest(reader, "^spiffe://spike\\.ist/" + reader + "$", paths, List.of("read"),
+        OptionalLong.empty()));
+  }
+
+  private static boolean canRead(RealNexus nexus, String reader, String path) {
+    return nexus.shell(reader).run("secret get " + path).exitCode() == 0;
+  }
+
+  private static String token(String name) {
+    return Objects.requireNonNull(tokens.get(name));
+  }
+
+  private static int get(RealNexus nexus, String path, String tokenName) {
+    return nexus.sendVault("GET", path, "", token(tokenName)).statusCode();
+  }
+
+  private static HttpResponse<String> logIn(RealNexus nexus, String role) {
+    return nexus.sendVault("POST", "auth/approle/login",
+        "{'role_id':'" + role + "','secret_id':'" + secretIds.get(role) + "'}", "");
+  }
+
+  private static String logIn(RealNexus nexus, String role, String account, String name, String group)
+      throws Exception {
+    Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+    long now = Instant.now().getEpochSecond();
+    String text = Stream
+        .of("{'alg':'RS256'}", "{'iss':'https://sso.invalid','aud':'spike','sub':'" + account + "','email':'" + name
+            + "@example.org','email_verified':true,'groups':['" + group + "'],'iat':" + now + ",'exp':" + (now + 3600)
+            + "}")
+        .map(json -> base64.encodeToString(json.replace('\'', '"').getBytes(UTF_8))).collect(Collectors.joining("."));
+    Signature signature = Signature.getInstance("SHA256withRSA");
+    signature.initSign(providerKey.getPrivate());
+    signature.update(text.getBytes(UTF_8));
+    return nexus.admin.login(new LoginRequest("", "sso", role, text + "." + base64.encodeToString(signature.sign())))
+        .token();
+  }
+}

@@ -1,0 +1,84 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.LoginBlock;
+import io.spike.nexus.call.Failure;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Header;
+import io.spike.store.issuer.IssuerHead;
+import io.spike.store.metadata.LoginLinks;
+import io.spike.store.restore.LocalWriter;
+import io.spike.store.restore.LocalWriter.NotWrittenException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Narrows the issuers of a temporary store, by the rules that {@link Issuers} applies to requests. */
+public final class OfflineIssuers {
+
+  private OfflineIssuers() {}
+
+  public static Issuer read(EventStore store, long sequence) {
+    return IssuerRegistry.decode(store.issuers().definition(sequence));
+  }
+
+  /** Whether a write of {@code next} provably gives nobody more access. */
+  public static boolean onlyRevokes(Issuer old, Issuer next) {
+    try {
+      return IssuerNarrowing.onlyRevokes(old, Issuers.withRoleIds(next, old));
+    } catch (Failure | IllegalArgumentException _) {
+      // Parts of two definitions need not fit together, as when only one of them has static keys.
+      return false;
+    }
+  }
+
+  /** The settings for which {@link #onlyRevokes} has no rule. */
+  public static Issuer fixedFields(Issuer issuer) {
+    return IssuerNarrowing.fixedFields(issuer);
+  }
+
+  /** Whether the issuer already rejects all that this block does. */
+  public static boolean covers(Issuer issuer, LoginBlock block) {
+    return new BlockedLogins(issuer.blocks()).isRevoked(block.subject(),
+        Objects.requireNonNullElse(block.unblockedAt(), Instant.MAX));
+  }
+
+  public static LoginLinks linksOf(Issuer issuer) {
+    return AccountDirectory.linksOf(issuer);
+  }
+
+  /** Invalidates the role's tokens and secret IDs. */
+  public static IssuerRole withNewId(IssuerRole role) {
+    return role.withId(Issuers.newRoleId());
+  }
+
+  /**
+   * @param original the discarded entry that this repeats
+   * @param change its blocks are added to the stored ones
+   */
+  public static void narrow(LocalWriter writer, Header original, UnaryOperator<Issuer> change)
+      throws IOException, NotWrittenException {
+    IssuerHead head = writer.store().log().issuer(original.tenant(), original.stream());
+    Issuer old = read(writer.store(), head.lastSequence());
+    Issuer draft = change.apply(old);
+    Set<Long> keptIds = draft.roles().stream().map(IssuerRole::id).collect(Collectors.toSet());
+    Issuer next;
+    try {
+      next = Issuers.withRoleIds(BlockedLogins.with(draft.withBlocks(old.blocks()), draft.blocks()),
+          old.with(old.roles().stream().filter(role -> keptIds.contains(role.id())).toList(), 0));
+    } catch (Failure e) {
+      throw new NotWrittenException(String.valueOf(e.message()));
+    }
+    if (!IssuerNarrowing.onlyRevokes(old, next)) {
+      throw new NotWrittenException("it could grant more access");
+    }
+    writer.requireFeatureLevel(IssuerRules.minFeatureLevelOfOptions(next).orElse(FeatureLevel.FIRST));
+    writer.write(original.tenant(), original,
+        writer.store().issuers().replace(old.name(), head, IssuerRegistry.encode(next)));
+  }
+}

@@ -1,0 +1,215 @@
+package io.spike.nexus.restore;
+
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretType;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.metadata.EntryLifetime;
+import io.spike.store.metadata.GroupMembership;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.RoleStatus;
+import io.spike.store.metadata.StoredRecord;
+import io.spike.store.metadata.StoredSecretId;
+import io.spike.store.metadata.TokenCutoff;
+import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.restore.Rollback;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares one metadata record of a tenant that both stores can decrypt. Use once. */
+final class RecordRevocations {
+
+  private final Rollback rollback;
+  private final Timeline timeline;
+  private final Instant now;
+  private final int tenant;
+  private final Header last;
+  private final RecordKind<?> recordKind;
+  private final String key;
+  private final List<Revocation> found = new ArrayList<>();
+
+  RecordRevocations(Rollback rollback, Timeline timeline, Instant now) {
+    this.rollback = rollback;
+    this.timeline = timeline;
+    this.now = now;
+    this.tenant = timeline.tenant();
+    this.last = timeline.included().getLast();
+    String name = Rollback.nameAt(rollback.latest(), last.sequence());
+    this.recordKind = RecordKind.of(name).orElseThrow();
+    this.key = recordKind.keyOf(name).orElseThrow();
+  }
+
+  List<Revocation> find() {
+    switch (recordKind) {
+      case RecordKind.Token _ -> compareToken();
+      case RecordKind.IdCutoff kind -> repeatCutoff(kind);
+      case RecordKind.LoginCutoff kind -> repeatCutoff(kind);
+      case RecordKind.LoginRoles _ -> compareRoles();
+      case RecordKind.Groups _ -> compareGroups();
+      case RecordKind.SecretIds _ -> compareSecretIds();
+      case RecordKind.SecretMetadata _ -> compareAttributes();
+      case RecordKind.Incident _ -> found.add(Revocation.manual(timeline.included().getFirst(), label("incident " + key)
+          + (stored(RecordKind.INCIDENT).sequence() == 0
+              ? "is lost; run 'spike incident open' again"
+              : "loses its later findings and decisions")));
+      case RecordKind.TransitKeys _,RecordKind.TransitKeyNames _ -> {
+        // UndoneKeyChanges lists them.
+      }
+      case RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.NewestLogin _ -> {
+        // They are reapplied with a block, or superseded by a loss of groups.
+      }
+      case RecordKind.TenantDefaults _,RecordKind.Mounts _,RecordKind.SecretIdCreator _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.Pruning _ -> {
+        // They take no access away.
+      }
+    }
+    return found;
+  }
+
+  private void compareToken() {
+    TokenExpiry after = contentAt(RecordKind.TOKEN, last);
+    if (after.expiresAt() == 0
+        || stored(RecordKind.TOKEN).value().filter(old -> after.expiresAt() < old.expiresAt()).isPresent()) {
+      add(last, "token: " + (after.expiresAt() == 0 ? "revoked" : "shortened"), RecordKind.TOKEN, lifetimeOfLast(),
+          _ -> after);
+    }
+  }
+
+  /** A new cutoff, because the later one would admit the tokens that were issued under it. */
+  private void repeatCutoff(RecordKind<TokenCutoff> kind) {
+    TokenCutoff next = contentAt(kind, timeline.entries().getLast()).next(Clocks.nanos(now));
+    add(last, label("tokens of " + key) + "revoked", kind, lifetimeOfLast(), _ -> next);
+  }
+
+  private EntryLifetime lifetimeOfLast() {
+    return last.isTemporary()
+        ? new EntryLifetime(last.deletionTime(), last.deletionTime() - last.logTime())
+        : EntryLifetime.PERMANENT;
+  }
+
+  private void compareRoles() {
+    Map<String, RoleStatus> before = storedParts(RecordKind.LOGIN_ROLES, RoleStatus::role);
+    for (var change : timeline.changes(before,
+        entry -> Timeline.byKey(contentAt(RecordKind.LOGIN_ROLES, entry), RoleStatus::role))) {
+      RoleStatus old = before.get(change.key());
+      RoleStatus after = change.after();
+      if (after != null && after.cutoff().revokes(old == null ? TokenCutoff.NONE : old.cutoff())) {
+        addPart(change, label("login " + key) + "lost role " + after.role(), RecordKind.LOGIN_ROLES, RoleStatus::role,
+            new RoleStatus(after.role(), after.isLost() || (old != null && old.isLost()), after.changedAt(),
+                after.lostAt(), after.cutoff().next(Clocks.nanos(now))));
+      }
+    }
+  }
+
+  private void compareGroups() {
+    Map<String, GroupMembership> before = storedParts(RecordKind.GROUPS, GroupMembership::issuer);
+    for (var change : timeline.changes(before,
+        entry -> Timeline.byKey(contentAt(RecordKind.GROUPS, entry), GroupMembership::issuer))) {
+      GroupMembership old = before.get(change.key());
+      GroupMembership after = change.after();
+      if (old != null && after != null && !after.groups().containsAll(old.groups())) {
+        List<String> kept = old.groups().stream().filter(after.groups()::contains).toList();
+        String lost = old.groups().stream().filter(group -> !kept.contains(group)).collect(Collectors.joining(", "));
+        addPart(change, label("login " + old.issuer() + ":" + old.subject()) + "lost groups " + lost, RecordKind.GROUPS,
+            GroupMembership::issuer,
+            new GroupMembership(old.issuer(), old.role(), kept, after.confirmedAt(), old.subject()));
+      }
+    }
+  }
+
+  private void compareSecretIds() {
+    Function<StoredSecretId, String> accessor = each -> each.details().accessor();
+    Function<Collection<StoredSecretId>, Map<String, StoredSecretId.Details>> details = bucket -> bucket.stream()
+        .collect(Collectors.toMap(accessor, StoredSecretId::details));
+    Map<String, StoredSecretId> before = storedParts(RecordKind.SECRET_IDS, accessor);
+    // An erased bucket reads as empty, as it does for a login.
+    for (var change : timeline.changes(details.apply(before.values()),
+        entry -> rollback.latest().log().hasPayload(entry.sequence(), PayloadType.VALUE)
+            ? details.apply(contentAt(RecordKind.SECRET_IDS, entry))
+            : Map.of())) {
+      StoredSecretId old = before.get(change.key());
+      StoredSecretId.Details after = change.after();
+      if (old != null && Objects.requireNonNullElse(old.details().expiresAt(), Instant.MAX).isAfter(now)
+          && (after == null || after.usesLeft() < old.details().usesLeft())) {
+        addPart(change,
+            label("secret ID " + change.key() + " of role " + StoredSecretId.roleOf(key))
+                + (after == null ? "revoked or used up" : "used"),
+            RecordKind.SECRET_IDS, accessor, after == null ? null : new StoredSecretId(old.hash(), after));
+      }
+    }
+  }
+
+  private void compareAttributes() {
+    if (rollback.earlier().secrets().find(tenant, key).isEmpty()) {
+      return;
+    }
+    MetadataFields fields = stored(RecordKind.SECRET_METADATA).value().orElse(MetadataFields.NONE);
+    SecretAttributes before = fields.attributes();
+    String label = label("secret " + key);
+    forLastChange(before, each -> List.of(each.type(), each.spiffeId()), (entry, after) -> {
+      if (before.type() == SecretType.RAW && after.type() == SecretType.WORKLOAD) {
+        add(entry, label + "bound to workload " + after.spiffeId(), RecordKind.SECRET_METADATA, EntryLifetime.PERMANENT,
+            _ -> fields
+                .withAttributes(new SecretAttributes(after.type(), after.spiffeId(), before.labels(),
+                    before.annotations(), before.notBefore(), before.expirationDate()))
+                .withUpdateTime(Clocks.nanos(now)));
+      } else if (after.type() == SecretType.WORKLOAD || before.type() == SecretType.KUBERNETES) {
+        found.add(Revocation.manual(entry, label + "its type or workload changed"));
+      }
+    });
+    forLastChange(before,
+        each -> List.of(Optional.ofNullable(each.notBefore()), Optional.ofNullable(each.expirationDate())),
+        (entry, _) -> found.add(Revocation.manual(entry, label + "its validity period changed")));
+  }
+
+  private void forLastChange(SecretAttributes before, Function<SecretAttributes, Object> part,
+      BiConsumer<Header, SecretAttributes> action) {
+    Function<Header, SecretAttributes> after = entry -> contentAt(RecordKind.SECRET_METADATA, entry).attributes();
+    timeline.changes(Map.of(key, part.apply(before)), entry -> Map.of(key, part.apply(after.apply(entry))))
+        .forEach(change -> action.accept(change.entry(), after.apply(change.entry())));
+  }
+
+  /** @param replacement null to remove the part */
+  private <V> void addPart(Timeline.PartChange<String, ?> change, String text, RecordKind<List<V>> kind,
+      Function<V, String> keyOf, @Nullable V replacement) {
+    add(change.entry(), text, kind, EntryLifetime.PERMANENT, parts -> Stream.concat(
+        parts.orElse(List.of()).stream().filter(each -> !keyOf.apply(each).equals(change.key())),
+        Stream.ofNullable(replacement)).toList());
+  }
+
+  private <T> void add(Header entry, String text, RecordKind<T> kind, EntryLifetime lifetime,
+      Function<Optional<T>, T> change) {
+    found.add(new Revocation(entry, text, writer -> {
+      writer.requireFeatureLevel(kind.minFeatureLevel());
+      StoredRecord<T> stored = stored(kind);
+      writer.write(tenant, entry, stored.replace(change.apply(stored.value()), "", lifetime));
+    }));
+  }
+
+  private <T> StoredRecord<T> stored(RecordKind<T> kind) {
+    return rollback.earlier().metadata().read(tenant, kind, key);
+  }
+
+  private <V> Map<String, V> storedParts(RecordKind<List<V>> kind, Function<V, String> keyOf) {
+    return Timeline.byKey(stored(kind).value().orElse(List.of()), keyOf);
+  }
+
+  private <T> T contentAt(RecordKind<T> kind, Header entry) {
+    return kind.decode(rollback.latest().metadata().readContent(entry.sequence()));
+  }
+
+  private String label(String object) {
+    return object + " of " + rollback.describeTenant(tenant) + ": ";
+  }
+}
