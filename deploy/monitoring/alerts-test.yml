@@ -430,6 +430,55 @@ tests:
             exp_annotations:
               summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
               description: "See the Events in their namespace, and the sync controller's log."
+  - name: the alerts of continuous backup end with their cause
+    interval: 1m
+    input_series:
+      - {series: 'spike_backup_unsafe_age_seconds{instance="a"}', values: '61x14 2x5'}
+      - {series: 'spike_backup_unsafe_key_in_use{instance="a"}', values: '1x14 0x5'}
+      - {series: 'spike_backup_warnings{instance="a"}', values: '1x14 0x5'}
+      - {series: 'spike_backup_successor{instance="a"}', values: '1x14 0x5'}
+      - {series: 'spike_cluster_frozen{instance="a"}', values: '1x14 0x5'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeBackupBehind
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Changes are not reaching the backup target, and would be lost with the site"
+              description: "The Safe line of 'spike status' shows the cause."
+      - {eval_time: 18m, alertname: SpikeBackupBehind}
+      - eval_time: 12m
+        alertname: SpikeKeyNotBackedUp
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "A key or database password is in use that a restore would lose"
+              description: "Fix the cause in the Safe line of 'spike status', or run 'spike operator backup save'."
+      - {eval_time: 18m, alertname: SpikeKeyNotBackedUp}
+      - eval_time: 12m
+        alertname: SpikeBackupWarning
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "A test restore of increments failed, or old backups could not be removed"
+              description: "See the log of the node that took the last backup."
+      - {eval_time: 18m, alertname: SpikeBackupWarning}
+      - eval_time: 12m
+        alertname: SpikeClusterReplaced
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "A cluster that was restored later is using the backup target, and this one is still running"
+              description: "Keep clients away from the one that should not run, and stop it."
+      - {eval_time: 18m, alertname: SpikeClusterReplaced}
+      - eval_time: 12m
+        alertname: SpikeClusterFrozen
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "A planned move has stopped writes"
+              description: "Finish the move and stop this cluster, or run 'spike operator move cancel'."
+      - {eval_time: 18m, alertname: SpikeClusterFrozen}
   - name: a restored copy and a rehearsal run beside the original
     interval: 1m
     input_series:

@@ -256,6 +256,39 @@ groups:
         annotations:
           summary: "Another copy of this cluster has written to the backup target"
           description: "Stop the copy that should not run, then run 'spike operator backup delete' for its history."
+      - alert: SpikeBackupBehind
+        expr: max by (cluster, namespace) (spike_backup_unsafe_age_seconds) > 60
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Changes are not reaching the backup target, and would be lost with the site"
+          description: "The Safe line of 'spike status' shows the cause."
+      - alert: SpikeKeyNotBackedUp
+        expr: max by (cluster, namespace) (spike_backup_unsafe_key_in_use) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A key or database password is in use that a restore would lose"
+          description: "Fix the cause in the Safe line of 'spike status', or run 'spike operator backup save'."
+      - alert: SpikeBackupWarning
+        expr: max by (cluster, namespace) (spike_backup_warnings) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A test restore of increments failed, or old backups could not be removed"
+          description: "See the log of the node that took the last backup."
+      - alert: SpikeClusterReplaced
+        expr: max by (cluster, namespace) (spike_backup_successor) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A cluster that was restored later is using the backup target, and this one is still running"
+          description: "Keep clients away from the one that should not run, and stop it."
+      - alert: SpikeClusterFrozen
+        expr: max by (cluster, namespace) (spike_cluster_frozen) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A planned move has stopped writes"
+          description: "Finish the move and stop this cluster, or run 'spike operator move cancel'."
       - alert: SpikeLoginsRejected
         expr: sum by (cluster, namespace) (increase(spike_request_duration_seconds_count{operation="login", outcome="denied"}[15m])) > 5
         for: 20m

@@ -44,6 +44,8 @@ export function warnings(cluster: Schema["ClusterAnswer"], members: Schema["Memb
   }
   if (!cluster.backup) add("No backups are scheduled", "Set SPIKE_NEXUS_BACKUP_TARGET on every node.");
   if (cluster.backup?.includes("WARNING")) add("Backups need attention", sentence(cluster.backup));
+  const continuous = cluster.continuousBackup;
+  if (continuous?.problem) add("Changes are not reaching the backup", sentence(continuous.problem));
   if (cluster.rehearsal) add("This cluster is a restore rehearsal", "Keep clients away, and delete it afterwards.");
   return found;
 }

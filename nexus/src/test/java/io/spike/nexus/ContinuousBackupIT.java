@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Judges what status calls safe by replaying the files of a directory target. */
+/** Checks what status calls safe by replaying the files of a directory target. */
 @Tag("faults")
 @SuppressWarnings("NullAway.Init")
 class ContinuousBackupIT {
@@ -187,6 +187,10 @@ class ContinuousBackupIT {
     exportShards();
     awaitSafe(after);
     assertThat(replay(store.backups().rootKeys(), base)).isGreaterThanOrEqualTo(after);
+
+    long beforeSeal = put("tenants/acme/sealed");
+    admin().ok(Routes.OPERATOR_SEAL, "{}");
+    await(() -> history().end() >= beforeSeal);
   }
 
   private List<Path> filesContaining(byte[] bytes) throws IOException {

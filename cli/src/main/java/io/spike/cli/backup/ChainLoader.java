@@ -7,7 +7,6 @@ import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.ChainReplay;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
-import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,11 +63,14 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
               + "; to go on, pass " + key.threshold() + " of the " + key.shares() + " recovery shards of root epoch "
               + key.number() + " with --shard"));
       return Optional.of(store);
-    } catch (DamagedException e) {
+    } catch (IOException e) {
       store.close();
-      console.notice("warning: " + e.getMessage());
-      return Optional.empty();
-    } catch (IOException | InterruptedException | RuntimeException e) {
+      history.increments().requireReachable();
+      console.notice("warning: " + TargetHistories.describe(e));
+      FileTrees.delete(directory);
+      // The store may hold part of a bad batch.
+      return replay.sequence() == 0 || replay.sequence() >= upTo ? Optional.empty() : loadFrom(base, replay.sequence(), directory);
+    } catch (InterruptedException | RuntimeException e) {
       store.close();
       throw e;
     }

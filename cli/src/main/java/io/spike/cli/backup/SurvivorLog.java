@@ -2,6 +2,7 @@ package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
@@ -30,11 +31,14 @@ record SurvivorLog(LogStore log, Console console) implements AutoCloseable {
   }
 
   /** The target has only committed entries. A survivor's last ones may have been replaced by a later leader. */
-  LogStore orIfAhead(@Nullable LogStore target) {
+  LogStore orIfAhead(@Nullable LogStore target) throws CommandException {
     if (target == null) {
       console.notice("warning: using the file, because the target has no usable backup of its history");
       return log;
     }
+    if (!Arrays.equals(log.state().requireCluster().logPublicKey(), target.state().requireCluster().logPublicKey()))
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "nothing was restored: the target's backups are not signed by the file's log key; restore the file without " + TargetFlags.FROM + ".");
     long end = target.state().sequence();
     boolean isAhead = log.state().sequence() > end;
     // Only entries that were committed long ago are packed, and their tree roots may be gone.

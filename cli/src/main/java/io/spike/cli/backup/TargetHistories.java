@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The histories at a backup target, the most recently written last; never empty. */
@@ -42,11 +43,15 @@ record TargetHistories(List<TargetHistory> all) {
     }
   }
 
+  static String describe(Exception cause) {
+    return cause instanceof FileSystemException ? cause.toString() : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+  }
+
   static CommandException failure(Exception cause) {
     if (cause instanceof InterruptedException)
       Thread.currentThread().interrupt();
     return new CommandException(ExitCode.UNAVAILABLE,
-        (cause instanceof FileSystemException || cause.getMessage() == null ? cause.toString() : cause.getMessage())
+        describe(cause)
             + "; correct that and run the command again.");
   }
 

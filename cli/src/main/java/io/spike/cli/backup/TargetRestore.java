@@ -1,6 +1,7 @@
 package io.spike.cli.backup;
 
 import io.spike.api.Position;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
@@ -54,8 +55,12 @@ final class TargetRestore {
       throw TargetHistories.failure(e);
     }
     requireLogKey(backup);
-    console.notice("the log is verified up to " + backup.position() + " (" + BackupInspector.time(backup)
+    console.notice("the log is intact up to " + backup.position() + " (" + BackupInspector.time(backup)
         + "), with the key " + backup.key());
+    // A target can only vouch for itself.
+    if (survivor.isEmpty() && !parsed.has(TargetFlags.LOG_KEY) && !parsed.has(BackupRestore.DRY_RUN) && !Confirmation.warnAndConfirm(parsed, console,
+        "check that this key is your copy of 'spike audit key', or pass that with " + TargetFlags.LOG_KEY))
+      return ExitCode.OK;
     if (to != null)
       return EarlierRestore.run(client, file, backup, to, job);
     if (!parsed.has(BackupRestore.DRY_RUN))

@@ -1,12 +1,16 @@
 package io.spike.nexus.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * One history's backups at their target (a directory or bucket), which restored copies of the cluster may share. A backup
- * is valid once an empty marker file next to it shows that it was verified. Only the latest unverified backup is kept, for
+ * is valid once a marker file next to it shows that it was verified. Only the latest unverified backup is kept, for
  * diagnosis.
  *
  * @param cluster the start of the cluster ID, which a restore keeps
@@ -27,6 +31,8 @@ import java.util.stream.Stream;
  * @param retainedCount how many verified backups to keep
  */
 public record BackupCatalog(BackupTarget target, String cluster, String history, long epoch, int retainedCount) {
+
+  private static final Duration MARKER_TIMEOUT = Duration.ofMinutes(1);
 
   /** Verifies a backup read back from the target. */
   @FunctionalInterface
@@ -87,10 +93,9 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
   /**
    * Uploads a backup and verifies it at the target.
    *
-   * @param marker an empty file
    * @return the backup's name
    */
-  BackupName add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
+  BackupName add(Instant time, LogPosition position, Path file, Verifier verifier)
       throws IOException, InterruptedException {
     BackupName name = BackupName.of(cluster, history, time, position);
     Listing before = list();
@@ -103,9 +108,20 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     deleteFiles(unverified.stream().filter(keepUntilUploaded.negate()).toList());
     target.put(name.file(), file);
     deleteFiles(unverified.stream().filter(keepUntilUploaded).toList());
+    byte[] tag = tagOf(name);
     verifier.verify(target.get(name.file()));
-    target.put(name.marker(), marker);
+    target.putBytes(name.marker(), tag, MARKER_TIMEOUT);
     return name;
+  }
+
+  private byte[] tagOf(BackupName name) throws IOException, InterruptedException {
+    return target.listTags(name.file(), "").getOrDefault(name.file(), "missing").getBytes(UTF_8);
+  }
+
+  /** Whether a verified backup's size, and its ETag or time, are still those that its marker records. */
+  public boolean isUnchanged(BackupName name) throws IOException, InterruptedException {
+    byte[] tag = tagOf(name);
+    return Arrays.equals(tag, target.getBytes(name.marker(), tag.length + 1, MARKER_TIMEOUT));
   }
 
   /**

@@ -11,6 +11,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,6 +79,12 @@ public final class BackupDeletion {
     if (!request.force() && other.mayBeRunning(Clocks.instant(store.log().historyStartTime()), task.interval())) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "that history has a backup of " + other.newestTime()
           + ", and its cluster may still be running; if you are sure that it is not, add --force");
+    }
+    Instant dayAgo = Instant.now().minus(Duration.ofDays(1));
+    if (!request.force() && new Increments(catalog.target(), catalog.cluster(), other.id())
+        .listAfter(other.files().getFirst().position().sequence()).keySet().stream().anyMatch(name -> name.time().isAfter(dayAgo))) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "that history has shipped entries within the last day; if you are sure that its cluster has stopped, add --force");
     }
     return other;
   }

@@ -67,7 +67,7 @@ public record BackupName(String file, String history, Instant time, LogPosition 
     return file.endsWith(SUFFIX);
   }
 
-  /** The empty file that shows that this backup was verified. */
+  /** The file that shows that this backup was verified. */
   String marker() {
     return file + ".proven";
   }

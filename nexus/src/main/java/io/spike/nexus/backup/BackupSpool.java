@@ -92,13 +92,6 @@ public final class BackupSpool {
     }
   }
 
-  /** An empty file, for markers. */
-  Path createEmptyFile() throws IOException {
-    Path file = directory.resolve("empty");
-    Files.write(file, new byte[0]);
-    return file;
-  }
-
   /** Verifies that {@code copy} is the spooled backup, by restoring it in that file's place. Closes both. */
   void verifyByRestore(SpooledBackup spooled, InputStream copy) throws IOException {
     try (copy; Scratch scratch = newScratch()) {

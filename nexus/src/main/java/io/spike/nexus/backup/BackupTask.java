@@ -157,7 +157,7 @@ public final class BackupTask implements AutoCloseable {
       return PeriodicTask.FOREVER;
     }
     try {
-      if (lastVerifiedTime().isEmpty() || isChainBroken() || System.nanoTime() - nextListingNanos >= 0) {
+      if (lastVerifiedTime().isEmpty() || isRepairDue() || System.nanoTime() - nextListingNanos >= 0) {
         nextListingNanos = System.nanoTime() + listingInterval.toNanos();
         tick(catalog.get());
         lastError = "";
@@ -172,7 +172,7 @@ public final class BackupTask implements AutoCloseable {
   private void tick(BackupCatalog catalog) throws Exception {
     refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if ((Instant.now().isBefore(due) && !isChainBroken()) || !store.backups().isSupported() || !isBackupNode()) {
+    if ((Instant.now().isBefore(due) && !isRepairDue()) || !store.backups().isSupported() || !isBackupNode()) {
       return;
     }
     retries.run(() -> createBackup(catalog));
@@ -192,7 +192,7 @@ public final class BackupTask implements AutoCloseable {
           rowHash = RowHash.ofBackup(file);
         }
       }
-      name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.createEmptyFile(),
+      name = catalog.add(now, spooled.backup().position(), spooled.file(), 
           copy -> spool.verifyByRestore(spooled, copy));
     }
     LOG.info("backup {} verified", name.file());
@@ -227,8 +227,10 @@ public final class BackupTask implements AutoCloseable {
     return report.verified.entries().stream().findFirst();
   }
 
-  private boolean isChainBroken() {
-    return newestVerified().filter(shipping::isBrokenAfter).isPresent();
+  /** Not during a root key rotation, when a backup would hold the new key under the old one. */
+  private boolean isRepairDue() {
+    return newestVerified().filter(shipping::isBrokenAfter).isPresent() && store.state().requireCluster().rotation() == null
+        && report.verified.allowsExtraBackup(Instant.now(), interval());
   }
 
   /** A newer backup by another node ends them. */

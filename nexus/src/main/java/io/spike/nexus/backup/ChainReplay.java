@@ -29,6 +29,7 @@ public final class ChainReplay {
   private final List<String> problems = new ArrayList<>();
   private Optional<RootEpoch> missingKey = Optional.empty();
   private String previous = "";
+  private long sequence;
 
   public ChainReplay(Increments increments, LogStore empty, RootKeySource keys) {
     this.increments = increments;
@@ -52,6 +53,7 @@ public final class ChainReplay {
           || !List.of(history, BackupName.unnamedHistory(base.position().clusterEpoch())).contains(base.history())) {
         throw new DamagedException("it has the content of history " + history + " at " + backup.position(), null);
       }
+      sequence = backup.position().sequence();
       return backup;
     } catch (DamagedException e) {
       throw new DamagedException(base.file() + ": " + e.getMessage(), e);
@@ -78,7 +80,7 @@ public final class ChainReplay {
           }
           apply(name, read(name, object), upTo);
           progress.accept(sequence() - before);
-          return missingKey.isEmpty();
+          return missingKey.isEmpty() && sequence < upTo;
         });
   }
 
@@ -100,6 +102,7 @@ public final class ChainReplay {
         if (batch.getLast() > sequence() && sequence() < upTo) {
           log.replay(batch);
           previous = name.file();
+          sequence = batch.getLast();
         }
       }
     } catch (DamagedException e) {
@@ -107,8 +110,9 @@ public final class ChainReplay {
     }
   }
 
+  /** The last entry that was reproduced correctly; 0 until the backup is loaded. */
   public long sequence() {
-    return log.state().sequence();
+    return sequence;
   }
 
   /** One clause for each object that is missing or unusable. */

@@ -53,6 +53,11 @@ public record Increments(BackupTarget target, String cluster, String history) {
     return found;
   }
 
+  /** Tells an outage, for which it throws, from one object that cannot be read. */
+  public void requireReachable() throws IOException, InterruptedException {
+    target.list(cluster);
+  }
+
   /** Passes the objects in the order of their names, on this thread. */
   public void download(List<IncrementName> names, Receiver receiver) throws IOException, InterruptedException {
     sendAll(names, file -> target.getBytes(file, Increment.MAX_BYTES, DOWNLOAD_TIMEOUT), receiver);

@@ -3,6 +3,7 @@ package io.spike.nexus.backup;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.cluster.Rotation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,12 @@ record VerifiedBackups(List<BackupName> entries) {
     Rotation rotation = cluster.rotation();
     return takenSince(rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(BackupName::time)
         .findFirst();
+  }
+
+  /** Backs off from the third backup within an interval, because each one displaces the oldest. */
+  boolean allowsExtraBackup(Instant now, Duration interval) {
+    long recent = entries.stream().filter(backup -> backup.time().isAfter(now.minus(interval))).count();
+    return recent < 3 || !now.isBefore(entries.getFirst().time().plus(interval.dividedBy(8L << (2 * Math.max(0, 6 - recent)))));
   }
 
   /** The summary that {@code spike status} shows. */

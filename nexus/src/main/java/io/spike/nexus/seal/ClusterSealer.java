@@ -15,6 +15,7 @@ import io.spike.store.log.LogPosition;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ public final class ClusterSealer {
   /** Makes all nodes wipe their keys. */
   public LogPosition seal(Call call) throws Exception {
     if (!requireInitializedCluster(call).sealed()) {
+      // A sealed leader cannot sign an increment.
+      reader.backupBarrier().flush(Duration.ofSeconds(1));
       Caller caller = call.permissions().authorize(store.state());
       requireRecorded(writer.submitControlEntry(() -> store.controlProposals().seal(caller), call.deadline()));
       call.audit().setRecordedByEntry();

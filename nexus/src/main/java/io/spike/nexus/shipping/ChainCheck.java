@@ -33,13 +33,15 @@ final class ChainCheck {
   private static final Duration INTERVAL_PER_OBJECT = Duration.ofMillis(10);
   private static final Duration REPAIR_POLL_INTERVAL = Duration.ofSeconds(3);
 
+  private static final int MAX_FAILED_READS = 3;
+
   private final LogStore log;
   private final ChainProgress progress;
   private final LongSupplier leadingTerm;
   private final Duration backupInterval;
   private final Map<IncrementName, String> verifiedTags = new HashMap<>();
   private Optional<BackupName> base = Optional.empty();
-  private Map<String, String> baseTag = Map.of();
+  private int failedReads;
   private long checkedTerm;
   private long nextCheckNanos = System.nanoTime();
   private long nextPollNanos = System.nanoTime();
@@ -89,25 +91,21 @@ final class ChainCheck {
       progress.skipTo(listed.keySet().stream().mapToLong(IncrementName::last).max().orElse(start));
     }
     String file = newest.map(BackupName::file).orElse("");
-    Map<String, String> tag = newest.isEmpty() ? Map.of() : catalog.target().listTags(file, "");
-    if (!newest.equals(base)) {
-      base = newest;
-      baseTag = tag;
-    }
     long reached = 0;
     String gap = "waiting for a verified full backup";
-    if (!Objects.equals(tag.get(file), baseTag.get(file))) {
+    // A backup by 0.2.0 starts no chain.
+    boolean isNamed = newest.filter(backup -> backup.history().equals(catalog.history())).isPresent();
+    if (isNamed && !catalog.isUnchanged(newest.orElseThrow())) {
       gap += ", because " + file + " has changed at the target";
-    } else if (newest.filter(backup -> backup.history().equals(catalog.history())).isPresent()) {
+    } else if (isNamed) {
       List<String> damaged = readBack(catalog.increments(), listed);
       reached = IncrementName.reach(start, listed.keySet().stream().filter(verifiedTags::containsKey).toList());
-      gap += damaged.isEmpty()
-          ? ", because the target lacks entry " + (reached + 1)
-          : ", because of " + damaged.getFirst();
+      gap += damaged.isEmpty() ? ", because the target lacks entry " + (reached + 1) : ", because of " + damaged.getFirst();
     }
-    if (leadingTerm.getAsLong() == term && !progress.onChecked(uploaded, file, reached, gap) && newest.isPresent()) {
+    if (leadingTerm.getAsLong() == term && !progress.onChecked(uploaded, file, start, reached, gap) && newest.isPresent()) {
       LOG.warn("continuous backup is {}", gap);
     }
+    base = newest;
     checkedTerm = term;
     nextCheckNanos = System.nanoTime() + Math.min(backupInterval.toNanos(),
         Math.max(MIN_INTERVAL.toNanos(), INTERVAL_PER_OBJECT.toNanos() * listed.size()));
@@ -118,6 +116,7 @@ final class ChainCheck {
       throws IOException, InterruptedException {
     List<String> damaged = new ArrayList<>();
     verifiedTags.entrySet().removeIf(each -> !each.getValue().equals(listed.get(each.getKey())));
+    try {
     increments.download(listed.keySet().stream().filter(name -> !verifiedTags.containsKey(name)).toList(),
         (name, object) -> {
           try {
@@ -128,6 +127,14 @@ final class ChainCheck {
           }
           return true;
         });
+    } catch (IOException e) {
+      // After a listing that succeeded each time, it is no outage.
+      if (++failedReads < MAX_FAILED_READS) {
+        throw e;
+      }
+      damaged.add("an unreadable increment: " + describe(e));
+    }
+    failedReads = 0;
     return damaged;
   }
 }

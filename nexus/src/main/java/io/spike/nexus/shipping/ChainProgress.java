@@ -22,14 +22,16 @@ final class ChainProgress {
 
   synchronized void adopt(ChainState ofLeader) {
     runStart = Math.max(runStart, ofLeader.uploaded());
+    // A leader that has just started knows less than its predecessor did.
     set(ofLeader.chained() == ChainState.UNKNOWN
-        ? ofLeader.withPositions(Math.max(state.uploaded(), ofLeader.uploaded()), state.chained())
+        ? state.withPositions(Math.max(state.uploaded(), ofLeader.uploaded()), state.chained())
+            .withUploadError(ofLeader.uploadError()).withCheckError(ofLeader.checkError())
         : ofLeader);
   }
 
   synchronized void onUploaded(long after, long last) {
     set(state.withUploadError("").withPositions(Math.max(state.uploaded(), last),
-        state.chained() >= after && state.gap().isEmpty()
+        state.chained() >= after && state.gap().isEmpty() && state.checkError().isEmpty()
             ? Math.max(state.chained(), last)
             : state.chained()));
   }
@@ -57,12 +59,12 @@ final class ChainProgress {
    * @param reached 0 if there is no usable backup
    * @param gap the text for a broken chain
    */
-  synchronized boolean onChecked(long uploadedBefore, String backup, long reached, String gap) {
+  synchronized boolean onChecked(long uploadedBefore, String backup, long base, long reached, String gap) {
     boolean isUnbroken = reached > 0 && reached >= Math.max(uploadedBefore, runStart);
     long end = Math.max(reached, state.uploaded());
     set(isUnbroken
-        ? new ChainState(end, end, state.uploadError(), "", "", "")
-        : new ChainState(state.uploaded(), reached, state.uploadError(), "", backup, gap));
+        ? new ChainState(end, end, base, state.uploadError(), "", "", "")
+        : new ChainState(state.uploaded(), reached, base, state.uploadError(), "", backup, gap));
     return isUnbroken;
   }
 

@@ -14,26 +14,27 @@ import java.util.stream.Stream;
  *
  * @param uploaded where the next increment starts; there may be gaps before it
  * @param chained the last entry that a verified backup and its increments reach
+ * @param base the last entry of that backup
  * @param uploadError why nothing can be uploaded now
  * @param checkError why the target's content is not known
  * @param brokenBackup the newest verified backup, if its chain does not reach {@code uploaded}
  * @param gap why {@code chained} cannot advance
  */
-record ChainState(long uploaded, long chained, String uploadError, String checkError, String brokenBackup, String gap) {
+record ChainState(long uploaded, long chained, long base, String uploadError, String checkError, String brokenBackup, String gap) {
 
   static final long UNKNOWN = -1;
-  static final ChainState INITIAL = new ChainState(UNKNOWN, UNKNOWN, "", "", "", "");
+  static final ChainState INITIAL = new ChainState(UNKNOWN, UNKNOWN, 0, "", "", "", "");
 
   ChainState withUploadError(String error) {
-    return new ChainState(uploaded, chained, error, checkError, brokenBackup, gap);
+    return new ChainState(uploaded, chained, base, error, checkError, brokenBackup, gap);
   }
 
   ChainState withCheckError(String error) {
-    return new ChainState(uploaded, chained, uploadError, error, brokenBackup, gap);
+    return new ChainState(uploaded, chained, base, uploadError, error, brokenBackup, gap);
   }
 
   ChainState withPositions(long nextUploaded, long nextChained) {
-    return new ChainState(nextUploaded, nextChained, uploadError, checkError, brokenBackup, gap);
+    return new ChainState(nextUploaded, nextChained, base, uploadError, checkError, brokenBackup, gap);
   }
 
   Optional<String> problem() {
@@ -46,6 +47,7 @@ record ChainState(long uploaded, long chained, String uploadError, String checkE
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeLong(uploaded);
     out.writeLong(chained);
+    out.writeLong(base);
     for (String text : List.of(uploadError, checkError, brokenBackup, gap)) {
       out.writeUTF(text);
     }
@@ -54,6 +56,6 @@ record ChainState(long uploaded, long chained, String uploadError, String checkE
 
   static ChainState decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-    return new ChainState(in.readLong(), in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
+    return new ChainState(in.readLong(), in.readLong(), in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
   }
 }

@@ -33,7 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ContinuousBackup implements Shipping, BackupBarrier, AutoCloseable {
 
   private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+  /** After four seconds, our clients would try the next node, and wait again. */
+  private static final Duration MAX_WAIT = Duration.ofMillis(3500);
   private static final Duration RESPONSE_TIME = Duration.ofMillis(500);
   private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(3);
   private static final Duration OVERDUE = Duration.ofSeconds(10);
@@ -106,19 +107,25 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
           + "; export them with 'spike operator recover'");
     }
     ChainState state = progress.state();
-    return state.problem()
+    return state.problem().or(() -> Optional.of("waiting for a verified full backup after two root key rotations").filter(_ -> spansTwoRotations(state)))
         .or(() -> Optional.of("no unsealed leader has checked the target yet")
             .filter(_ -> state.chained() == ChainState.UNKNOWN));
   }
 
   private long safeSequence(ChainState state) {
     Cluster cluster = store.state().requireCluster();
-    if (!cluster.hasRecoveryShards()) {
+    if (!cluster.hasRecoveryShards() || spansTwoRotations(state)) {
       return 0;
     }
     return cluster.recoveryShardsEpoch() == cluster.rootEpoch()
         ? state.chained()
         : Math.min(state.chained(), cluster.root().startSequence() - 1);
+  }
+
+  /** A restore would then need the shards of the key in between, which nobody may have. */
+  private boolean spansTwoRotations(ChainState state) {
+    return state.chained() > 0 && state.base() < store.state().requireCluster().root().startSequence()
+        && store.rootRotation().epochs().stream().filter(epoch -> epoch.startSequence() > state.base()).count() > 1;
   }
 
   /** Empty if continuous backup is off, and while the store is being replaced. */
@@ -187,6 +194,11 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
     newestUsed.accumulateAndGet(sequence, Math::max);
   }
 
+  @Override
+  public void flush(Duration timeout) throws InterruptedException {
+    awaitUpload(store.state().sequence(), Instant.now().plus(timeout));
+  }
+
   public static boolean isPeerRequest(byte[] task) {
     return ShippingPeers.isRequest(task);
   }
@@ -209,7 +221,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
   public void close() {
     try {
       if (store.sealManager().isUnsealed() && raft.status().leader() != null) {
-        awaitUpload(store.state().sequence(), Instant.now().plus(SHUTDOWN_WAIT));
+        flush(SHUTDOWN_WAIT);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -18,6 +18,7 @@ final class Shipper {
   private static final Duration TICK = Duration.ofMillis(200);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration URGENT_POLL_INTERVAL = Duration.ofMillis(25);
+  private static final Duration URGENT_PERIOD = Duration.ofSeconds(5);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
   /** Limits the requests that a tenant can cause by creating keys. */
   private static final Duration MIN_UPLOAD_INTERVAL = Duration.ofMillis(200);
@@ -28,6 +29,7 @@ final class Shipper {
   private final ChainProgress progress;
   private final Runnable onGap;
   private final AtomicLong wanted = new AtomicLong();
+  private volatile long urgentUntilNanos = System.nanoTime();
   private long nextUploadNanos = System.nanoTime();
 
   Shipper(EventStore store, ShippingPeers peers, BatchBuffer buffer, ChainProgress progress, Runnable onGap) {
@@ -40,7 +42,11 @@ final class Shipper {
 
   /** Ends the delay for the entries up to this one, and returns whether that is news. Thread-safe. */
   boolean request(long sequence) {
-    return wanted.getAndAccumulate(sequence, Math::max) < sequence && sequence > progress.state().uploaded();
+    boolean isNew = wanted.getAndAccumulate(sequence, Math::max) < sequence && sequence > progress.state().uploaded();
+    if (isNew) {
+      urgentUntilNanos = System.nanoTime() + URGENT_PERIOD.toNanos();
+    }
+    return isNew;
   }
 
   Duration follow() throws IOException, InterruptedException {
@@ -48,7 +54,7 @@ final class Shipper {
     peers.pollLeader(Math.max(wanted.get(), buffer.start())).ifPresent(progress::adopt);
     ChainState state = progress.state();
     buffer.dropUpTo(state.uploaded());
-    return wanted.get() > Math.max(0, state.uploaded()) && state.uploadError().isEmpty()
+    return wanted.get() > state.uploaded() && System.nanoTime() - urgentUntilNanos < 0 && state.uploadError().isEmpty()
         ? URGENT_POLL_INTERVAL
         : POLL_INTERVAL;
   }

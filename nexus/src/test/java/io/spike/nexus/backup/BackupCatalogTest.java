@@ -8,11 +8,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +60,7 @@ class BackupCatalogTest {
     fail(1);
     Path missing = directory.resolve("missing");
     assertThatThrownBy(
-        () -> catalog.add(START.plusSeconds(2), new LogPosition(1, 2), missing, missing, InputStream::close))
+        () -> catalog.add(START.plusSeconds(2), new LogPosition(1, 2), missing, InputStream::close))
         .isInstanceOf(IOException.class);
     assertThat(names()).containsExactly("ab.01-20260101T000001Z-1.1.backup");
     fail(3);
@@ -93,7 +97,7 @@ class BackupCatalogTest {
   @Test
   void partialUploadIsDeletedBeforeNextBackup() throws Exception {
     Files.writeString(target.resolve("ab.01-20260101T000002Z-1.2.backup.partial"), "bac");
-    assertThatThrownBy(() -> catalog.add(START, new LogPosition(1, 3), directory.resolve("missing"), file,
+    assertThatThrownBy(() -> catalog.add(START, new LogPosition(1, 3), directory.resolve("missing"),
         InputStream::close)).isInstanceOf(IOException.class);
     assertThat(names()).isEmpty();
   }
@@ -154,13 +158,51 @@ class BackupCatalogTest {
     return files;
   }
 
+  @Test
+  void markerShowsLaterChangeOfBackup() throws Exception {
+    add(1, InputStream::close);
+    BackupName name = catalog.list().verified().getFirst();
+    assertThat(catalog.isUnchanged(name)).isTrue();
+
+    Files.writeString(target.resolve(name.file()), "x", StandardOpenOption.APPEND);
+
+    assertThat(catalog.isUnchanged(name)).isFalse();
+  }
+
+  @Test
+  void pruningKeepsIncrementsOfOldestBackupAndOfOtherHistories() throws Exception {
+    Increments own = catalog.increments();
+    Increments other = new Increments(own.target(), "ab", "02");
+    for (Increments each : List.of(own, other)) {
+      each.upload(each.nameOf(11, 20, START), new byte[0]);
+      each.upload(each.nameOf(18, 21, START), new byte[0]);
+    }
+
+    for (int sequence : List.of(10, 20, 30)) {
+      add(sequence, InputStream::close);
+    }
+
+    assertThat(own.listAfter(0).keySet()).extracting(IncrementName::last).containsExactly(21L);
+    assertThat(other.listAfter(0)).hasSize(2);
+  }
+
+  @Test
+  void extraBackupsBackOff() {
+    BackupName backup = BackupName.of("ab", "01", START, new LogPosition(1, 1));
+    BiPredicate<Integer, Integer> allows = (count, minutes) -> new VerifiedBackups(Collections.nCopies(count, backup))
+        .allowsExtraBackup(START.plus(Duration.ofMinutes(minutes)), Duration.ofDays(1));
+
+    assertThat(allows.test(2, 0) && allows.test(3, 3) && allows.test(7, 180)).isTrue();
+    assertThat(allows.test(3, 2) || allows.test(7, 179)).isFalse();
+  }
+
   private void add(int second, BackupCatalog.Verifier proof) throws Exception {
     add(second, second, proof);
   }
 
   private void add(int second, int sequence, BackupCatalog.Verifier proof) throws Exception {
     catalog.prune(catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
-        Files.write(directory.resolve("mark"), new byte[0]), proof));
+        proof));
   }
 
   private void fail(int second) {

@@ -103,7 +103,7 @@ class MinioIT {
     new Random(sequence).nextBytes(content);
     BackupCatalog catalog = new BackupCatalog(target, "c", "01", 1, 1);
     BackupName name = catalog.add(Instant.EPOCH, new LogPosition(1, sequence),
-        Files.write(directory.resolve("backup"), content), Files.write(directory.resolve("mark"), new byte[0]),
+        Files.write(directory.resolve("backup"), content), 
         kept -> {
           try (InputStream in = kept) {
             assertThat(in.readAllBytes()).isEqualTo(content);
