@@ -13,7 +13,8 @@ cannot be fully recomputed. Needs Python 3.8 or newer and only the standard libr
 import base64, bisect, collections, datetime, fnmatch, hashlib, json, math, re, struct, sys
 
 KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "Sealed", 5: "Unsealed", 6: "RecoveryShardsGiven", 7: "RootRotationStarted",
-         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 16: "TenantCreated", 17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed",
+         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen",
+         16: "TenantCreated", 17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed",
          20: "TenantKeyRetired", 21: "CipherKeyRotated", 22: "TenantChanged", 23: "TenantErased", 24: "TenantKeysErased",
          25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved",
          32: "SecretWritten", 33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed",
@@ -361,7 +362,8 @@ def verify_span(span, key):
 # ---- findings
 
 OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6: "operator recover", 7: "operator rotate", 10: "members change",
-              12: "backup restore", 16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
+              12: "backup restore", 13: "move start", 14: "move cancel",
+              16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
               21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete", 34: "secret undelete",
               35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
               78: "tenant update", 112: "tenant part update", 128: "issuer put", 129: "issuer delete"}

@@ -44,7 +44,7 @@ components:
     Message: { description: An explanation of the error, schema: { type: string } }
     Reason:
       description: Why the node is not ready. Sent only with status 503.
-      schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending] }
+      schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending, frozen] }
   responses:
     Error:
       description: >-

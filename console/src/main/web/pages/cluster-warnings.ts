@@ -45,5 +45,6 @@ export function warnings(cluster: Schema["ClusterAnswer"], members: Schema["Memb
   if (!cluster.backup) add("No backups are scheduled", "Set SPIKE_NEXUS_BACKUP_TARGET on every node.");
   if (cluster.backup?.includes("WARNING")) add("Backups need attention", sentence(cluster.backup));
   if (cluster.rehearsal) add("This cluster is a restore rehearsal", "Keep clients away, and delete it afterwards.");
+  if (cluster.frozenAt) add("Writes are stopped for a planned move", "Finish it, or run 'spike operator move cancel'.");
   return found;
 }

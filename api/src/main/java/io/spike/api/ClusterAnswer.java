@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param history identifies the bootstrap or restore that the cluster began with; null before initialization
  * @param rehearsal whether the cluster is a restore rehearsal
  * @param upgrade the feature level and the progress of an upgrade; null before initialization, and from release 0.2.0
+ * @param frozenAt the final position of a planned move, which has stopped writes; null if there is none
  */
 @Json
 public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
     @Nullable Position position, @Nullable String leader, long term, @OmitEmpty @Nullable RootKeyStatus rootKey,
     @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store,
-    @OmitEmpty @Nullable String history, @OmitEmpty boolean rehearsal, @OmitEmpty @Nullable UpgradeStatus upgrade) {
+    @OmitEmpty @Nullable String history, @OmitEmpty boolean rehearsal, @OmitEmpty @Nullable UpgradeStatus upgrade,
+    @OmitEmpty @Nullable Position frozenAt) {
 
   public ClusterAnswer {
     nodes = List.copyOf(nodes);
@@ -35,7 +37,8 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
   public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
       @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
       @Nullable String backup, @Nullable String store) {
-    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null);
+    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null,
+        null);
   }
 
   /** Without backup and store status. */

@@ -23,7 +23,9 @@ public enum Reason {
   /** The cluster keeps its remaining disk space for an operator to recover it. */
   DISK_FULL,
   /** The request needs a higher feature level. Retrying does not help until an operator completes the upgrade. */
-  UPGRADE_PENDING;
+  UPGRADE_PENDING,
+  /** A planned move has stopped writes. Retrying on this cluster does not help unless an operator cancels the move. */
+  FROZEN;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -93,6 +93,10 @@ public final class Routes {
   public static final String BACKUP_REHEARSE = "/v1/operator/backup/rehearse";
   /** {@code POST}, extension: deletes another history's scheduled backups. For superuser pilots. */
   public static final String BACKUP_DELETE = "/v1/operator/backup/delete";
+  /** {@code POST}, extension: freezes the cluster for a planned move. */
+  public static final String MOVE_START = "/v1/operator/move/start";
+  /** {@code POST}, extension: ends that freeze. */
+  public static final String MOVE_CANCEL = "/v1/operator/move/cancel";
   /** {@code POST}, extension: imports a secret version from another deployment. For superuser pilots. */
   public static final String OPERATOR_IMPORT = "/v1/operator/import";
   /** {@code GET}, extension: the status of nodes and Keepers. For superuser pilots and auditors. */

@@ -150,6 +150,7 @@ public final class CommandTree {
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "raft" -> "Recover from a loss of quorum.";
+      case "move" -> "Move to a new cluster without losing a write.";
       case "backup" -> "Save, inspect and restore backups." + "\n\nExamples:"
           + "\n  spike operator backup save spike.backup" + "\n  spike operator backup inspect spike.backup";
       case "rotation" -> "Manage the rules by which secrets are rotated.";

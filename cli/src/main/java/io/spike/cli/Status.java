@@ -87,6 +87,9 @@ final class Status extends ClusterVerb {
     out.print("Leader    " + orDash(cluster.leader()) + "\n");
     out.print("Term      " + cluster.term() + "\n");
     out.print("Position  " + orDash(Renderer.text(cluster.position())) + "\n");
+    if (cluster.frozenAt() != null)
+      out.println("Move      FROZEN at " + cluster.frozenAt()
+          + ": writes are refused; finish the move, or run 'spike operator move cancel'");
     UpgradeStatus upgrade = cluster.upgrade();
     if (upgrade != null)
       out.println("Features  level " + upgrade.featureLevel()

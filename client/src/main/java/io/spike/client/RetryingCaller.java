@@ -498,7 +498,7 @@ final class RetryingCaller implements AutoCloseable {
       case 503 -> switch (reason) {
         case UNINITIALIZED -> RetryDecision.UNINITIALIZED;
         case TIMEOUT -> RetryDecision.UNKNOWN;
-        case UPGRADE_PENDING -> RetryDecision.FINAL;
+        case UPGRADE_PENDING, FROZEN -> RetryDecision.FINAL;
         case null, default -> RetryDecision.TRY_ANOTHER_NODE;
       };
       default -> RetryDecision.FINAL;

@@ -234,17 +234,18 @@ class SpikeClientTest {
     assertThat(node.requestIds()).containsExactly("mine");
   }
 
-  @Test
-  void pendingUpgradeFailsWithoutRetry() throws IOException {
-    FakeNode first = node(Reply.notReady(Reason.UPGRADE_PENDING));
+  @ParameterizedTest
+  @EnumSource(names = {"UPGRADE_PENDING", "FROZEN"})
+  void stateThatNeedsOperatorFailsWithoutRetry(Reason reason) throws IOException {
+    FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));
     assertThatThrownBy(() -> client(first.address(), second.address()).put("a", null))
-        .hasMessageContaining("upgrade-pending");
+        .hasMessageContaining(reason.wire());
     assertThat(second.requestIds()).isEmpty();
   }
 
   @ParameterizedTest
-  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = "UPGRADE_PENDING")
+  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = {"UPGRADE_PENDING", "FROZEN"})
   void notReadyNodeFailsOverWithSameRequestId(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));

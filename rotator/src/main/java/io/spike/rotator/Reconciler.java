@@ -1,6 +1,7 @@
 package io.spike.rotator;
 
 import io.spike.api.Printable;
+import io.spike.api.Reason;
 import io.spike.api.Rotation;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationReportRequest;
@@ -25,6 +26,7 @@ final class Reconciler {
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
   private static final Duration AFTER_CONFLICT = Duration.ofSeconds(1);
   private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
+  private static final Duration WHILE_FROZEN = Duration.ofSeconds(30);
   private static final Duration MIN_HOLDER_CHECK = Duration.ofSeconds(10);
   private static final Duration MAX_HOLDER_CHECK = Duration.ofMinutes(5);
 
@@ -63,6 +65,10 @@ final class Reconciler {
       }
       if (e.kind() == SpikeException.Kind.CONFLICT) {
         return Optional.of(clock.instant().plus(AFTER_CONFLICT));
+      }
+      if (e.reason() == Reason.FROZEN) {
+        LOG.debug("{} waits, because the cluster is frozen for a planned move", Printable.line(path));
+        return Optional.of(clock.instant().plus(WHILE_FROZEN));
       }
       LOG.warn("cannot read or report the rotation of {}: {}", Printable.line(path), e.getMessage());
       // The next listing finds the rule again if access returns.
@@ -114,7 +120,7 @@ final class Reconciler {
     } catch (RotationException e) {
       return reportFailure(rotation, String.valueOf(e.getMessage()));
     } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.CONFLICT) {
+      if (e.kind() == SpikeException.Kind.CONFLICT || e.reason() == Reason.FROZEN) {
         throw e;
       }
       return reportFailure(rotation, e.kind() == SpikeException.Kind.DENIED

@@ -69,6 +69,16 @@ public final class ControlProposals {
     return encrypt(caller, new ClusterEvent.Sealed());
   }
 
+  /** Stops all changes for a planned move. */
+  public byte[] freeze(Caller caller) {
+    return encrypt(caller, new ClusterEvent.Frozen());
+  }
+
+  /** Refused unless {@code frozenSequence} is still that of the current freeze. */
+  public byte[] unfreeze(Caller caller, long frozenSequence) {
+    return encrypt(caller, new ClusterEvent.Unfrozen(frozenSequence));
+  }
+
   /** Records that recovery shards of the current share set were issued. */
   public byte[] recordRecoveryShardsIssued(Caller caller) {
     return encrypt(caller, new ClusterEvent.RecoveryShardsGiven(sealManager.requireUnsealed().keys().root().epoch()));

@@ -1,5 +1,7 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.CancelMoveRequest;
+import io.spike.api.CancelMoveResponse;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.DeleteBackupsRequest;
 import io.spike.api.DeleteBackupsResponse;
@@ -14,6 +16,8 @@ import io.spike.api.RestoreRequest;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
 import io.spike.api.Routes;
+import io.spike.api.StartMoveRequest;
+import io.spike.api.StartMoveResponse;
 import io.spike.api.UpgradeCheckRequest;
 import io.spike.api.UpgradeCheckResponse;
 import io.spike.api.UpgradeStatus;
@@ -148,6 +152,21 @@ public final class OperatorEndpoints {
    */
   public static final Endpoint<DeleteBackupsRequest, DeleteBackupsResponse> DELETE_BACKUPS = Endpoint
       .write(Routes.BACKUP_DELETE, DeleteBackupsRequest.class, DeleteBackupsResponse.class, "backup delete");
+
+  /**
+   * Freeze the cluster for a planned move, and wait until all changes are at the backup target. Returns 409, without
+   * freezing, if continuous backup does not work or a rotation is in progress. Returns 503 {@code frozen} if the upload
+   * does not finish. Each call has a new final position.
+   */
+  public static final Endpoint<StartMoveRequest, StartMoveResponse> START_MOVE = Endpoint
+      .write(Routes.MOVE_START, StartMoveRequest.class, StartMoveResponse.class, "move start");
+
+  /**
+   * Cancel a planned move, and accept writes again. Without {@code force}, returns 409 if the backup target shows a
+   * restore or is unreachable. Idempotent.
+   */
+  public static final Endpoint<CancelMoveRequest, CancelMoveResponse> CANCEL_MOVE = Endpoint
+      .write(Routes.MOVE_CANCEL, CancelMoveRequest.class, CancelMoveResponse.class, "move cancel");
 
   private OperatorEndpoints() {}
 }

@@ -1,6 +1,7 @@
 package io.spike.cli.command;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Reason;
 import io.spike.api.ShellWord;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -42,7 +43,8 @@ public final class CallErrors {
       case GONE -> new CommandException(ExitCode.CONFLICT, "The requested data is no longer available" + detail);
       case CLOSED -> new CommandException(ExitCode.NOT_READY, "The tenant is unavailable" + detail);
       case QUOTA -> new CommandException(ExitCode.QUOTA, "Quota exceeded" + detail);
-      case NOT_READY -> new CommandException(ExitCode.NOT_READY, "SPIKE is not ready yet" + detail);
+      case NOT_READY -> new CommandException(ExitCode.NOT_READY,
+          (e.reason() == Reason.FROZEN ? "SPIKE is read-only" : "SPIKE is not ready yet") + detail);
       case UNAVAILABLE -> new CommandException(ExitCode.UNAVAILABLE, "Failed to connect to SPIKE Nexus" + detail);
     };
   }

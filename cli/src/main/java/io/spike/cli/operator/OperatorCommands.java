@@ -23,6 +23,7 @@ public final class OperatorCommands {
         .add("recover", () -> new OperatorRecover())
         .add("restore", () -> new OperatorRestore())
         .group("backup", () -> backup())
+        .group("move", () -> move())
         .group("raft", () -> raft())
         .add("seal", () -> new OperatorSeal())
         .add("unseal", () -> new OperatorUnseal())
@@ -51,6 +52,12 @@ public final class OperatorCommands {
         .add("inspect", () -> new BackupInspect())
         .add("restore", () -> new BackupRestore())
         .add("delete", () -> new BackupDelete());
+  }
+
+  private static CommandTable move() {
+    return new CommandTable()
+        .add("start", () -> new OperatorMoveStart())
+        .add("cancel", () -> new OperatorMoveCancel());
   }
 
   private static CommandTable raft() {

@@ -20,6 +20,7 @@ final class EntryOperations {
   private static final Map<Integer, String> BY_KIND = Map.ofEntries(Map.entry(1, "bootstrap verify"),
       Map.entry(4, "operator seal"), Map.entry(5, "operator unseal"), Map.entry(6, "operator recover"),
       Map.entry(7, "operator rotate"), Map.entry(10, "members change"), Map.entry(12, "backup restore"),
+      Map.entry(13, "move start"), Map.entry(14, "move cancel"),
       Map.entry(16, "tenant create"), Map.entry(17, "operator rotate"), Map.entry(18, "cipher key import"),
       Map.entry(19, "payloads encrypted anew"), Map.entry(21, "operator rotate"), Map.entry(23, "tenant erase"),
       Map.entry(32, "secret put"), Map.entry(33, "secret delete"), Map.entry(34, "secret undelete"),

@@ -147,6 +147,10 @@ public enum Operation {
   BACKUP_SAVE("backup save", role(Role.SUPERUSER), NOBODY),
   /** Delete another history's scheduled backups. */
   BACKUP_DELETE("backup delete", role(Role.SUPERUSER), NOBODY),
+  /** Freeze the cluster for a planned move. */
+  MOVE_START("move start", role(Role.SUPERUSER), NOBODY),
+  /** End that freeze. */
+  MOVE_CANCEL("move cancel", role(Role.SUPERUSER), NOBODY),
   /** Restore a backup into an empty cluster. */
   BACKUP_RESTORE("backup restore", role(Role.RESTORE), NOBODY),
   /** Make all nodes wipe a tenant's keys. Its own pilot may do this if it has a tenant-held key. */

@@ -5,6 +5,7 @@ import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
+import io.spike.api.Position;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
 import io.spike.api.UpgradeStatus;
@@ -91,7 +92,8 @@ public final class ClusterStatusCollector {
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
         backupStatus.get().orElse(null), describeGrowth(peers).orElse(null), origin.map(HistoryOrigin::id).orElse(null),
         origin.filter(HistoryOrigin::isRehearsal).isPresent(),
-        cluster == null ? null : upgradeStatus.apply(peers));
+        cluster == null ? null : upgradeStatus.apply(peers),
+        cluster == null || !cluster.isFrozen() ? null : new Position(cluster.clusterEpoch(), cluster.frozenSequence()));
   }
 
   private record HistoryOrigin(String id, boolean isRehearsal) {}

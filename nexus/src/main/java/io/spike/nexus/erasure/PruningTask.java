@@ -74,7 +74,7 @@ public final class PruningTask implements AutoCloseable {
    */
   public PruningTask(EventStore store, RaftNode raft, LogWriter writer, Duration delay, String self) {
     this.store = store;
-    this.condition = RunCondition.unsealedLeader(store, raft);
+    this.condition = RunCondition.writableLeader(store, raft);
     this.writer = writer;
     this.pause = new PruningDelay(delay, System.nanoTime());
     this.self = new Caller(self, "the history time is over", "");

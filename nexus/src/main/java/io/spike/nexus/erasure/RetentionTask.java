@@ -66,7 +66,7 @@ public final class RetentionTask implements AutoCloseable {
    */
   public RetentionTask(EventStore store, RaftNode raft, LogWriter writer, Duration delay, String self) {
     this.store = store;
-    this.condition = RunCondition.unsealedLeader(store, raft);
+    this.condition = RunCondition.writableLeader(store, raft);
     this.writer = writer;
     this.pause = new PruningDelay(delay, System.nanoTime());
     this.self = new Caller(self, "its time is over", "");

@@ -138,6 +138,8 @@ final class Failures {
       case Refusal.RequestReused _ -> Failure.REQUEST_REUSED;
       case Refusal.ClusterSealed _ ->
         Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'");
+      case Refusal.ClusterFrozen _ -> Failure.notReady(Reason.FROZEN, "the cluster is frozen for a planned move and "
+          + "accepts no writes; use the new cluster, or have an operator run 'spike operator move cancel'");
       case Refusal.NotReady _ -> Failure.notReady(Reason.UNINITIALIZED, "the cluster is being initialized");
       case Refusal.Malformed _,Refusal.Expired _,Refusal.TooEarly _,Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.StaleRevision _,Refusal.TenantNumberTaken _,Refusal.TenantNameTaken _,Refusal.AlreadyInitialized _,Refusal.CheckpointWrong _,Refusal.CheckpointNotDue _,Refusal.StateRootNotDue _,Refusal.NothingNew _ ->
         unexpected(new IllegalStateException("refused: " + refusal));

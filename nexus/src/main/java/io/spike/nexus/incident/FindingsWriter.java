@@ -43,6 +43,9 @@ record FindingsWriter(EventStore store, LogWriter writer, Caller node, IntPredic
     if (changed.isEmpty() && incident.wasScanned() && !incident.isClosed()) {
       return Optional.empty();
     }
+    if (store.state().isFrozen()) {
+      return Optional.of("new items are not stored, because the cluster is frozen for a planned move");
+    }
     if (!hasRoom.test(incident.id.tenant())) {
       return Optional.of("new items are not stored, and cannot be resolved, because the tenant's limit on stored bytes"
           + " or the disks' reserve is reached");

@@ -268,6 +268,7 @@ public final class LogWriter {
    * Submits a control entry and waits until this node has applied its outcome. If its key is no longer current, it is
    * re-encrypted and retried until the deadline.
    *
+   * @throws RefusedException if the cluster is frozen; other refusals are returned
    * @throws io.spike.raft.model.UnavailableException as {@link #write}
    * @throws TimeoutException as {@link #write}
    */
@@ -279,6 +280,9 @@ public final class LogWriter {
         case Outcome.Refused refused -> refused.sequence();
       };
       Await.on(store.log().await(decidedAtSequence), deadline.plus(GRACE));
+      if (outcome instanceof Outcome.Refused refused && refused.refusal() instanceof Refusal.ClusterFrozen) {
+        throw new RefusedException(refused.refusal(), refused.sequence(), "");
+      }
       boolean stale = outcome instanceof Outcome.Refused refused && refused.refusal() instanceof Refusal.StaleEpoch;
       if (!stale || !clock.instant().isBefore(deadline)) {
         return outcome;

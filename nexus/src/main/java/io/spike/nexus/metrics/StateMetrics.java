@@ -118,6 +118,7 @@ final class StateMetrics implements MultiCollector {
     all.add(gauge("spike_feature_level", "Feature level of the log.", state.requireCluster().featureLevel()));
     all.add(
         gauge("spike_feature_level_supported", "Highest feature level that this node supports.", FeatureLevel.NEWEST));
+    all.add(gauge("spike_cluster_frozen", "1 while a planned move has stopped writes.", state.isFrozen() ? 1 : 0));
     all.add(gauge("spike_recovery_shards_exported", "1 if valid recovery shards have been exported.",
         state.requireCluster().hasRecoveryShards() ? 1 : 0));
     all.add(gauge("spike_log_time_seconds", "Log time of the last log entry in this node's store, in Unix seconds.",

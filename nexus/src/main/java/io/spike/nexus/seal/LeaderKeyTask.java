@@ -117,12 +117,14 @@ public final class LeaderKeyTask implements AutoCloseable {
       return TICK;
     }
     ShardReconciler activeReconciler = reconcilerFor(cluster);
-    if (cluster.shardsDistributed()) {
+    if (cluster.shardsDistributed() && !cluster.isFrozen()) {
       tenantRotations.step();
     }
     if (ReconcilerKey.of(cluster).distributed()) {
       activeReconciler.start();
-      rootRotations.step(cluster);
+      if (!cluster.isFrozen()) {
+        rootRotations.step(cluster);
+      }
       return TICK;
     }
     // Push even correct shards: a Keeper that got its shard from Nexus rejects a forced bootstrap.

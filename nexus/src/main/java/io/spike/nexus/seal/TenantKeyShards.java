@@ -231,6 +231,9 @@ public final class TenantKeyShards implements AutoCloseable {
   }
 
   private synchronized void sealIfKeyIsLost(int number) throws Exception {
+    if (store.state().isFrozen()) {
+      return;
+    }
     RaftStatus status = raft.status();
     Instant deadline = Instant.now().plus(WRITE_TIMEOUT);
     if (status.role() != Role.LEADER || !status.readyLeader()) {

@@ -42,7 +42,7 @@ public final class CompactionTask implements AutoCloseable {
       String self) {
     this.clock = clock;
     this.store = store;
-    this.condition = RunCondition.unsealedLeader(store, raft);
+    this.condition = RunCondition.writableLeader(store, raft);
     this.pause = new PruningDelay(delay, System.nanoTime());
     this.compactor = store.newCompactor(new Caller(self, "the retention period has ended", ""),
         AllowingPolicyFinder.policyOwners(store), proposal -> submit(writer, proposal));

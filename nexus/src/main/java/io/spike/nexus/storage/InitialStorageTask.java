@@ -83,7 +83,7 @@ public final class InitialStorageTask implements AutoCloseable {
   private Duration tick() throws Exception {
     Cluster cluster = store.state().requireCluster();
     if (settings.isPresent() && cluster.clusterEpoch() == 1 && Files.exists(marker(cluster.clusterId()))) {
-      if (cluster.featureLevel() < settings.get().minFeatureLevel()) {
+      if (cluster.featureLevel() < settings.get().minFeatureLevel() || cluster.isFrozen()) {
         return INTERVAL;
       }
       configure(settings.get());

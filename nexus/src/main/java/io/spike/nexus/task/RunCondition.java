@@ -38,4 +38,10 @@ public interface RunCondition {
     RunCondition isLeader = leader(store, raft);
     return () -> isLeader.isMet() && store.sealManager().isUnsealed();
   }
+
+  /** Like {@link #unsealedLeader}, for a task whose entries a frozen cluster refuses. */
+  static RunCondition writableLeader(EventStore store, RaftNode raft) {
+    RunCondition isUnsealedLeader = unsealedLeader(store, raft);
+    return () -> isUnsealedLeader.isMet() && !store.state().isFrozen();
+  }
 }

@@ -44,7 +44,7 @@ public final class ScopeUsageTask implements AutoCloseable {
     this.counts = new ScopeUsageCounter(store.scopes()::countExistingUsage);
     this.self = new Caller(self, "a part of the tenant has limits", "");
     this.running = PeriodicTask.every("part-counting", POLL_INTERVAL, this::countAll)
-        .onlyWhen(RunCondition.unsealedLeader(store, raft)).onPlatformThread().start();
+        .onlyWhen(RunCondition.writableLeader(store, raft)).onPlatformThread().start();
   }
 
   /**

@@ -40,7 +40,7 @@ public final class TenantErasureTask implements AutoCloseable {
     this.members = members;
     this.self = new Caller(self, "the tenant was erased", "");
     this.running = PeriodicTask.every("tenant-erasure", POLL_INTERVAL, this::tick)
-        .onlyWhen(RunCondition.unsealedLeader(store, raft)).start();
+        .onlyWhen(RunCondition.writableLeader(store, raft)).start();
   }
 
   private void tick() throws Exception {

@@ -9,11 +9,13 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.transit.KeyWriter.Change;
 import io.spike.store.EventStore;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
 import java.time.InstantSource;
@@ -75,20 +77,24 @@ public final class TransitCipher {
       return opened;
     }
     opened.value().close();
+    String obstacle = "the cluster is frozen for a planned move";
     try {
-      changeAsNode(call, tenant, name, current -> current != null && isDue(current)
+      boolean isRotated = changeUnlessFrozen(call, tenant, name, current -> current != null && isDue(current)
           ? new Change.Put(current.rotated(Clocks.nanos(clock)),
               "rotate to version " + (current.latestVersion() + 1) + " after auto_rotate_period")
           : Change.NONE);
+      if (isRotated) {
+        return open(call, tenant, name);
+      }
     } catch (Failure e) {
       if (e.code() != ErrorCode.TENANT_LIMIT_REACHED && e.reason() != Reason.DISK_FULL) {
         throw e;
       }
-      Result<OpenKey> overdue = open(call, tenant, name);
-      overdue.value().setWarning("the key is due for rotation, but " + e.message());
-      return overdue;
+      obstacle = String.valueOf(e.message());
     }
-    return open(call, tenant, name);
+    Result<OpenKey> overdue = open(call, tenant, name);
+    overdue.value().setWarning("the key is due for rotation, but " + obstacle);
+    return overdue;
   }
 
   private boolean isDue(TransitKey key) {
@@ -134,16 +140,27 @@ public final class TransitCipher {
    */
   private void countEncryption(Call call, String tenant, String name, int version) throws Exception {
     if (ThreadLocalRandom.current().nextLong(meanEncryptions) == 0) {
-      changeAsNode(call, tenant, name, key -> key != null && key.hasVersion(version)
+      changeUnlessFrozen(call, tenant, name, key -> key != null && key.hasVersion(version)
           ? new Change.Put(key.withExhausted(version, Clocks.nanos(clock)),
               "retire version " + version + " before the nonce limit")
           : Change.NONE);
     }
   }
 
-  private void changeAsNode(Call call, String tenant, String name, KeyWriter.Edit edit) throws Exception {
+  /** Writes in this node's name. Returns false if the cluster is frozen, which must not fail an encryption. */
+  private boolean changeUnlessFrozen(Call call, String tenant, String name, KeyWriter.Edit edit) throws Exception {
+    if (store.state().isFrozen()) {
+      return false;
+    }
     int number = tenants.requireNumber(tenant);
-    writer.change(call, number, name,
-        writer.asSideEffect(call, _ -> new LogWriter.Authorized(number, self)), edit);
+    try {
+      writer.change(call, number, name, writer.asSideEffect(call, _ -> new LogWriter.Authorized(number, self)), edit);
+      return true;
+    } catch (RefusedException e) {
+      if (e.refusal() instanceof Refusal.ClusterFrozen) {
+        return false;
+      }
+      throw e;
+    }
   }
 }

@@ -58,7 +58,7 @@ public final class Upgrades {
   public RunningTask startAutomaticFinalization(String self) {
     Caller caller = new Caller(self, "every member knows this feature level", "");
     return PeriodicTask.of("feature-level", LEADERSHIP_POLL_INTERVAL, () -> tick(caller)).afterFailure(TICK)
-        .onlyWhen(RunCondition.unsealedLeader(store, raft)).start();
+        .onlyWhen(RunCondition.writableLeader(store, raft)).start();
   }
 
   private Duration tick(Caller caller) throws Exception {

@@ -32,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  * @param sealed whether an operator sealed the cluster, so that no node may hold a key
  * @param recoveryShardsEpoch the latest root epoch for which recovery shards were issued, 0 for none
  * @param epochEndSequences for each cluster epoch from the second on, the sequence of the last entry that it inherited
+ * @param frozenSequence sequence of the newest *Frozen* entry while a planned move stops all changes; otherwise 0
  */
 public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotation, boolean shardsDistributed,
     int featureLevel, long clusterEpoch, int largestTenant, byte[] logPublicKey, byte[] sealPublicKey,
     long lastSequence,
-    long lastRemovalSequence, boolean sealed, int recoveryShardsEpoch, List<Long> epochEndSequences) {
+    long lastRemovalSequence, boolean sealed, int recoveryShardsEpoch, List<Long> epochEndSequences,
+    long frozenSequence) {
 
   private static final int FORMAT = 1;
   /** The previous format plus the fields that operator actions set. */
@@ -45,6 +47,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   private static final int FORMAT_WITH_ROTATION = 3;
   /** The previous format plus the last inherited entry of each later cluster epoch. */
   private static final int FORMAT_WITH_EPOCHS = 4;
+  /** The previous format plus the entry that froze the cluster. */
+  private static final int FORMAT_WITH_FREEZE = 5;
   /** Sequence of the entry that introduces the first root key. */
   private static final long FIRST_SEQUENCE = 1;
 
@@ -80,6 +84,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
       case ClusterEvent.RootRotationClosed _ -> requireInitialized(old).withRotationClosed(header);
       case ClusterEvent.MemberChanged _ -> requireInitialized(old).withLastSequence(header);
       case ClusterEvent.EpochStarted e -> requireInitialized(old).withEpoch(header, e);
+      case ClusterEvent.Frozen _ -> requireInitialized(old).withFreeze(header, header.sequence());
+      case ClusterEvent.Unfrozen _ -> requireInitialized(old).withFreeze(header, 0);
     };
   }
 
@@ -87,7 +93,11 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     RootEpoch root = new RootEpoch(header.rootEpoch(), event.shares(), event.threshold(), event.keyCheck(),
         event.shardCommitments(), header.sequence());
     return new Cluster(event.clusterId(), root, null, false, event.featureLevel(), header.clusterEpoch(), 0,
-        event.logPublicKey(), event.sealPublicKey(), header.sequence(), 0, false, 0, List.of());
+        event.logPublicKey(), event.sealPublicKey(), header.sequence(), 0, false, 0, List.of(), 0);
+  }
+
+  public boolean isFrozen() {
+    return frozenSequence != 0;
   }
 
   /** The current root epoch, from 1. */
@@ -130,7 +140,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withDistributed(), true, featureLevel,
         clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed,
         recoveryShardsEpoch,
-        epochEndSequences);
+        epochEndSequences, frozenSequence);
   }
 
   /** The state after *RootRotationStarted*; {@code rows} counts the wrapped-key rows before the entry. */
@@ -140,7 +150,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return new Cluster(clusterId, next, new Rotation(root, false, rows, event.dropsOldRecovery()), shardsDistributed,
         featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence,
         sealed,
-        recoveryShardsEpoch, epochEndSequences);
+        recoveryShardsEpoch, epochEndSequences, frozenSequence);
   }
 
   /** The state after a *KeysRewrapped* that replaced {@code rows} rows. */
@@ -148,20 +158,21 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withRewrapped(rows), shardsDistributed,
         featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence,
         sealed,
-        recoveryShardsEpoch, epochEndSequences);
+        recoveryShardsEpoch, epochEndSequences, frozenSequence);
   }
 
   /** The state after *RootRotationClosed*, which permanently removes what the old root key wrapped. */
   private Cluster withRotationClosed(Header header) {
     return new Cluster(clusterId, root, null, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, header.sequence(), header.sequence(), sealed, recoveryShardsEpoch, epochEndSequences);
+        sealPublicKey, header.sequence(), header.sequence(), sealed, recoveryShardsEpoch, epochEndSequences,
+        frozenSequence);
   }
 
   private Cluster withFeatureLevel(Header header, ClusterEvent.FeatureLevelRaised event) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, event.level(), clusterEpoch, largestTenant,
         logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch,
-        epochEndSequences);
+        epochEndSequences, frozenSequence);
   }
 
   private Cluster withEpoch(Header header, ClusterEvent.EpochStarted event) {
@@ -169,7 +180,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     all.add(event.lastKept());
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, event.epoch(), largestTenant,
         logPublicKey,
-        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(all));
+        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(all), 0);
   }
 
   /**
@@ -195,21 +206,28 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   private Cluster withTenant(int number) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch,
         Math.max(largestTenant, number), logPublicKey, sealPublicKey, lastSequence, lastRemovalSequence, sealed,
-        recoveryShardsEpoch, epochEndSequences);
+        recoveryShardsEpoch, epochEndSequences, frozenSequence);
   }
 
   /** The state after the entry of this sequence removed values. */
   public Cluster withLastRemoval(long sequence) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, lastSequence, sequence, sealed, recoveryShardsEpoch, epochEndSequences);
+        sealPublicKey, lastSequence, sequence, sealed, recoveryShardsEpoch, epochEndSequences, frozenSequence);
   }
 
   /** The state after *Sealed* or *Unsealed*. */
   private Cluster withSealed(Header header, boolean nowSealed) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, header.sequence(), lastRemovalSequence, nowSealed, recoveryShardsEpoch, epochEndSequences);
+        sealPublicKey, header.sequence(), lastRemovalSequence, nowSealed, recoveryShardsEpoch, epochEndSequences,
+        frozenSequence);
+  }
+
+  private Cluster withFreeze(Header header, long sequence) {
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch,
+        epochEndSequences, sequence);
   }
 
   /** The state after an entry that changes nothing else. */
@@ -220,7 +238,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   private Cluster withRecoveryShardsIssued(Header header, ClusterEvent.RecoveryShardsGiven event) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, event.rootEpoch(), epochEndSequences);
+        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, event.rootEpoch(), epochEndSequences,
+        frozenSequence);
   }
 
   /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
@@ -229,7 +248,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     ByteBuffer out = ByteBuffer.allocate(2 + 16 + epochBytes(root) + 1 + 2 + 8 + 4 + 32 + 32 + 8 + 8
         + (format >= FORMAT_WITH_SEAL ? 1 + 4 : 0) + (format >= FORMAT_WITH_ROTATION ? 8 + 1 : 0)
         + (rotation == null ? 0 : epochBytes(rotation.previousEpoch()) + 8 + 1 + 8 + 1)
-        + (format >= FORMAT_WITH_EPOCHS ? 4 + 8 * epochEndSequences.size() : 0));
+        + (format >= FORMAT_WITH_EPOCHS ? 4 + 8 * epochEndSequences.size() : 0)
+        + (format >= FORMAT_WITH_FREEZE ? 8 : 0));
     out.putShort((short) format).put(clusterId);
     put(out, root);
     out.put(flag(shardsDistributed)).putShort((short) featureLevel).putLong(clusterEpoch)
@@ -251,10 +271,16 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
       out.putInt(epochEndSequences.size());
       epochEndSequences.forEach(out::putLong);
     }
+    if (format >= FORMAT_WITH_FREEZE) {
+      out.putLong(frozenSequence);
+    }
     return out.array();
   }
 
   private int format() {
+    if (isFrozen()) {
+      return FORMAT_WITH_FREEZE;
+    }
     if (!epochEndSequences.isEmpty()) {
       return FORMAT_WITH_EPOCHS;
     }
@@ -268,7 +294,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   public static Cluster decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
     int format = in.getShort(0);
-    Fields.requireFormat(in, Math.clamp(format, FORMAT, FORMAT_WITH_EPOCHS), "cluster head");
+    Fields.requireFormat(in, Math.clamp(format, FORMAT, FORMAT_WITH_FREEZE), "cluster head");
     byte[] clusterId = Fields.readBytes(in, 16);
     RootEpoch root = epoch(in);
     boolean shardsDistributed = in.get() == 1;
@@ -292,7 +318,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     }
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, lastSequence, lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(epochEndSequences));
+        sealPublicKey, lastSequence, lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(epochEndSequences),
+        format >= FORMAT_WITH_FREEZE ? in.getLong() : 0);
   }
 
   private static Rotation rotation(ByteBuffer in) {

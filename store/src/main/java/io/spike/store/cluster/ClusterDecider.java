@@ -28,6 +28,10 @@ final class ClusterDecider {
       case ClusterEvent.RootRotationClosed e -> RotationDecider.close(Cluster.of(log), e, log.keys());
       // Written only when a backup is restored into an empty log.
       case ClusterEvent.EpochStarted _ -> Decision.refuse(new Refusal.NothingNew());
+      case ClusterEvent.Frozen e -> freeze(Cluster.of(log), e);
+      case ClusterEvent.Unfrozen e -> e.frozenSequence() != 0 && e.frozenSequence() == Cluster.of(log).frozenSequence()
+          ? Decision.accept(e)
+          : Decision.refuse(new Refusal.NothingNew());
     };
   }
 
@@ -44,6 +48,13 @@ final class ClusterDecider {
     return !cluster.shardsDistributed()
         ? Decision.refuse(new Refusal.NotReady())
         : cluster.sealed() ? Decision.refuse(new Refusal.NothingNew()) : Decision.accept(event);
+  }
+
+  /** A frozen cluster could finish neither its initialization nor a root key rotation. */
+  private static Decision freeze(Cluster cluster, ClusterEvent.Frozen event) {
+    return cluster.shardsDistributed() && cluster.rotation() == null
+        ? Decision.accept(event)
+        : Decision.refuse(new Refusal.NotReady());
   }
 
   /** Use of recovery shards is an operator action and is always recorded, even if the cluster is not sealed. */

@@ -299,6 +299,44 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
+  /** The log accepts no changes until {@link Unfrozen} or a new epoch. Replaces an earlier freeze. */
+  record Frozen() implements ClusterEvent {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.FROZEN;
+    }
+
+    @Override
+    public byte[] encodeData() {
+      return new byte[0];
+    }
+
+    @Override
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.setFreeze(out.getFreeze());
+    }
+  }
+
+  /** Ends the freeze of entry {@code frozenSequence} only, so that a delayed proposal cannot cancel a later move. */
+  record Unfrozen(long frozenSequence) implements ClusterEvent {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.UNFROZEN;
+    }
+
+    @Override
+    public byte[] encodeData() {
+      return ByteBuffer.allocate(8).putLong(frozenSequence).array();
+    }
+
+    @Override
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getUnfreezeBuilder().setFrozenSequence(frozenSequence);
+    }
+  }
+
   /** The event that starts the next cluster epoch after entry {@code lastKept}. */
   static ClusterEvent epochAfter(Cluster cluster, long lastKept) {
     return new EpochStarted(cluster.clusterEpoch() + 1, lastKept);
@@ -335,8 +373,9 @@ public sealed interface ClusterEvent extends Event, Command {
           state.recountUsage();
         }
       }
-      case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _ -> {
-      }
+      case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _,Frozen _,Unfrozen _ ->
+        {
+        }
     }
   }
 
@@ -367,6 +406,8 @@ public sealed interface ClusterEvent extends Event, Command {
       case MEMBER_CHANGED -> new MemberChanged(in.get() == 1,
           new String(Fields.readBytes(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII));
       case EPOCH_STARTED -> new EpochStarted(in.getLong(), in.getLong());
+      case FROZEN -> new Frozen();
+      case UNFROZEN -> new Unfrozen(in.getLong());
       default -> throw new IllegalArgumentException("kind " + kind + " is not a cluster event");
     };
   }
@@ -406,6 +447,8 @@ public sealed interface ClusterEvent extends Event, Command {
         yield new MemberChanged(in.getChangeMember().getJoins(), node);
       }
       case START_EPOCH -> new EpochStarted(in.getStartEpoch().getEpoch(), in.getStartEpoch().getLastKept());
+      case FREEZE -> new Frozen();
+      case UNFREEZE -> new Unfrozen(in.getUnfreeze().getFrozenSequence());
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a cluster command");
     };
   }

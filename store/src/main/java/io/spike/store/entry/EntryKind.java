@@ -31,8 +31,13 @@ public enum EntryKind {
   /** An operator adds or removes a voting member. Control entry. */
   MEMBER_CHANGED(10, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true, 3),
   /** The log continues from a backup; earlier positions are valid up to the last entry kept. Control entry. */
-  EPOCH_STARTED(12, Subject.CLUSTER, PayloadLayout.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT,
-      PayloadLayout.KEYS, false),
+  EPOCH_STARTED(12, Subject.CLUSTER, PayloadLayout.NOTHING, true, 3),
+  /** An operator stopped all changes for a planned move; see {@link #isAcceptedWhileFrozen}. Control entry. */
+  FROZEN(13, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true, 6),
+  /** An operator canceled a planned move. Control entry. */
+  UNFROZEN(14, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true, 6),
+  /** A tenant was created with its first keys. */
+  TENANT_CREATED(16, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A new key encrypts the tenant's writes from now on. */
   TENANT_KEY_ROTATED(17, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A tenant can decrypt what another deployment encrypted. */
@@ -170,6 +175,27 @@ public enum EntryKind {
    */
   public boolean isControl() {
     return control;
+  }
+
+  /**
+   * Whether a frozen cluster accepts this kind. Its successor may never see such entries, so they change no data, key or
+   * setting. Retention and compaction stop too, because they delete archive objects that the successor needs.
+   */
+  public boolean isAcceptedWhileFrozen() {
+    return switch (this) {
+      case ACCESS_DENIED, ACCESS_DENIED_BY_NODE, ACCESS_RECORDED, ACCESS_BATCH, CHECKPOINTED, STATE_ROOT_RECORDED,
+          NODE_ERASED, SEALED, UNSEALED, MEMBER_CHANGED, RECOVERY_SHARDS_GIVEN, FROZEN, UNFROZEN ->
+        true;
+      case INITIALIZED, SHARDS_DISTRIBUTED, FEATURE_LEVEL_RAISED, ROOT_ROTATION_STARTED, KEYS_REWRAPPED,
+          ROOT_ROTATION_CLOSED, EPOCH_STARTED, TENANT_CREATED, TENANT_KEY_ROTATED, CIPHER_KEY_IMPORTED,
+          PAYLOADS_ENCRYPTED_ANEW, TENANT_KEY_RETIRED, CIPHER_KEY_ROTATED, TENANT_CHANGED, TENANT_ERASED,
+          TENANT_KEYS_ERASED, TENANT_PAYLOADS_ERASED, TENANT_ERASURE_CERTIFIED, TENANT_KEYS_MOVED, SECRET_WRITTEN,
+          SECRET_DELETED, SECRET_UNDELETED, SECRET_DESTROYED, SECRET_IMPORTED, SECRET_PRUNED, SECRET_DESTROYED_BY_ENTRY,
+          NOTE_WRITTEN, POLICY_WRITTEN, POLICY_DELETED, RETENTION_CHANGED, RECORDS_REMOVED,
+          RETENTION_CHANGED_KEEPING_SUMMARY, STORAGE_CONFIGURED, LOG_COMPACTED, SCOPE_LIMITED, SCOPE_COUNTED,
+          ISSUER_WRITTEN, ISSUER_DELETED ->
+        false;
+    };
   }
 
   /** The feature level that a log must have reached before an entry of this kind may be written. */

@@ -73,6 +73,8 @@ public final class OperationNames {
       case ROOT_ROTATION_STARTED, TENANT_KEY_ROTATED, CIPHER_KEY_ROTATED -> "operator rotate";
       case MEMBER_CHANGED -> "members change";
       case EPOCH_STARTED -> "backup restore";
+      case FROZEN -> "move start";
+      case UNFROZEN -> "move cancel";
       case TENANT_CREATED -> "tenant create";
       case CIPHER_KEY_IMPORTED -> "cipher key import";
       case TENANT_CHANGED, RETENTION_CHANGED, RETENTION_CHANGED_KEEPING_SUMMARY -> "tenant update";

@@ -102,11 +102,16 @@ final class Applier {
     if (control && usesOldKeyEpoch(proposal)) {
       return refuse(new Refusal.StaleEpoch());
     }
+    Outcome earlier = control ? null : findDuplicateOutcome(proposal);
+    if (earlier != null) {
+      return earlier;
+    }
+    // After deduplication, so that the retry of a write from before the freeze learns that it succeeded.
+    if (state.isFrozen()
+        && !proposal.commands().stream().allMatch(each -> each.command().kind().isAcceptedWhileFrozen())) {
+      return refuse(new Refusal.ClusterFrozen());
+    }
     if (!control) {
-      Outcome earlier = findDuplicateOutcome(proposal);
-      if (earlier != null) {
-        return earlier;
-      }
       Refusal stale = checkExpiryAndStaleness(proposal);
       if (stale != null) {
         return refuse(stale);

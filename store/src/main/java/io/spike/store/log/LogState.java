@@ -116,4 +116,9 @@ public record LogState(RaftPosition raftPosition, long sequence, long logTime, b
     in.get(root);
     return new LogState(raftPosition, sequence, logTime, root, null, Map.of(), 0, 0);
   }
+
+  /** Whether a planned move has stopped all changes. */
+  public boolean isFrozen() {
+    return cluster != null && cluster.isFrozen();
+  }
 }

@@ -105,6 +105,9 @@ public sealed interface Refusal {
   /** An operator sealed the cluster: only control entries are accepted. */
   record ClusterSealed() implements OfProposal {}
 
+  /** An operator froze the cluster for a planned move: no changes are accepted. */
+  record ClusterFrozen() implements OfProposal {}
+
   /** The cluster is not initialized, or its Keepers do not hold their shards yet. */
   record NotReady() implements OfProposal {}
 
@@ -144,6 +147,7 @@ public sealed interface Refusal {
       case StateRootNotDue _ -> 23;
       case PolicyUnknown _ -> 24;
       case ClusterSealed _ -> 30;
+      case ClusterFrozen _ -> 31;
       case TenantSuspended _ -> 100;
       case TenantSealed _ -> 101;
       case TenantErased _ -> 102;
@@ -184,6 +188,7 @@ public sealed interface Refusal {
       case 23 -> new StateRootNotDue();
       case 24 -> new PolicyUnknown();
       case 30 -> new ClusterSealed();
+      case 31 -> new ClusterFrozen();
       case 100 -> new TenantSuspended();
       case 101 -> new TenantSealed();
       case 102 -> new TenantErased();

@@ -70,6 +70,8 @@ final class Examples {
       case ROOT_ROTATION_CLOSED -> new ClusterEvent.RootRotationClosed(5, false);
       case MEMBER_CHANGED -> new ClusterEvent.MemberChanged(false, "nexus-4");
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
+      case FROZEN -> new ClusterEvent.Frozen();
+      case UNFROZEN -> new ClusterEvent.Unfrozen(0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantEvent.TenantKeyRotated(0x0304, 2);
       case PAYLOADS_ENCRYPTED_ANEW -> new TenantEvent.PayloadsReencrypted(0x0304, 2, 0x0506,
@@ -132,6 +134,8 @@ final class Examples {
       case ROOT_ROTATION_CLOSED -> new ClusterEvent.RootRotationClosed(5, true);
       case MEMBER_CHANGED -> new ClusterEvent.MemberChanged(true, "nexus-4");
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
+      case FROZEN -> new ClusterEvent.Frozen();
+      case UNFROZEN -> new ClusterEvent.Unfrozen(0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(0x0304);
       case PAYLOADS_ENCRYPTED_ANEW -> new TenantCommand.Reencrypt(0x0304, 2, 0x0506,

@@ -83,7 +83,7 @@ class GoldenFilesTest {
 
   private static Cluster cluster(RootEpoch root, @Nullable Rotation rotation, boolean sealed, int recoverable) {
     return new Cluster(filled(16, 1), root, rotation, true, 6, 7, 8, filled(32, 6), filled(32, 7), 9, 10, sealed,
-        recoverable, List.of());
+        recoverable, List.of(), 0);
   }
 
   @Test
@@ -96,7 +96,9 @@ class GoldenFilesTest {
         cluster(rootEpoch(5, 12), new Rotation(first, true, 0x0d0e, false), false, 4), Cluster::encode,
         Cluster::decode);
     head("head-cluster-4", new Cluster(filled(16, 1), first, null, true, 6, 3, 8, filled(32, 6), filled(32, 7), 9, 10,
-        false, 0, List.of(0x0f10L, 0x1112L)), Cluster::encode, Cluster::decode);
+        false, 0, List.of(0x0f10L, 0x1112L), 0), Cluster::encode, Cluster::decode);
+    head("head-cluster-5", new Cluster(filled(16, 1), first, null, true, 6, 1, 8, filled(32, 6), filled(32, 7), 9, 10,
+        false, 0, List.of(), 0x1314), Cluster::encode, Cluster::decode);
     head("head-tenant", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, Tenant.Lifecycle.INITIAL), Tenant::encode,
         Tenant::decode);
     head("head-tenant-2", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, Tenant.Lifecycle.INITIAL), Tenant::encode,

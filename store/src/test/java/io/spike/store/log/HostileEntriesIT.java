@@ -82,7 +82,7 @@ class HostileEntriesIT {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 4, 6, 10, COMPACTED_SEED})
+  @ValueSource(longs = {1, 2, 4, 6, 8, 10, COMPACTED_SEED})
   void maliciousLogEntriesNeitherCrashNodesNorAffectOtherTenants(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("unsealed"));
@@ -117,6 +117,12 @@ class HostileEntriesIT {
           byte[] proposal = hostile.next(kind, random.nextBoolean() ? steady : target, f.clock);
           if (f.apply(proposal).getFirst() instanceof Outcome.Accepted) {
             ACCEPTED.add(kind);
+          }
+          // A freeze would mask every later proposal.
+          while (f.store.state().isFrozen()) {
+            if (f.apply(hostile.next(EntryKind.UNFROZEN, 0, f.clock)).getFirst() instanceof Outcome.Accepted) {
+              ACCEPTED.add(EntryKind.UNFROZEN);
+            }
           }
           unseal(f);
           copied = copy(f, sealed, copied);

@@ -162,6 +162,8 @@ final class HostileProposals implements AutoCloseable {
       case KEYS_REWRAPPED -> new ClusterEvent.KeysRewrapped(cluster().rootEpoch(), targetKeyRows());
       case ROOT_ROTATION_CLOSED -> new ClusterEvent.RootRotationClosed(cluster().rootEpoch(), true);
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(cluster().clusterEpoch() + 1, store.state().sequence());
+      case FROZEN -> new ClusterEvent.Frozen();
+      case UNFROZEN -> new ClusterEvent.Unfrozen(cluster().frozenSequence());
       case TENANT_CREATED -> new TenantEvent.TenantCreated(cluster().largestTenant() + random.nextInt(3));
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(target);
       case PAYLOADS_ENCRYPTED_ANEW -> reencrypt();

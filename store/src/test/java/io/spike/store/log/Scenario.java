@@ -32,6 +32,7 @@ import io.spike.store.rocks.Family;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.SecretCommand;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantDecider;
@@ -226,6 +227,7 @@ final class Scenario {
       case TenantCommand.RotateCipherKey c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
       case SecretCommand _,PolicyCommand _,AuditEvent _,MetadataCommand _,IssuerCommand _ -> PATH;
       case ScopeEvent c -> ScopeHead.stream(c.scope());
+      case StorageConfigured c -> c.fixedStream().orElseThrow();
       default -> throw new IllegalArgumentException("no subject has " + command);
     };
   }

@@ -31,6 +31,7 @@ import io.spike.store.proposal.Refusal;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
@@ -130,6 +131,34 @@ class StateMachineCommandsTest {
         .when(new AuditEvent.AccessDenied("", 1, 5, 6)).thenRefused(new Refusal.ClusterSealed())
         .when(new NodeEvent.NodeErased("nexus-1", 1)).then(new NodeEvent.NodeErased("nexus-1", 1))
         .when(new ClusterEvent.Unsealed(KeySource.KEEPERS)).then(new ClusterEvent.Unsealed(KeySource.KEEPERS))
+        .when(WRITE).then(WRITTEN);
+  }
+
+  @Test
+  void frozenClusterRejectsChangesUntilItsNewestFreezeEnds() {
+    Command freeze = new ClusterEvent.Frozen();
+    Refusal frozen = new Refusal.ClusterFrozen();
+    Command denial = new AuditEvent.AccessDenied("nexus-1", 1, 5, 6);
+    Scenario scenario = given();
+    for (int level = 2; level <= 6; level++) {
+      scenario.when(freeze).thenRefused(new Refusal.Malformed()).and(new ClusterEvent.FeatureLevelRaised(level));
+    }
+    Proposal earlier = scenario.proposal(List.of(WRITE));
+    long first = scenario.propose(earlier).then(WRITTEN).and(freeze).state().sequence();
+
+    assertThat(scenario.propose(earlier).outcome()).isInstanceOf(Outcome.Accepted.class);
+    scenario.when(WRITE).thenRefused(frozen)
+        .whenAll(denial, WRITE).thenRefused(frozen)
+        .when(new StorageConfigured(0, false)).thenRefused(frozen)
+        .when(new ClusterEvent.FeatureLevelRaised(7)).thenRefused(frozen)
+        .and(denial, new ClusterEvent.Sealed(), new ClusterEvent.Unsealed(KeySource.KEEPERS),
+            new ClusterEvent.MemberChanged(true, "nexus-4"), new ClusterEvent.RecoveryShardsGiven(1));
+    assertThat(scenario.state().requireCluster().frozenSequence()).isEqualTo(first);
+
+    long second = scenario.and(freeze).state().sequence();
+    scenario.when(new ClusterEvent.Unfrozen(first)).thenRefused(new Refusal.NothingNew())
+        .and(new ClusterEvent.Unfrozen(second))
+        .when(new ClusterEvent.Unfrozen(0)).thenRefused(new Refusal.NothingNew())
         .when(WRITE).then(WRITTEN);
   }
 

@@ -211,6 +211,8 @@ final class EntryDescriber {
       case ClusterEvent.KeysRewrapped e ->
         "root epoch " + Integer.toUnsignedString(e.rootEpoch()) + ", keys of entries " + joinNumbers(e.entries());
       case ClusterEvent.EpochStarted e -> "cluster epoch " + e.epoch() + ", keeps entries up to " + e.lastKept();
+      case ClusterEvent.Frozen _ -> "writes stop for a planned move";
+      case ClusterEvent.Unfrozen e -> "ends the freeze of entry " + e.frozenSequence();
       case ClusterEvent.RootRotationClosed e -> "root epoch " + Integer.toUnsignedString(e.rootEpoch())
           + (e.dropsOldRecovery() ? ", drops old recovery shards" : "");
     };
