@@ -18,6 +18,7 @@ import io.spike.nexus.api.probe.ProbeHandler;
 import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
+import io.spike.nexus.api.spike.MoveRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.api.spike.UpgradeRoutes;
 import io.spike.nexus.api.vault.VaultKvApi;
@@ -55,6 +56,8 @@ import io.spike.nexus.feature.NodeContext;
 import io.spike.nexus.feature.PolicyFeature;
 import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
+import io.spike.nexus.freeze.MoveCancellation;
+import io.spike.nexus.freeze.MoveStart;
 import io.spike.nexus.http.BoringSsl;
 import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
@@ -85,6 +88,7 @@ import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.nexus.secret.UnfinishedRotations;
 import io.spike.nexus.shipping.BatchBuffer;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.storage.AuditStorage;
@@ -346,6 +350,9 @@ public final class NexusNode implements AutoCloseable {
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log(), upgrades::localStatus, continuous::status),
             membership),
+        MoveRoutes.of(new MoveStart(store, reader, writer, continuous, drain,
+            new UnfinishedRotations(store, node.newMetadataReader()), config.backups().target()),
+            new MoveCancellation(store, reader, writer, backupTask::catalog)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups),
             new BackupDeletion(store, reader, backupTask)))
         .flatMap(List::stream).toList());

@@ -24,6 +24,8 @@ import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.cluster.Membership;
+import io.spike.nexus.freeze.MoveCancellation;
+import io.spike.nexus.freeze.MoveStart;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -107,7 +109,8 @@ class ArchitectureTest {
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
       .doNotBelongToAnyOf(LogWriter.class, RecordUpdater.class, ClusterSealer.class, RecoveryShards.class,
           KeyRotations.class,
-          TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class)
+          TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class,
+          MoveStart.class, MoveCancellation.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
 
@@ -133,7 +136,7 @@ class ArchitectureTest {
       .resideInAnyPackage("io.spike.nexus.secret..", "io.spike.nexus.policy..", "io.spike.nexus.cipher..",
           "io.spike.nexus.tenant..", "io.spike.nexus.move..", "io.spike.nexus.inspect..", "io.spike.nexus.proof..",
           "io.spike.nexus.cluster..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
-          "io.spike.nexus.backup..", "io.spike.nexus.mount..", "io.spike.nexus.transit..",
+          "io.spike.nexus.backup..", "io.spike.nexus.mount..", "io.spike.nexus.transit..", "io.spike.nexus.freeze..",
           "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)
       .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));

@@ -128,6 +128,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
   boolean delete(OtherHistory other) throws IOException, InterruptedException {
     // The backups go last, because only they show that the history exists.
     boolean hasPurgedIncrements = new Increments(target, cluster, other.id()).deleteUpTo(Long.MAX_VALUE);
+    new MoveMarkers(target, cluster, other.id()).removeAll();
     deleteFiles(other.files());
     return purge(other.id()::equals) && hasPurgedIncrements;
   }

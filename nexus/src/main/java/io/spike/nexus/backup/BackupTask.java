@@ -128,7 +128,7 @@ public final class BackupTask implements AutoCloseable {
   }
 
   /** Empty without a target, and in a rehearsal. The cluster must be initialized. */
-  Optional<BackupCatalog> catalog() {
+  public Optional<BackupCatalog> catalog() {
     isRehearsal = store.log().origin().isRehearsal();
     return target.flatMap(location -> BackupCatalog.of(location, store.log(), settings.keep()));
   }
