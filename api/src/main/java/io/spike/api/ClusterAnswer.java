@@ -39,7 +39,8 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
   public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
       @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
       @Nullable String backup, @Nullable String store) {
-    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null, null,
+    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null,
+        null,
         null);
   }
 

@@ -67,12 +67,17 @@ final class RealNexus implements AutoCloseable {
   }
 
   RealNexus(Path data) throws Exception {
+    this(data, Map.of(), true);
+  }
+
+  /** @param bootstraps false for an empty node, into which a backup can be restored */
+  RealNexus(Path data, Map<String, String> settings, boolean bootstraps) throws Exception {
     Roles roles = Roles.from(Map.of());
     URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
     address = URI.create("https://127.0.0.1:" + ports.next());
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
-    node = NexusNode.start(NexusConfig.read(List.of(), Map.of(
+    Map<String, String> variables = new HashMap<>(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
@@ -80,11 +85,15 @@ final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString(),
         "SPIKE_NEXUS_SHAMIR_SHARES", "1",
         "SPIKE_NEXUS_SHAMIR_THRESHOLD", "1",
-        "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString())), identity("spike/nexus"), audit);
-    new Bootstrap(identity("spike/bootstrap"), roles,
-        new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
-        _ -> {}).run();
-    InProcessCluster.await("the node serves", node.state()::isServing);
+        "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
+    variables.putAll(settings);
+    node = NexusNode.start(NexusConfig.read(List.of(), variables), identity("spike/nexus"), audit);
+    if (bootstraps) {
+      new Bootstrap(identity("spike/bootstrap"), roles,
+          new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
+          _ -> {}).run();
+      InProcessCluster.await("the node serves", node.state()::isServing);
+    }
     admin = client(SUPERUSER);
   }
 
@@ -112,7 +121,11 @@ final class RealNexus implements AutoCloseable {
 
   /** A new shell of a superuser. */
   Shell shell() {
-    Shell shell = new Shell((_, _) -> client(SUPERUSER));
+    return shell(SUPERUSER);
+  }
+
+  Shell shell(String path) {
+    Shell shell = new Shell((_, _) -> client(path));
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
     return shell;
   }

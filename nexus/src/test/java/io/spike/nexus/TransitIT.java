@@ -31,6 +31,8 @@ import io.spike.nexus.transit.OpenKey;
 import io.spike.nexus.transit.TransitCipher;
 import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.transit.TransitAction;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -348,6 +350,17 @@ class TransitIT {
     try (OpenKey key = open(cipher, "transit-no-room")) {
       assertThat(key.encrypt(0, NOTHING, NOTHING, NOTHING).text()).startsWith("vault:v1:");
       assertThat(key.warning().orElseThrow()).contains("due for rotation", "the disks are full");
+    }
+  }
+
+  @Test
+  void keyStillEncryptsIfFreezeRefusesItsRotation() throws Exception {
+    pilot(cluster, 0, "transit-frozen").call(200, "POST keys/k", "{'auto_rotate_period':'1h'}");
+    TransitCipher cipher = cipher(Duration.ofHours(2), 1,
+        (_, _) -> new Outcome.Refused(new Refusal.ClusterFrozen(), 0, 0));
+    try (OpenKey key = open(cipher, "transit-frozen")) {
+      assertThat(key.encrypt(0, NOTHING, NOTHING, NOTHING).text()).startsWith("vault:v1:");
+      assertThat(key.warning().orElseThrow()).contains("due for rotation", "frozen");
     }
   }
 

@@ -68,6 +68,7 @@ public final class BackupRestore extends ClusterVerb {
     boolean fromTarget = parsed.has(TargetFlags.FROM);
     Optional<String> name = parsed.arguments(fromTarget ? 0 : 1, 1).stream().findFirst();
     TargetFlags.requireFrom(parsed);
+    var _ = TargetFlags.finalPosition(parsed);
     Position to = position(parsed.value(TO, ""));
     if (to == null && !fromTarget && (parsed.has(SHARD) || parsed.has(DRY_RUN)))
       throw CommandException.usage(SHARD + " and " + DRY_RUN + " require " + TO + " or " + TargetFlags.FROM

@@ -1,11 +1,14 @@
 package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.store.backup.Backup;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Uploads a backup file into an empty cluster, and prints the next steps. */
@@ -13,13 +16,29 @@ final class BackupUpload {
 
   private BackupUpload() {}
 
-  static int run(SpikeClient client, String name, RestoreJob job) throws CommandException {
+  /** Can still stop the restore, which takes effect only with its last chunk. */
+  @FunctionalInterface
+  interface FinalCheck {
+    void run() throws CommandException;
+  }
+
+  static Backup send(SpikeClient client, String name, RestoreJob job, FinalCheck check) throws CommandException {
     Console console = job.console;
     boolean rehearses = job.parsed.has(BackupRestore.REHEARSAL);
     Consumer<byte[]> upload = rehearses ? client.backups()::rehearse : client.backups()::restore;
     Backup restored;
     try {
-      restored = BackupInspector.read(name, console, "restoring", (_, chunk) -> upload.accept(chunk));
+      List<byte[]> last = new ArrayList<>();
+      restored = BackupInspector.read(name, console, "restoring", (chunk, proposal) -> {
+        if (chunk.isLast())
+          last.add(proposal);
+        else
+          upload.accept(proposal);
+      });
+      check.run();
+      try (Progress _ = Progress.start(console, "completing the restore")) {
+        last.forEach(upload);
+      }
     } catch (SpikeException e) {
       // This is how an empty node of 0.2.0 responds to a route that it does not know.
       if (rehearses && String.valueOf(e.getMessage()).contains("the cluster is not initialized"))
@@ -32,7 +51,13 @@ final class BackupUpload {
         .print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
             + ".\nRun 'spike operator restore' once for each shard.\n");
-    if (rehearses) {
+    return restored;
+  }
+
+  static int run(SpikeClient client, String name, RestoreJob job) throws CommandException {
+    Console console = job.console;
+    Backup restored = send(client, name, job, () -> {});
+    if (job.parsed.has(BackupRestore.REHEARSAL)) {
       console.notice("this cluster is permanently a rehearsal. It has the original's secrets and keys, without the "
           + "revocations after " + BackupInspector.time(restored)
           + ", so keep clients away and delete it afterwards");

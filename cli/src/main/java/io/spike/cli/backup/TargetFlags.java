@@ -1,10 +1,12 @@
 package io.spike.cli.backup;
 
+import io.spike.api.Position;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The flags of the commands that read a backup target. Separate, so that help loads none of a node's classes. */
 final class TargetFlags {
@@ -13,6 +15,7 @@ final class TargetFlags {
   static final String HISTORY = "--history";
   static final String LOG_KEY = "--log-key";
   static final String ALLOW_INCOMPLETE = "--allow-incomplete";
+  static final String FINAL = "--final";
   static final String TARGET_VARIABLE = "SPIKE_NEXUS_BACKUP_TARGET";
   static final String BUCKET_HELP = "A bucket is reached as from a node, with SPIKE_NEXUS_BACKUP_CREDENTIALS, _REGION, _CA and _ADDRESSING.";
 
@@ -22,12 +25,32 @@ final class TargetFlags {
     return command.with(Flag.value("URL", "restore from this backup target: a directory or a bucket", FROM))
         .with(Flag.value("ID", "with --from, the history to restore, if the target has several", HISTORY))
         .with(Flag.value("KEY", "with --from, require this output of 'spike audit key'", LOG_KEY))
+        .with(Flag.value("POSITION",
+            "with --from, complete a move: require the position that 'spike operator move start' printed", FINAL))
         .with(Flag.toggle("with --from, stop before an object that is missing or unusable, and lose the rest",
             ALLOW_INCOMPLETE));
   }
 
+  /** Null without the flag. */
+  static @Nullable Position finalPosition(ParsedArguments parsed) throws CommandException {
+    if (!parsed.has(FINAL))
+      return null;
+    if (mayLoseWrites(parsed))
+      throw CommandException.usage(FINAL + " restores every write from the target; omit " + BackupRestore.TO + ", "
+          + ALLOW_INCOMPLETE + " and the file.");
+    try {
+      return Position.parse(parsed.value(FINAL, ""));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(FINAL + ": " + e.getMessage() + ".");
+    }
+  }
+
+  static boolean mayLoseWrites(ParsedArguments parsed) throws CommandException {
+    return parsed.has(BackupRestore.TO) || parsed.has(ALLOW_INCOMPLETE) || !parsed.arguments(0, 1).isEmpty();
+  }
+
   static void requireFrom(ParsedArguments parsed) throws CommandException {
-    for (String flag : List.of(HISTORY, LOG_KEY, ALLOW_INCOMPLETE)) {
+    for (String flag : List.of(HISTORY, LOG_KEY, ALLOW_INCOMPLETE, FINAL)) {
       if (parsed.has(flag) && !parsed.has(FROM))
         throw CommandException.usage(flag + " requires " + FROM + ".");
     }

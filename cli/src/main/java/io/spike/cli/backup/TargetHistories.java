@@ -1,5 +1,6 @@
 package io.spike.cli.backup;
 
+import io.spike.api.Position;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The histories at a backup target, the most recently written last; never empty. */
 record TargetHistories(List<TargetHistory> all) {
@@ -48,6 +50,13 @@ record TargetHistories(List<TargetHistory> all) {
     return new CommandException(ExitCode.UNAVAILABLE,
         (cause instanceof FileSystemException || cause.getMessage() == null ? cause.toString() : cause.getMessage())
             + "; correct that and run the command again.");
+  }
+
+  /** Leaves out the histories of other epochs, such as that of an earlier move, if any has the epoch of this position. */
+  TargetHistories preferring(@Nullable Position position) {
+    List<TargetHistory> matching = all.stream().filter(each -> position != null && each.epoch() == position.epoch())
+        .toList();
+    return matching.isEmpty() ? this : new TargetHistories(matching);
   }
 
   /**

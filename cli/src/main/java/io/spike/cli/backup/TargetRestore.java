@@ -43,12 +43,16 @@ final class TargetRestore {
     TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), console);
     Path file = job.tempPath("latest");
     Backup backup;
+    Optional<MoveRestore> move;
     try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
       Optional<TargetHistory> history = other == null
-          ? Optional.of(histories.select(parsed.value(TargetFlags.HISTORY, "")))
+          ? Optional
+              .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
       backup = join(history, other, file);
-      if (history.isPresent() && !parsed.has(BackupRestore.REHEARSAL) && !parsed.has(BackupRestore.DRY_RUN))
+      move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
+      if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
+          && !parsed.has(BackupRestore.DRY_RUN))
         requireStopped(history.get());
     } catch (IOException | InterruptedException e) {
       throw TargetHistories.failure(e);
@@ -59,7 +63,7 @@ final class TargetRestore {
     if (to != null)
       return EarlierRestore.run(client, file, backup, to, job);
     if (!parsed.has(BackupRestore.DRY_RUN))
-      return BackupUpload.run(client, file.toString(), job);
+      return move.isPresent() ? move.get().upload(client, file) : BackupUpload.run(client, file.toString(), job);
     console.out()
         .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");

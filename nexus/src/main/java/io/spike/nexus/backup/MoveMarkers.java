@@ -56,7 +56,8 @@ public record MoveMarkers(BackupTarget target, String cluster, String history) {
   private List<String> list(String kind, long minSequence) throws IOException, InterruptedException {
     Pattern format = Pattern.compile(Pattern.quote(prefix() + kind) + "-(\\d{1,18})-[0-9a-f-]{36}");
     return target.list(prefix() + kind).stream().map(format::matcher)
-        .filter(name -> name.matches() && Long.parseLong(name.group(1)) >= minSequence).map(name -> name.group()).toList();
+        .filter(name -> name.matches() && Long.parseLong(name.group(1)) >= minSequence).map(name -> name.group())
+        .toList();
   }
 
   /** Not a folder: in a directory, the user who created it might be the only one who can write to it. */

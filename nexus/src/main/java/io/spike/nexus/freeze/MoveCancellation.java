@@ -47,11 +47,13 @@ public record MoveCancellation(EventStore store, LogReader reader, LogWriter wri
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "the cluster stays frozen: " + risk.get()
           + "; make sure that no new cluster runs or is being restored, then add --force");
     }
-    if (writer.submitControlEntry(() -> store.controlProposals().unfreeze(caller, freeze), call.deadline()) instanceof Outcome.Accepted) {
+    if (writer.submitControlEntry(() -> store.controlProposals().unfreeze(caller, freeze),
+        call.deadline()) instanceof Outcome.Accepted) {
       call.audit().setRecordedByEntry();
       LOG.warn("{} canceled the planned move{}", caller.spiffeId(), risk.map(text -> ", although " + text).orElse(""));
     } else if (store.state().isFrozen()) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the cluster stays frozen: another request has restarted the move; check 'spike status'");
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "the cluster stays frozen: another request has restarted the move; check 'spike status'");
     }
     return new Result<>(new CancelMoveResponse(true, risk.stream().toList(), null), store.state().position());
   }
@@ -86,7 +88,8 @@ public record MoveCancellation(EventStore store, LogReader reader, LogWriter wri
     }
   }
 
-  private Optional<String> findSuccessor(BackupCatalog backups, MoveMarkers markers) throws IOException, InterruptedException {
+  private Optional<String> findSuccessor(BackupCatalog backups, MoveMarkers markers)
+      throws IOException, InterruptedException {
     if (!markers.claims().isEmpty()) {
       return Optional.of("a restore has claimed this cluster at the backup target");
     }

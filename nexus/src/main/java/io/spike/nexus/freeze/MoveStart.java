@@ -53,7 +53,8 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
     }
     awaitSafe(call);
     if (store.state().requireCluster().frozenSequence() != position.sequence()) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "another request has canceled or restarted the move; check 'spike status'");
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "another request has canceled or restarted the move; check 'spike status'");
     }
     return new Result<>(new StartMoveResponse(position, target, warnings, null), store.state().position());
   }

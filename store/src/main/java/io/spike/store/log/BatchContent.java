@@ -1,6 +1,7 @@
 package io.spike.store.log;
 
 import com.google.protobuf.ByteString;
+import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.proto.AppliedBatch;
 import io.spike.store.proto.Batch;
@@ -24,6 +25,11 @@ public final class BatchContent {
 
   public static boolean isChange(EntryKind kind) {
     return of(kind).compareTo(AppliedBatch.Content.CHANGES) >= 0;
+  }
+
+  public static boolean contains(AppliedBatch batch, EntryKind kind) {
+    return batch.getBatch().getProposalsList().stream().flatMap(bytes -> ProposalReader.decode(bytes).stream())
+        .flatMap(proposal -> proposal.commands().stream()).anyMatch(each -> each.command().kind() == kind);
   }
 
   /** @param accepted the proposals that produced {@code entries} */
