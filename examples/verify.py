@@ -13,15 +13,13 @@ cannot be fully recomputed. Needs Python 3.8 or newer and only the standard libr
 import base64, bisect, collections, datetime, fnmatch, hashlib, json, math, re, struct, sys
 
 KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "Sealed", 5: "Unsealed", 6: "RecoveryShardsGiven", 7: "RootRotationStarted",
-         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen",
-         16: "TenantCreated", 17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed",
-         20: "TenantKeyRetired", 21: "CipherKeyRotated", 22: "TenantChanged", 23: "TenantErased", 24: "TenantKeysErased",
-         25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved",
-         32: "SecretWritten", 33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed",
-         36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten", 48: "PolicyWritten", 49: "PolicyDeleted", 64: "AccessDenied",
-         65: "AccessDenied", 66: "AccessRecorded", 67: "AccessBatch", 76: "RetentionChanged", 77: "RecordsRemoved", 78: "RetentionChanged",
-         79: "StorageConfigured", 80: "Checkpointed", 81: "StateRootRecorded", 82: "LogCompacted", 96: "NodeErased",
-         112: "ScopeLimited", 113: "ScopeCounted", 128: "IssuerWritten", 129: "IssuerDeleted"}
+         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen", 16: "TenantCreated",
+         17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed", 20: "TenantKeyRetired", 21: "CipherKeyRotated", 22: "TenantChanged",
+         23: "TenantErased", 24: "TenantKeysErased", 25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved", 32: "SecretWritten",
+         33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed", 36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten",
+         48: "PolicyWritten", 49: "PolicyDeleted", 64: "AccessDenied", 65: "AccessDenied", 66: "AccessRecorded", 67: "AccessBatch", 76: "RetentionChanged",
+         77: "RecordsRemoved", 78: "RetentionChanged", 79: "StorageConfigured", 80: "Checkpointed", 81: "StateRootRecorded", 82: "LogCompacted",
+         96: "NodeErased", 112: "ScopeLimited", 113: "ScopeCounted", 128: "IssuerWritten", 129: "IssuerDeleted"}
 BUNDLE = {"format", "logKey", "checkpoint", "sequence", "entry", "inclusion", "parts", "record"}
 SPAN = {"format", "logKey", "checkpoint", "first", "beside", "entries"}
 FINDINGS = {"format", "query", "found", "span"}
@@ -362,11 +360,10 @@ def verify_span(span, key):
 # ---- findings
 
 OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6: "operator recover", 7: "operator rotate", 10: "members change",
-              12: "backup restore", 13: "move start", 14: "move cancel",
-              16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
-              21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete", 34: "secret undelete",
-              35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
-              78: "tenant update", 112: "tenant part update", 128: "issuer put", 129: "issuer delete"}
+              12: "backup restore", 13: "move start", 14: "move cancel", 16: "tenant create", 17: "operator rotate", 18: "cipher key import",
+              19: "payloads encrypted anew", 21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete",
+              34: "secret undelete", 35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete",
+              76: "tenant update", 78: "tenant update", 112: "tenant part update", 128: "issuer put", 129: "issuer delete"}
 SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"), 8: ("break-glass", "break-glass")}
 FLAG = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
