@@ -70,14 +70,15 @@ final class RealNexus implements AutoCloseable {
     this(data, Map.of(), true);
   }
 
-  /** @param bootstraps false for an empty node, into which a backup can be restored */
-  RealNexus(Path data, Map<String, String> settings, boolean bootstraps) throws Exception {
+  /** @param bootstraps false for an empty cluster to restore into */
+  RealNexus(Path data, Map<String, String> variables, boolean bootstraps) throws Exception {
     Roles roles = Roles.from(Map.of());
     URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
     address = URI.create("https://127.0.0.1:" + ports.next());
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
-    Map<String, String> variables = new HashMap<>(Map.of(
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
@@ -86,8 +87,7 @@ final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_SHAMIR_SHARES", "1",
         "SPIKE_NEXUS_SHAMIR_THRESHOLD", "1",
         "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
-    variables.putAll(settings);
-    node = NexusNode.start(NexusConfig.read(List.of(), variables), identity("spike/nexus"), audit);
+    node = NexusNode.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit);
     if (bootstraps) {
       new Bootstrap(identity("spike/bootstrap"), roles,
           new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
@@ -124,8 +124,8 @@ final class RealNexus implements AutoCloseable {
     return shell(SUPERUSER);
   }
 
-  Shell shell(String path) {
-    Shell shell = new Shell((_, _) -> client(path));
+  Shell shell(String identity) {
+    Shell shell = new Shell((_, _) -> client(identity));
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
     return shell;
   }
