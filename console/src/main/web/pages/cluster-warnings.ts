@@ -47,5 +47,6 @@ export function warnings(cluster: Schema["ClusterAnswer"], members: Schema["Memb
   const continuous = cluster.continuousBackup;
   if (continuous?.problem) add("Changes are not reaching the backup", sentence(continuous.problem));
   if (cluster.rehearsal) add("This cluster is a restore rehearsal", "Keep clients away, and delete it afterwards.");
+  if (cluster.frozenAt) add("Writes are stopped for a planned move", "Finish it, or run 'spike operator move cancel'.");
   return found;
 }

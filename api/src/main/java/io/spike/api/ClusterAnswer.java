@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param rehearsal whether the cluster is a restore rehearsal
  * @param upgrade the feature level and the progress of an upgrade; null before initialization, and from release 0.2.0
  * @param continuousBackup null unless it is on
+ * @param frozenAt the final position of a planned move, which has stopped writes; null if there is none
  */
 @Json
 public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
     @Nullable Position position, @Nullable String leader, long term, @OmitEmpty @Nullable RootKeyStatus rootKey,
     @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store,
     @OmitEmpty @Nullable String history, @OmitEmpty boolean rehearsal, @OmitEmpty @Nullable UpgradeStatus upgrade,
-    @OmitEmpty @Nullable ContinuousBackupStatus continuousBackup) {
+    @OmitEmpty @Nullable ContinuousBackupStatus continuousBackup,
+    @OmitEmpty @Nullable Position frozenAt) {
 
   public ClusterAnswer {
     nodes = List.copyOf(nodes);
@@ -38,6 +40,7 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
       @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
       @Nullable String backup, @Nullable String store) {
     this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null,
+        null,
         null);
   }
 

@@ -78,7 +78,7 @@ final class RealNexus implements AutoCloseable {
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
     Map<String, String> environment = new HashMap<>(variables);
- environment.putAll(Map.of(
+    environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
@@ -89,11 +89,11 @@ final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
     node = NexusNode.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit);
     if (bootstraps) {
-    new Bootstrap(identity("spike/bootstrap"), roles,
-        new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
-        _ -> {}).run();
-    InProcessCluster.await("the node serves", node.state()::isServing);
- }
+      new Bootstrap(identity("spike/bootstrap"), roles,
+          new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
+          _ -> {}).run();
+      InProcessCluster.await("the node serves", node.state()::isServing);
+    }
     admin = client(SUPERUSER);
   }
 
