@@ -1,5 +1,6 @@
 package io.spike.cli.backup;
 
+import io.spike.api.Position;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
@@ -16,7 +17,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The histories at a backup target, the most recently written last; never empty. */
 record TargetHistories(List<TargetHistory> all) {
@@ -42,12 +45,25 @@ record TargetHistories(List<TargetHistory> all) {
     }
   }
 
+  static String describe(Exception cause) {
+    return cause instanceof FileSystemException
+        ? cause.toString()
+        : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+  }
+
   static CommandException failure(Exception cause) {
     if (cause instanceof InterruptedException)
       Thread.currentThread().interrupt();
     return new CommandException(ExitCode.UNAVAILABLE,
-        (cause instanceof FileSystemException || cause.getMessage() == null ? cause.toString() : cause.getMessage())
+        describe(cause)
             + "; correct that and run the command again.");
+  }
+
+  /** Leaves out the histories of other epochs, such as that of an earlier move, if any has the epoch of this position. */
+  TargetHistories preferring(@Nullable Position position) {
+    List<TargetHistory> matching = all.stream().filter(each -> position != null && each.epoch() == position.epoch())
+        .toList();
+    return matching.isEmpty() ? this : new TargetHistories(matching);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.spike.cli.backup;
 
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
@@ -43,23 +44,32 @@ final class TargetRestore {
     Path file = job.tempPath("latest");
     Backup backup;
     Optional<TargetHistory> history;
+    Optional<MoveRestore> move;
     try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
       history = other == null
-          ? Optional.of(histories.select(parsed.value(TargetFlags.HISTORY, "")))
+          ? Optional
+              .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
       backup = join(history, other, file);
-      if (history.isPresent() && !parsed.has(BackupRestore.REHEARSAL) && !parsed.has(BackupRestore.DRY_RUN))
+      move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
+      if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
+          && !parsed.has(BackupRestore.DRY_RUN))
         requireStopped(history.get());
     } catch (IOException | InterruptedException e) {
       throw TargetHistories.failure(e);
     }
     requireLogKey(backup);
-    console.notice("the log is verified up to " + backup.position() + " (" + BackupInspector.time(backup)
+    console.notice("the log is intact up to " + backup.position() + " (" + BackupInspector.time(backup)
         + "), with the key " + backup.key());
+    // A target can only vouch for itself.
+    if (survivor.isEmpty() && !parsed.has(TargetFlags.LOG_KEY) && !parsed.has(BackupRestore.DRY_RUN)
+        && !Confirmation.warnAndConfirm(parsed, console,
+            "check that this key is your copy of 'spike audit key', or pass that with " + TargetFlags.LOG_KEY))
+      return ExitCode.OK;
     if (to != null)
       return new EarlierRestore(client, backup, to, job).run(file, history);
     if (!parsed.has(BackupRestore.DRY_RUN))
-      return BackupUpload.run(client, file.toString(), job);
+      return move.isPresent() ? move.get().upload(client, file) : BackupUpload.run(client, file.toString(), job);
     console.out()
         .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");

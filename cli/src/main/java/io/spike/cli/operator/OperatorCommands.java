@@ -24,6 +24,7 @@ public final class OperatorCommands {
         .add("recover", () -> new OperatorRecover())
         .add("restore", () -> new OperatorRestore())
         .group("backup", () -> backup())
+        .group("move", () -> move())
         .group("raft", () -> raft())
         .add("seal", () -> new OperatorSeal())
         .add("unseal", () -> new OperatorUnseal())
@@ -53,6 +54,12 @@ public final class OperatorCommands {
         .add("list", () -> new BackupList())
         .add("restore", () -> new BackupRestore())
         .add("delete", () -> new BackupDelete());
+  }
+
+  private static CommandTable move() {
+    return new CommandTable()
+        .add("start", () -> new OperatorMoveStart())
+        .add("cancel", () -> new OperatorMoveCancel());
   }
 
   private static CommandTable raft() {
