@@ -86,7 +86,7 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
 
   private void awaitSafe(Call call) throws Exception {
     // Includes the records that other nodes have just committed.
-    reader.catchUp(call.deadline());
+    reader.catchUpNow(call.deadline());
     if (!backup.awaitSafe(store.state().sequence(), call.deadline().minus(RESPONSE_TIME))) {
       throw failure(backup.problem().orElse("the upload did not finish in time"));
     }
