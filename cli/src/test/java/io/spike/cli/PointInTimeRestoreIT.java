@@ -14,7 +14,10 @@ import io.spike.api.Routes;
 import io.spike.api.wire.RecoveryText;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
+import io.spike.nexus.restore.LaterRevocations;
+import io.spike.store.EventStore;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.restore.Rollback;
 import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +27,9 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +37,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,20 +108,27 @@ class PointInTimeRestoreIT {
       secretIds.put(role, nexus.run("auth secret-id create approle " + role).out().strip());
       tokens.put(role, logIn(nexus, role).body().replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1"));
     }
+    applyIssuer(nexus, "spike", "payer");
+    nexus.run("policy create --name pay --group sso:pay --path-pattern ^tenants/acme/db$ --permissions read");
+    tokens.put("member", logIn(nexus, "default", "ann", "ann", "pay"));
+    tokens.put("payer", logIn(nexus, "payer", "ann", "ann", "pay"));
+  }
+
+  private static void applyIssuer(RealNexus nexus, String audiences, String... payRoles) throws IOException {
+    String roles = Stream.of(payRoles)
+        .map(role -> "  - {name: %s, spiffeId: '/%s/{sub}', boundClaims: {groups: [pay]}}".formatted(role, role))
+        .collect(Collectors.joining("\n"));
     Path issuer = Files.writeString(directory.resolve("sso.yaml"), """
         name: sso
         issuer: https://sso.invalid
-        audiences: [spike]
+        audiences: [%s]
         subjectClaim: email
         keys: "-----BEGIN PUBLIC KEY-----%s-----END PUBLIC KEY-----"
         roles:
           - {name: default, spiffeId: "/user/{sub}", groupsClaim: groups}
-          - {name: payer, spiffeId: "/payer/{sub}", boundClaims: {groups: [pay]}}
-        """.formatted(Base64.getEncoder().encodeToString(providerKey.getPublic().getEncoded())));
-    nexus.run("auth issuer apply --file " + issuer,
-        "policy create --name pay --group sso:pay --path-pattern ^tenants/acme/db$ --permissions read");
-    tokens.put("member", logIn(nexus, "default", "ann", "ann", "pay"));
-    tokens.put("payer", logIn(nexus, "payer", "ann", "ann", "pay"));
+        %s
+        """.formatted(audiences, Base64.getEncoder().encodeToString(providerKey.getPublic().getEncoded()), roles));
+    nexus.run("auth issuer apply --file " + issuer);
   }
 
   private static void revokeAccess(RealNexus nexus) throws Exception {
@@ -176,10 +192,7 @@ class PointInTimeRestoreIT {
 
   /** Leaves the cluster with only the first chunk. */
   private static void interruptUpload(RealNexus nexus, String flags) throws Exception {
-    fake.respond(Routes.BACKUP_RESTORE, 400, "{}");
-    Shell.Result failed = restore(fake.shell(), flags);
-    assertThat(failed.err()).contains("restore --unsigned");
-    try (InputStream file = Files.newInputStream(Path.of(failed.err().replaceFirst("(?s).*--unsigned (\\S+).*", "$1")));
+    try (InputStream file = Files.newInputStream(failUpload(flags));
         SpikeClient client = nexus.client(RESTORER)) {
       BackupFile.read(file, (chunk, bytes) -> {
         if (chunk.number() == 0)
@@ -224,14 +237,128 @@ class PointInTimeRestoreIT {
         .contains("nothing was restored", "tenant gone: erased", "shards of root epoch 1");
   }
 
+  @Test
+  @Tag("nightly")
+  void keptFileIsReplacedIfDamagedOrOfAnotherRestore(@TempDir Path temp) throws Exception {
+    String flags = "reversible.backup --shard old --reapply-revocations --to " + point + " --temp-dir " + temp;
+    Path kept = failUpload(flags);
+    SoftAssertions softly = new SoftAssertions();
+    for (byte[] content : List.of(Arrays.copyOf(Files.readAllBytes(kept), (int) Files.size(kept) - 1),
+        Files.readAllBytes(directory.resolve("reversible.backup")))) {
+      Files.write(kept, content);
+      softly.assertThat(Arrays.equals(Files.readAllBytes(failUpload(flags)), content)).as("is reused").isFalse();
+    }
+    softly.assertAll();
+  }
+
+  @Test
+  @Tag("nightly")
+  void rehearsalBeforeTenantKeyRotationAccountsForOverwrittenRevocations(@TempDir Path temp) throws Exception {
+    Path target = Files.createDirectory(temp.resolve("target"));
+    String flags = "--from " + target + " --shard rehearsal --reapply-revocations --temp-dir " + temp;
+    String token;
+    try (RealNexus nexus = new RealNexus(temp.resolve("original"),
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true);
+        SpikeClient pilot = nexus.client("spike/pilot/scope/tenants/acme")) {
+      exportShard(nexus, "rehearsal");
+      Consumer<List<String>> putTenantPolicy = permissions -> pilot.putPolicy(new PutPolicyRequest("own",
+          "^spiffe://spike\\.ist/tenant/acme/web$", "^tenants/acme/db$", permissions, OptionalLong.empty()));
+      nexus.run("secret put " + DB + " password=right", "secret put tenants/acme/rotated key=a",
+          "secret put tenants/acme/derived url=a", "tenant create paused",
+          "secret rotation set tenants/acme/rotated --key key --derive tenants/acme/derived#url=x{{key|raw}}");
+      putTenantPolicy.accept(List.of("read", "write"));
+      putPolicy(nexus, "back", "^tenants/acme/db$");
+      applyIssuer(nexus, "spike, other", "payer", "auditor");
+      token = logIn(nexus, "auditor", "ann", "ann", "pay");
+      awaitShipped(nexus);
+      flags += " --to " + Instant.now();
+
+      logIn(nexus, "default", "ann", "ann", "other");
+      Position first = position(nexus);
+      nexus.run("secret put " + DB + " password=wrong");
+      applyIssuer(nexus, "spike, other", "payer");
+      flags += " --except " + first.epoch() + "." + (first.sequence() + 1) + "-" + position(nexus);
+      logIn(nexus, "default", "ann", "ann", "pay");
+      nexus.admin.deletePolicy("back", OptionalLong.empty());
+      putPolicy(nexus, "back", "^tenants/acme/db$");
+      applyIssuer(nexus, "spike", "payer");
+      applyIssuer(nexus, "spike, other", "payer");
+      putTenantPolicy.accept(List.of("read"));
+      logIn(nexus, "default", "bob", "bob", "pay");
+      String binding = " a=b --type workload --spiffe-id spiffe://spike.ist/web";
+      nexus.run("auth block sso:bob@example.org", "auth unblock sso:bob@example.org",
+          "secret rotation delete tenants/acme/rotated --force", "secret put tenants/acme/rotated" + binding,
+          "secret put tenants/acme/derived" + binding, "tenant suspend paused", "tenant resume paused",
+          "operator rotate tenant acme");
+      InProcessCluster.await("the key is retired",
+          () -> !nexus.admin.log(0, 0, "TenantKeyRetired").entries().isEmpty());
+      awaitShipped(nexus);
+    }
+
+    SoftAssertions softly = new SoftAssertions();
+    String plan = restore(fake.shell(), flags + " --dry-run").err();
+    softly.assertThat(plan).contains("its key rotation is undone", "rotated of tenant acme: a rotation rule",
+        "derived of tenant acme: a rotation rule", "audiences: access revoked, and granted again", "lost role auditor");
+    for (String object : List.of("policy back", "tenant paused", "login bob")) {
+      Matcher advice = Pattern.compile(object + ".*granted again at .*; add( --except \\S+) to keep").matcher(plan);
+      if (advice.find())
+        flags += advice.group(1);
+      else
+        softly.fail(object + " is not listed");
+    }
+    try (RealNexus nexus = new RealNexus(temp.resolve("restored"), Map.of(), false)) {
+      Shell.Result result = restore(nexus.shell(RESTORER), flags + " --rehearsal");
+      assertThat(result.exitCode()).as(result.err()).isZero();
+      unseal(nexus, "rehearsal");
+      softly.assertThat(result.err()).containsOnlyOnce("granted again").contains("tenant paused: suspended");
+      softly.assertThat(nexus.admin.cluster().rehearsal()).as("is a rehearsal").isTrue();
+      softly.assertThat(nexus.run("secret get " + DB).out()).contains("right");
+      softly.assertThat(canRead(nexus, "back", DB)).as("the policy applies").isFalse();
+      softly.assertThatThrownBy(() -> logIn(nexus, "default", "bob", "bob", "pay")).hasMessageContaining("blocked");
+      softly.assertThat(nexus.sendVault("GET", "auth/token/lookup-self", "", token).statusCode()).isEqualTo(403);
+      softly.assertThat(nexus.shell().run("tenant close acme").err()).contains("policies that an operator wrote");
+    }
+    softly.assertAll();
+  }
+
+  @Test
+  @Tag("nightly")
+  void revocationsDoNotDependOnWhenTheRestoreRuns(@TempDir Path temp) throws Exception {
+    try (RealNexus nexus = new RealNexus(temp);
+        EventStore earlier = EventStore.open(temp.resolve("earlier"));
+        EventStore latest = EventStore.open(temp.resolve("latest"))) {
+      nexus.run("tenant create acme --closed true");
+      for (String time : List.of("1h", "0s")) {
+        nexus.run("tenant break-glass acme --reason test --for " + time, "operator backup save " + temp.resolve(time));
+        try (InputStream file = Files.newInputStream(temp.resolve(time))) {
+          BackupFile.read(file, (_, chunk) -> (time.equals("1h") ? earlier : latest).log().load(chunk));
+        }
+      }
+      assertThat(LaterRevocations.find(new Rollback(latest, earlier, earlier.state().sequence()), _ -> false,
+          Instant.now().plus(Duration.ofDays(1)))).singleElement().asString().contains("grant to operators ended");
+    }
+  }
+
+  /** Returns the file that the command keeps. */
+  private static Path failUpload(String flags) {
+    fake.respond(Routes.BACKUP_RESTORE, 400, "{}");
+    Shell.Result failed = restore(fake.shell(), flags);
+    assertThat(failed.err()).contains("restore --unsigned");
+    return Path.of(failed.err().replaceFirst("(?s).*--unsigned (\\S+).*", "$1"));
+  }
+
   private static Shell.Result restore(Shell shell, String flags) {
     shell.directory = directory;
     return shell.run("operator backup restore " + flags);
   }
 
   private static void unseal(RealNexus nexus) throws IOException {
+    unseal(nexus, "old");
+  }
+
+  private static void unseal(RealNexus nexus, String shard) throws IOException {
     Shell shell = nexus.shell(RESTORER);
-    shell.input = Files.readAllBytes(directory.resolve("old"));
+    shell.input = Files.readAllBytes(directory.resolve(shard));
     assertThat(shell.run("operator restore").exitCode()).isZero();
     InProcessCluster.await("it serves", () -> nexus.shell().run("secret get " + DB).exitCode() == 0);
   }

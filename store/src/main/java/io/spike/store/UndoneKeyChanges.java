@@ -105,13 +105,21 @@ public final class UndoneKeyChanges {
     return RecordKind.TRANSIT_KEY.keyOf(store.history().descriptor(last.sequence()).orElseThrow().path())
         .flatMap(name -> {
           long kept = first.previousSequence();
-          String effect = kept == 0 || store.log().hasPayload(kept, PayloadType.VALUE)
-              ? compare(kept, last.sequence())
-              : "its state of that time was erased";
+          boolean isErased = kept != 0 && !store.log().hasPayload(kept, PayloadType.VALUE);
+          String effect = compare(isErased ? firstNotErased(store, changes).sequence() : kept, last.sequence());
+          if (isErased) {
+            effect = "its state of that time was erased" + (effect.isEmpty() ? "" : "; " + effect);
+          }
           return effect.isEmpty()
               ? Optional.empty()
               : Optional.of("transit key " + name + " of " + owner + ": " + effect);
         });
+  }
+
+  /** Of a transit key's later changes, the one that a restore repeats if the earlier state was erased. */
+  public static Header firstNotErased(EventStore store, List<Header> changes) {
+    return changes.stream().filter(change -> store.log().hasPayload(change.sequence(), PayloadType.VALUE)).findFirst()
+        .orElseThrow();
   }
 
   private String compare(long keptSequence, long newestSequence) {

@@ -14,6 +14,8 @@ import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.files.DamagedException;
+import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.RestoreMode;
@@ -30,12 +32,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Restores a backup only up to an earlier point. The cluster gets the finished state, so it never serves another. */
 final class EarlierRestore {
+
+  /** A prepared file's backup ID is random up to here, and then has the rest of the plan's hash. */
+  private static final int PLAN_OFFSET = 16;
 
   private final SpikeClient client;
   private final Backup source;
@@ -117,21 +123,41 @@ final class EarlierRestore {
     Path tempDirectory = Objects.requireNonNull(draft.getParent());
     Path file = tempDirectory.resolveSibling("spike-restore-" + HexFormat.of().formatHex(planHash, 0, 8) + ".backup");
     // It is unsigned, and other users may be able to write to the directory.
-    if (Files.exists(file) && Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(tempDirectory))) {
+    if (Files.exists(file) && Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(tempDirectory))
+        && isPreparedFor(file, planHash)) {
       console.notice("resuming the upload of " + file);
     } else {
+      byte[] id = planHash.clone();
+      System.arraycopy(Crypto.random(PLAN_OFFSET), 0, id, 0, PLAN_OFFSET);
       Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       try (Progress progress = Progress.start(console, "preparing the upload");
           LogCopy copy = log.copy().orElseThrow();
           OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(draft)))) {
-        BackupFile.write(copy, Optional.empty(), out);
+        BackupFile.write(copy, id, Optional.empty(), out);
       }
+      FileTrees.force(draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      FileTrees.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
     console.notice("if the upload is interrupted, run this command again, or: spike operator backup restore --unsigned "
         + (mode == RestoreMode.REHEARSAL ? BackupRestore.REHEARSAL + " " : "") + ShellWord.of(file.toString()));
     int exitCode = BackupUpload.run(client, file.toString(), job);
     Files.delete(file);
     return exitCode;
+  }
+
+  private boolean isPreparedFor(Path file, byte[] planHash) throws IOException {
+    try (InputStream in = new BufferedInputStream(Progress.openFile(file, console, "verifying the kept file"))) {
+      BackupFile.read(in, (chunk, _) -> {
+        byte[] id = chunk.backupId();
+        if (!Arrays.equals(id, PLAN_OFFSET, id.length, planHash, PLAN_OFFSET, planHash.length))
+          throw new DamagedException("it was not prepared for this restore", null);
+      });
+      return true;
+    } catch (DamagedException e) {
+      console.notice("replacing " + file + ": " + e.getMessage()
+          + ". If the cluster has received a part of it, start again with empty data directories");
+      return false;
+    }
   }
 }

@@ -92,7 +92,7 @@ final class RollbackReview {
     List<Revocation> repairable = all.stream().filter(each -> each.repair() != null).toList();
     list("these later changes are undone because of " + RestorePoint.EXCEPT + ":", excepted);
     list("these later changes are undone and cannot be reapplied; check them manually:",
-        all.stream().filter(each -> each.repair() == null).toList());
+        all.stream().filter(each -> each.repair() == null).map(each -> each + each.advice()).toList());
     noteCompaction();
     list("these later revocations are undone unless they are reapplied:", repairable);
     int reapplied = !repairable.isEmpty() && hasConsent() ? reapply(repairable) : 0;

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -42,6 +44,7 @@ final class IssuerRevocations {
   List<Revocation> find() {
     changes(issuer -> Timeline.byKey(issuer.blocks(), LoginBlock::subject)).forEach(this::compareBlock);
     changes(issuer -> Timeline.byKey(issuer.roles(), IssuerRole::name)).forEach(this::compareRole);
+    findRegrantedParts();
     compareField("keys", Issuer::keys, Issuer.Builder::keys);
     compareField("audiences", Issuer::audiences, Issuer.Builder::audiences);
     compareField("bound claims", Issuer::boundClaims, Issuer.Builder::boundClaims);
@@ -51,8 +54,42 @@ final class IssuerRevocations {
   }
 
   private <V> List<Timeline.PartChange<String, V>> changes(Function<Issuer, Map<String, V>> parts) {
-    return timeline.changes(parts.apply(before),
-        entry -> entry.kind() == EntryKind.ISSUER_DELETED ? Map.of() : parts.apply(definitionAt(entry)));
+    return timeline.changes(parts.apply(before), entry -> partsAt(entry, parts));
+  }
+
+  private <V> Map<String, V> partsAt(Header entry, Function<Issuer, Map<String, V>> parts) {
+    return isDeletion(entry) ? Map.of() : parts.apply(definitionAt(entry));
+  }
+
+  private static boolean isDeletion(Header entry) {
+    return entry.kind() == EntryKind.ISSUER_DELETED;
+  }
+
+  /** Omits the issuer's deletion, which is listed once and not for each part. */
+  private <V> void forEachChangedPart(Function<Issuer, Map<String, V>> parts, BiConsumer<String, List<Header>> action) {
+    timeline.changesByPart(parts.apply(before), entry -> partsAt(entry, parts)).forEach((key, changes) -> action
+        .accept(key, changes.stream().map(Timeline.PartChange::entry).filter(entry -> !isDeletion(entry)).toList()));
+  }
+
+  private void findRegrantedParts() {
+    Regrants.find(label, timeline.included(), IssuerRevocations::isDeletion).ifPresent(found::add);
+    forEachChangedPart(issuer -> Timeline.byKey(issuer.blocks(), LoginBlock::subject), (subject, entries) -> {
+      if (!before.blockedSubjects().contains(subject)) {
+        Regrants.find(label + "login " + subject + ": ", entries,
+            entry -> definitionAt(entry).blockedSubjects().contains(subject)).ifPresent(found::add);
+      }
+    });
+    Function<Issuer, Map<String, IssuerRole>> roles = issuer -> Timeline.byKey(issuer.roles(), IssuerRole::name);
+    forEachChangedPart(roles, (name, entries) -> {
+      if (roles.apply(before).containsKey(name)) {
+        findRegrant("role " + name, entries, entry -> Optional.ofNullable(partsAt(entry, roles).get(name))
+            .map(next -> withRole(before, name, role -> next.withId(role.id()))));
+      }
+    });
+  }
+
+  private void findRegrant(String part, List<Header> entries, Function<Header, Optional<Issuer>> stateAfter) {
+    Regrants.find(label + part + ": ", before, entries, stateAfter, OfflineIssuers::onlyRevokes).ifPresent(found::add);
   }
 
   private Issuer definitionAt(Header entry) {
@@ -118,6 +155,8 @@ final class IssuerRevocations {
 
   private <V> void compareField(String name, Function<Issuer, V> getter,
       BiFunction<Issuer.Builder, V, Issuer.Builder> setter) {
+    forEachChangedPart(issuer -> Map.of(name, getter.apply(issuer)), (_, entries) -> findRegrant(name, entries,
+        entry -> Optional.of(setter.apply(before.toBuilder(), getter.apply(definitionAt(entry))).build())));
     for (Timeline.PartChange<String, V> change : changes(issuer -> Map.of(name, getter.apply(issuer)))) {
       V value = change.after();
       if (value == null) {

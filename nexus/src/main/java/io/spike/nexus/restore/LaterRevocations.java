@@ -1,6 +1,5 @@
 package io.spike.nexus.restore;
 
-import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.UndoneKeyChanges;
 import io.spike.store.entry.EntryKind;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -117,16 +117,25 @@ public final class LaterRevocations {
     } else if (rollback.whyUnreadable(tenant).isPresent()) {
       addUnreadable("policy", timeline.included());
     } else {
-      comparePolicyText(Rollback.nameAt(earlier, head.lastSequence()), last);
+      comparePolicyText(Rollback.nameAt(earlier, head.lastSequence()), timeline.included());
     }
   }
 
-  private void comparePolicyText(String name, Header last) {
+  private void comparePolicyText(String name, List<Header> changes) {
+    Header last = changes.getLast();
     int tenant = last.tenant();
     String label = "policy " + name + " of " + rollback.describeTenant(tenant);
     ActivePolicy before = earlier.policies().activePolicies(tenant).policy(name).orElse(null);
-    ActivePolicy after = latest.policies().version(tenant, name, last.version(), last.sequence()).orElse(null);
-    if (before == null || (after != null && after.covers(before.text()))) {
+    if (before == null) {
+      return;
+    }
+    Function<Header, Optional<ActivePolicy>> policyAfter = entry -> entry.kind() == EntryKind.POLICY_DELETED
+        ? Optional.empty()
+        : latest.policies().version(tenant, name, entry.version(), entry.sequence());
+    Regrants.find(label + ": ", before, changes, policyAfter, (one, other) -> one.covers(other.text()))
+        .ifPresent(found::add);
+    ActivePolicy after = policyAfter.apply(last).orElse(null);
+    if (after != null && after.covers(before.text())) {
       return;
     }
     if (after == null || !before.covers(after.text())) {
@@ -186,6 +195,18 @@ public final class LaterRevocations {
       }
     }
     bySetting.values().forEach(revocation -> revocation.ifPresent(found::add));
+    for (TenantSetting setting : bySetting.keySet()) {
+      Regrants.find(label, before.settings().get(setting),
+          timeline.included().stream().filter(entry -> valueSetBy(entry, setting).isPresent()).toList(),
+          entry -> valueSetBy(entry, setting), (one, other) -> describeRestriction(setting, other, one).isEmpty())
+          .ifPresent(found::add);
+    }
+  }
+
+  private Optional<Long> valueSetBy(Header entry, TenantSetting setting) {
+    return latest.log().requireEntry(entry.sequence()).event() instanceof TenantEvent.TenantChanged changed
+        ? Optional.ofNullable(changed.changes().values().get(setting))
+        : Optional.empty();
   }
 
   private Optional<String> describeRestriction(TenantSetting setting, long before, long after) {
@@ -194,7 +215,8 @@ public final class LaterRevocations {
       case SEALED -> Optional.of("sealed").filter(_ -> after > before);
       case CLOSED_TO_OPERATOR -> Optional.of("closed to operators").filter(_ -> after > before);
       case GRANTED_UNTIL ->
-        Optional.of("grant to operators ended or shortened").filter(_ -> after < before && before > Clocks.nanos(now));
+        Optional.of("grant to operators ended or shortened")
+            .filter(_ -> after < before && before > rollback.backupTime());
       case MAX_SECRETS, MAX_VERSIONS, MAX_BYTES, MAX_POLICIES, MAX_VALUE_BYTES, MAX_REQUESTS, MAX_STORED_BYTES,
           RECORDING ->
         Optional.empty();

@@ -3,6 +3,7 @@ package io.spike.nexus.restore;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;
@@ -15,7 +16,9 @@ import io.spike.store.metadata.StoredSecretId;
 import io.spike.store.metadata.TokenCutoff;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.restore.Rollback;
+import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -100,8 +103,10 @@ final class RecordRevocations {
 
   private void compareRoles() {
     Map<String, RoleStatus> before = storedParts(RecordKind.LOGIN_ROLES, RoleStatus::role);
+    // A status is dropped, or starts again without a cutoff, after the deletion of its role, which may be excepted.
     for (var change : timeline.changes(before,
-        entry -> Timeline.byKey(contentAt(RecordKind.LOGIN_ROLES, entry), RoleStatus::role))) {
+        entry -> Timeline.byKey(contentAt(RecordKind.LOGIN_ROLES, entry), RoleStatus::role),
+        status -> status != null && !status.cutoff().equals(TokenCutoff.NONE))) {
       RoleStatus old = before.get(change.key());
       RoleStatus after = change.after();
       if (after != null && after.cutoff().revokes(old == null ? TokenCutoff.NONE : old.cutoff())) {
@@ -114,8 +119,9 @@ final class RecordRevocations {
 
   private void compareGroups() {
     Map<String, GroupMembership> before = storedParts(RecordKind.GROUPS, GroupMembership::issuer);
+    // A membership is dropped after the deletion of its issuer, which may be excepted.
     for (var change : timeline.changes(before,
-        entry -> Timeline.byKey(contentAt(RecordKind.GROUPS, entry), GroupMembership::issuer))) {
+        entry -> Timeline.byKey(contentAt(RecordKind.GROUPS, entry), GroupMembership::issuer), Objects::nonNull)) {
       GroupMembership old = before.get(change.key());
       GroupMembership after = change.after();
       if (old != null && after != null && !after.groups().containsAll(old.groups())) {
@@ -140,7 +146,9 @@ final class RecordRevocations {
             : Map.of())) {
       StoredSecretId old = before.get(change.key());
       StoredSecretId.Details after = change.after();
-      if (old != null && Objects.requireNonNullElse(old.details().expiresAt(), Instant.MAX).isAfter(now)
+      if (old != null
+          && Objects.requireNonNullElse(old.details().expiresAt(), Instant.MAX)
+              .isAfter(Clocks.instant(rollback.backupTime()))
           && (after == null || after.usesLeft() < old.details().usesLeft())) {
         addPart(change,
             label("secret ID " + change.key() + " of role " + StoredSecretId.roleOf(key))
@@ -164,6 +172,10 @@ final class RecordRevocations {
                 .withAttributes(new SecretAttributes(after.type(), after.spiffeId(), before.labels(),
                     before.annotations(), before.notBefore(), before.expirationDate()))
                 .withUpdateTime(Clocks.nanos(now)));
+        if (fields.rotation().isPresent() || hasManagedKeys()) {
+          found.add(Revocation.manual(entry, label + "a rotation rule manages its keys again, and fails if the "
+              + "workload binding is reapplied; remove the secret from the rule, or remove the binding"));
+        }
       } else if (after.type() == SecretType.WORKLOAD || before.type() == SecretType.KUBERNETES) {
         found.add(Revocation.manual(entry, label + "its type or workload changed"));
       }
@@ -171,6 +183,12 @@ final class RecordRevocations {
     forLastChange(before,
         each -> List.of(Optional.ofNullable(each.notBefore()), Optional.ofNullable(each.expirationDate())),
         (entry, _) -> found.add(Revocation.manual(entry, label + "its validity period changed")));
+  }
+
+  private boolean hasManagedKeys() {
+    String tenantName = tenant == 0 ? "" : rollback.earlier().tenants().name(tenant).orElseThrow();
+    return !new MetadataReader(rollback.earlier(), InstantSource.fixed(now)).latest().secretWithoutVersions(tenant, key)
+        .managedKeys(new TenantPath(tenantName, key).fullPath()).isEmpty();
   }
 
   private void forLastChange(SecretAttributes before, Function<SecretAttributes, Object> part,

@@ -11,8 +11,13 @@ import org.jspecify.annotations.Nullable;
  * A later change that took access away, or may have.
  *
  * @param repair null if a person has to check it; {@code text} then says why
+ * @param advice a suffix for the text, unless the change is excepted
  */
-public record Revocation(Header entry, String text, @Nullable Repair repair) {
+public record Revocation(Header entry, String text, @Nullable Repair repair, String advice) {
+
+  Revocation(Header entry, String text, @Nullable Repair repair) {
+    this(entry, text, repair, "");
+  }
 
   /** Narrows what the earlier store has when it runs, so repairs of one object add up. */
   @FunctionalInterface

@@ -1,6 +1,7 @@
 package io.spike.nexus.restore;
 
 import io.spike.store.entry.Header;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,20 @@ record Timeline(List<Header> entries, LongPredicate isExcepted) {
    * @param partsAfter is called once for each entry, in order
    */
   <K, V> List<PartChange<K, V>> changes(Map<K, V> start, Function<Header, Map<K, V>> partsAfter) {
-    Map<K, PartChange<K, V>> changes = new LinkedHashMap<>();
+    return changes(start, partsAfter, _ -> true);
+  }
+
+  /** Disregards the changes whose result is not relevant. */
+  <K, V> List<PartChange<K, V>> changes(Map<K, V> start, Function<Header, Map<K, V>> partsAfter,
+      Predicate<@Nullable V> isRelevant) {
+    return changesByPart(start, partsAfter).values().stream()
+        .flatMap(all -> all.reversed().stream().filter(change -> isRelevant.test(change.after())).limit(1))
+        .filter(change -> !Objects.equals(start.get(change.key()), change.after())).toList();
+  }
+
+  /** All included changes, oldest first. */
+  <K, V> Map<K, List<PartChange<K, V>>> changesByPart(Map<K, V> start, Function<Header, Map<K, V>> partsAfter) {
+    Map<K, List<PartChange<K, V>>> changes = new LinkedHashMap<>();
     Map<K, V> before = start;
     for (Header entry : entries) {
       Map<K, V> after = partsAfter.apply(entry);
@@ -44,13 +59,12 @@ record Timeline(List<Header> entries, LongPredicate isExcepted) {
       keys.addAll(after.keySet());
       for (K key : keys) {
         if (!isExcepted.test(entry.sequence()) && !Objects.equals(before.get(key), after.get(key))) {
-          changes.put(key, new PartChange<>(entry, key, after.get(key)));
+          changes.computeIfAbsent(key, _ -> new ArrayList<>()).add(new PartChange<>(entry, key, after.get(key)));
         }
       }
       before = after;
     }
-    return changes.values().stream().filter(change -> !Objects.equals(start.get(change.key()), change.after()))
-        .toList();
+    return changes;
   }
 
   static <V> Map<String, V> byKey(List<V> parts, Function<V, String> key) {

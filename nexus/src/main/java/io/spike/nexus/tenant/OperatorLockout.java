@@ -7,6 +7,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.restore.LocalWriter;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -38,9 +39,10 @@ public final class OperatorLockout {
     return record != null && record.settings().isEnabled(TenantSetting.CLOSED_TO_OPERATOR);
   }
 
-  /** Whether an operator, not the tenant, wrote this version of one of a tenant's policies. */
+  /** Whether an operator or a restore, not the tenant, wrote this version of one of a tenant's policies. */
   public static boolean isWrittenByOperator(EventStore store, ActivePolicy policy) {
-    return store.history().descriptor(policy.sequence()).filter(written -> written.policy().equals(SUPERUSER_RULE))
+    return store.history().descriptor(policy.sequence())
+        .filter(written -> written.policy().equals(SUPERUSER_RULE) || written.actor().equals(LocalWriter.ACTOR))
         .isPresent();
   }
 

@@ -191,6 +191,9 @@ public final class LogCopy implements AutoCloseable {
       if (header.kind() == EntryKind.NOTE_WRITTEN && previous <= last && log.entryBytes(previous).isPresent()
           && !log.hasPayload(previous, PayloadType.VALUE)) {
         firstReplacement[0] = Math.min(firstReplacement[0], header.sequence());
+        if (log.replacesRecordErasedByRestore(header)) {
+          erasedUpTo[0] = Math.max(erasedUpTo[0], header.sequence());
+        }
       } else if (header.kind() == EntryKind.LOG_COMPACTED) {
         erasedUpTo[0] = Math.max(erasedUpTo[0],
             SegmentEvent.replacedRecordsErasedUpTo(EntryCodec.decode(stored).event()));

@@ -120,6 +120,17 @@ public abstract class LogReads {
     return next.clusterEpoch() - (next.sequence() > sequence && next.kind() == EntryKind.EPOCH_STARTED ? 1 : 0);
   }
 
+  /**
+   * Whether a restore left out the content that this metadata entry replaces. The erasure that it kept in force was
+   * among the entries that it discarded.
+   */
+  public boolean replacesRecordErasedByRestore(Header replacement) {
+    return !replacement.isTemporary() && entry(replacement.previousSequence()).map(Entry::header)
+        .filter(previous -> !previous.isTemporary() && previous.clusterEpoch() < replacement.clusterEpoch()
+            && !hasPayload(previous.sequence(), PayloadType.VALUE))
+        .isPresent();
+  }
+
   private record LazyEntry(LogReads log, Entry entry) implements StoredEntry {
     @Override
     public Optional<byte[]> storedPayload(PayloadType type) {

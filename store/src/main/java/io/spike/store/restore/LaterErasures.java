@@ -88,7 +88,7 @@ public final class LaterErasures {
     effects.add(effect);
   }
 
-  /** A transit key cannot be without content, so it takes its latest state, which has no erased version. */
+  /** A transit key cannot be without content, so it takes its oldest state that was not erased. */
   private void replaceErasedRecords() throws IOException, NotWrittenException {
     long erasedUpTo = rollback.laterStreams(kind -> kind == EntryKind.LOG_COMPACTED).stream().flatMap(List::stream)
         .mapToLong(
@@ -98,7 +98,8 @@ public final class LaterErasures {
     for (List<Header> stream : rollback.laterStreams(kind -> kind == EntryKind.NOTE_WRITTEN)) {
       Header first = stream.getFirst();
       long kept = first.previousSequence();
-      if (first.sequence() > erasedUpTo || kept > rollback.lastKept() || latest.log().entry(kept).isEmpty()
+      boolean mayBeErased = first.sequence() <= erasedUpTo || latest.log().replacesRecordErasedByRestore(first);
+      if (!mayBeErased || kept > rollback.lastKept() || latest.log().entry(kept).isEmpty()
           || earlier.log().hasPayload(kept, PayloadType.VALUE)) {
         continue;
       }
@@ -109,8 +110,10 @@ public final class LaterErasures {
       String name = Rollback.nameAt(latest, first.sequence());
       Optional<String> key = RecordKind.TRANSIT_KEY.keyOf(name);
       if (key.isPresent()) {
-        copyRecord(name, kept, stream.getLast());
-        effects.add("transit key " + key.get() + effect + ", so it keeps its latest state");
+        Header source = UndoneKeyChanges.firstNotErased(latest, stream);
+        copyRecord(name, kept, source);
+        effects
+            .add("transit key " + key.get() + effect + ", so it takes its state of " + UndoneKeyChanges.when(source));
       }
       if (key.isPresent() || name.equals(RecordKind.TRANSIT_KEY_NAMES.name())) {
         changedKeyLists.put(tenant, first);

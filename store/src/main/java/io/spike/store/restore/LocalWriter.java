@@ -25,7 +25,7 @@ import java.util.UUID;
 public record LocalWriter(EventStore store, InstantSource clock) {
 
   /** No certificate vouches for whoever holds the shards, so the actor is in a reserved domain. */
-  private static final String ACTOR = "spiffe://spike.invalid/backup-restore";
+  public static final String ACTOR = "spiffe://spike.invalid/backup-restore";
 
   /** The change was not written; the message is one clause. */
   public static final class NotWrittenException extends Exception {

@@ -21,8 +21,14 @@ import java.util.function.Predicate;
  * Two temporary stores of one history, either of which may be sealed. Not thread-safe.
  *
  * @param earlier the state after {@code lastKept}, in a new epoch
+ * @param backupTime nanoseconds since 1970; decides what has expired, so that every run has the same plan
  */
-public record Rollback(EventStore latest, EventStore earlier, long lastKept) {
+public record Rollback(EventStore latest, EventStore earlier, long lastKept, long backupTime) {
+
+  /** Call it before anything is written to {@code latest}. */
+  public Rollback(EventStore latest, EventStore earlier, long lastKept) {
+    this(latest, earlier, lastKept, latest.state().logTime());
+  }
 
   private record StreamId(int tenant, Subject subject, BlindedName name) {}
 

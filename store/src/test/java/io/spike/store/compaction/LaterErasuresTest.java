@@ -2,10 +2,12 @@ package io.spike.store.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
 import io.spike.store.StoredTransitKeys;
+import io.spike.store.UndoneKeyChanges;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
@@ -31,13 +33,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LaterErasuresTest {
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void olderBackupRevivesNoErasedKeyOrTenant(boolean compacts, @TempDir Path directory) throws Exception {
+  @CsvSource({"false,true", "true,true", "false,false"})
+  void olderBackupRevivesNoErasedKeyOrTenant(boolean compacts, boolean erasesTenant, @TempDir Path directory)
+      throws Exception {
     try (CompactedStore c = new CompactedStore(directory);
         LogStore older = LogStore.open(directory.resolve("older"));
         EventStore earlier = EventStore.open(directory.resolve("earlier"));
@@ -47,7 +50,8 @@ class LaterErasuresTest {
       StoredTransitKeys keys = new StoredTransitKeys(c.store.metadata());
       Consumer<Mutation> write = mutation -> c.fixture.accept(c.fixture.encrypt(c.acme, mutation));
       for (String name : List.of("deleted", "trimmed", "kept")) {
-        keys.list(c.acme).add(keys.find(c.acme, name), key, "").forEach(write);
+        c.fixture.accept(c.fixture.encrypt(c.acme, name,
+            keys.list(c.acme).add(keys.find(c.acme, name), key, "").toArray(Mutation[]::new)));
       }
       long erasedKey = keys.find(c.acme, "deleted").sequence();
       if (compacts) {
@@ -63,7 +67,10 @@ class LaterErasuresTest {
       keys.list(c.acme).remove(keys.find(c.acme, "deleted")).forEach(write);
       write.accept(keys.find(c.acme, "trimmed").replace(trimmed, ""));
       c.advance(Duration.ofDays(31));
-      c.write(0, "globex", new TenantEvent.TenantErased(c.globex));
+      keys.list(c.acme).remove(keys.find(c.acme, "trimmed")).forEach(write);
+      if (erasesTenant) {
+        c.write(0, "globex", new TenantEvent.TenantErased(c.globex));
+      }
       PrunableValues prunable = c.store.prunableValues();
       c.fixture.accept(prunable
           .proposeErasure(prunable.scan(0, prunable.newestPrunableSequence(c.store.state()), 1000).replacingEntries()));
@@ -86,12 +93,16 @@ class LaterErasuresTest {
       new LaterErasures(rollback, writer).repeat();
 
       StoredTransitKeys restored = new StoredTransitKeys(earlier.metadata());
-      assertThat(restored.list(c.acme).names()).containsExactly("kept", "trimmed");
+      assertAll(() -> assertThat(restored.list(c.acme).names()).containsExactly("kept", "trimmed"),
+          () -> assertThat(UndoneKeyChanges.describe(c.store, point))
+              .anyMatch(line -> line.contains("was deleted, and returns with version 2")),
+          () -> assertThatThrownBy(() -> LogCopy.asOf(earlier.log(), point, directory.resolve("again")).close())
+              .hasMessageContaining(erasesTenant ? "permanently changed" : "transit keys or secret IDs"));
       assertThat(Objects.requireNonNull(restored.find(c.acme, "trimmed").key()).hasVersion(1)).isFalse();
       assertThat(earlier.log().hasPayload(erasedKey, PayloadType.VALUE)).isFalse();
       Tenant globex = Rollback.tenant(earlier, c.globex);
-      assertThat(globex.state()).isEqualTo(Tenant.State.ERASED);
-      assertThat(earlier.log().hasPayload(globex.firstSequence(), PayloadType.KEYS)).isFalse();
+      assertThat(globex.state()).isEqualTo(erasesTenant ? Tenant.State.ERASED : Tenant.State.ACTIVE);
+      assertThat(earlier.log().hasPayload(globex.firstSequence(), PayloadType.KEYS)).isEqualTo(!erasesTenant);
       assertThat(EventLogReplay.reproducesState(earlier.log(), directory.resolve("check"))).isTrue();
     }
   }
