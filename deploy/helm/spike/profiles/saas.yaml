@@ -5,6 +5,8 @@ log: {format: json}
 spread: {zones: required, nodes: required}
 priorityClass: {create: true}
 pilot: {enabled: false, onDemand: true}
+# Takes effect once you set backup.bucket.url or backup.existingClaim.
+backup: {continuous: true}
 
 tenancy:
   mode: dedicated

@@ -1,6 +1,6 @@
 {{/*
 A new cluster's audit size limit; empty for none. It is computed from the claim, because some provisioners give a pod
-the node's whole file system. A scheduled backup needs three more copies of the store.
+the node's whole file system. A scheduled backup needs one more copy of the store.
 The values of an earlier chart, as with --reuse-values, have no "audit".
 */}}
 {{- define "spike.auditSizeLimit" -}}

@@ -3,6 +3,7 @@ The pod template of every role. Takes a dict:
   root, role  $ and a key of "spike.roles"
   own         YAML with what is specific to the role:
                 container, spec              more fields of the main container and of the pod
+                labels, resources            more labels, and resources instead of the component's
                 env                          a map from each variable to its value, or to its valueFrom
                 volumes                      a list of volumes, each with a mountPath
                 wait                         the command of an init container, which also gets SPIKE_ADDR
@@ -15,13 +16,14 @@ The pod template of every role. Takes a dict:
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 {{- $key := (get (include "spike.roles" $ | fromYaml) $role).values -}}
 {{- $values := include "spike.componentValues" (list $ $key) | fromJson -}}
+{{- with $own.resources }}{{ $_ := set $values "resources" . }}{{ end -}}
 {{- $identity := include "spike.identity" $id | fromYaml -}}
 {{- $env := merge $own.env $identity.env (include "spike.trustRoots" $ | fromYaml) -}}
 {{- $volumes := concat ($own.volumes | default list) $identity.volumes (list (dict "name" "tmp" "mountPath" "/tmp" "emptyDir" dict)) -}}
 {{- $common := include "spike.container" (list $ $values) -}}
 metadata:
   labels:
-    {{- merge (include "spike.selector" $id | fromYaml) $values.podLabels | toYaml | nindent 4 }}
+    {{- merge (include "spike.selector" $id | fromYaml) ($own.labels | default dict) $values.podLabels | toYaml | nindent 4 }}
   annotations:
     {{- merge (dict "kubectl.kubernetes.io/default-container" $role) $values.podAnnotations | toYaml | nindent 4 }}
 spec:

@@ -38,7 +38,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   {{- include "spike.metadata" $id | nindent 2 }}
-  {{- with merge dict ((get $.Values $about.values).serviceAccountAnnotations | default dict) (include "spike.sealerAnnotations" $id | fromYaml) }}
+  {{- with merge dict ((get $.Values $about.values).serviceAccountAnnotations | default dict) (include "spike.sealerAnnotations" $id | fromYaml) (include "spike.targetAnnotations" $id | fromYaml) }}
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: false

@@ -11,6 +11,11 @@ metadata:
   {{- include "spike.metadata" . | nindent 2 }}
 {{- end }}
 
+{{- define "spike.podIdentityEgress" -}}
+- to: [{ipBlock: {cidr: 169.254.170.23/32}}, {ipBlock: {cidr: "fd00:ec2::23/128"}}]
+  ports: [{port: 80, protocol: TCP}]
+{{- end }}
+
 {{- /* A rule with no peers would allow every peer, so each list of peers is guarded by "with". */ -}}
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
@@ -85,8 +90,22 @@ spec:
   podSelector: {{ include "spike.podsOf" (prepend . $) }}
   policyTypes: [Egress]
   egress:
-    - to: [{ipBlock: {cidr: 169.254.170.23/32}}, {ipBlock: {cidr: "fd00:ec2::23/128"}}]
-      ports: [{port: 80, protocol: TCP}]
+    {{- include "spike.podIdentityEgress" $ | nindent 4 }}
+{{- end }}
+{{- if and .Values.recovery.enabled $policy.egress.nexus }}
+---
+{{ include "spike.networkPolicy" (list . "from-target") }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "spike.selector" (list . "restore") | nindent 6 }}
+      spike.ist/backup-target: "true"
+  policyTypes: [Egress]
+  egress:
+    {{- toYaml $policy.egress.nexus | nindent 4 }}
+    {{- if has "nexus" ($policy.eksPodIdentity | default list) }}
+    {{- include "spike.podIdentityEgress" . | nindent 4 }}
+    {{- end }}
 {{- end }}
 {{- if .Values.bootstrap.enabled }}
 ---

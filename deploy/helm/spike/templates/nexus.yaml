@@ -44,10 +44,13 @@ env:
   SPIKE_NEXUS_VAULT_PORT: "0.0.0.0:8200"
   {{- include "spike.endpointEnv" . | nindent 2 }}
   {{- end }}
-  {{- if or $backup.bucket.url $backup.existingClaim }}
-  SPIKE_NEXUS_BACKUP_TARGET: {{ $backup.bucket.url | default "/backups" | quote }}
+  {{- include "spike.targetEnv" . | nindent 2 }}
+  {{- if include "spike.target" . }}
   SPIKE_NEXUS_BACKUP_INTERVAL: {{ $backup.interval }}
   SPIKE_NEXUS_BACKUP_KEEP: "{{ $backup.keep }}"
+  {{- if $backup.continuous }}
+  SPIKE_BACKUP_CONTINUOUS: "true"
+  {{- end }}
   {{- end }}
   {{- with include "spike.auditSizeLimit" . }}
   # Nexus applies it only when it bootstraps a cluster, so an upgrade deletes no records.
@@ -56,33 +59,15 @@ env:
   {{- if or $archive.url $archive.existingClaim }}
   SPIKE_NEXUS_AUDIT_ARCHIVE: {{ $archive.url | default "/audit-archive" | quote }}
   {{- end }}
-  {{- if or $backup.bucket.url $archive.url }}
-  SPIKE_NEXUS_BACKUP_REGION: {{ quote $backup.bucket.region }}
-  SPIKE_NEXUS_BACKUP_ADDRESSING: {{ $backup.bucket.addressing }}
-  {{- end }}
-  {{- if $backup.bucket.credentialsSecret }}
-  SPIKE_NEXUS_BACKUP_CREDENTIALS: /run/spike/bucket/credentials
-  {{- end }}
-  {{- if $backup.bucket.caConfigMap }}
-  SPIKE_NEXUS_BACKUP_CA: /run/spike/bucket-ca/ca.crt
-  {{- end }}
 volumes:
   - {name: data, mountPath: /data{{ if not .Values.nexus.persistence.enabled }}, emptyDir: {}{{ end }}}
   - mountPath: /run/spike/kubernetes
     readOnly: true
     {{- include "spike.apiVolume" . | nindent 4 }}
   {{- include "spike.endpointVolumes" . | nindent 2 }}
-  {{- with $backup.existingClaim }}
-  - {name: backups, mountPath: /backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
-  {{- end }}
+  {{- include "spike.targetVolumes" . | nindent 2 }}
   {{- with $archive.existingClaim }}
   - {name: audit-archive, mountPath: /audit-archive, persistentVolumeClaim: {claimName: {{ quote . }}}}
-  {{- end }}
-  {{- with $backup.bucket.credentialsSecret }}
-  - {name: bucket, mountPath: /run/spike/bucket, readOnly: true, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
-  {{- end }}
-  {{- with $backup.bucket.caConfigMap }}
-  - {name: bucket-ca, mountPath: /run/spike/bucket-ca, readOnly: true, configMap: {name: {{ quote . }}}}
   {{- end }}
 {{- end }}
 

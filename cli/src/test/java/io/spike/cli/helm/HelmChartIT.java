@@ -140,6 +140,62 @@ class HelmChartIT {
   }
 
   @Test
+  void continuousBackupNeedsItsValueAndTarget() throws Exception {
+    String variable = "SPIKE_BACKUP_CONTINUOUS";
+    String claim = "--set backup.existingClaim=backups";
+    for (String options : List.of(ENTERPRISE, KAAS + claim, SAAS + claim)) {
+      assertThat(environment(render(options), "nexus")).containsEntry(variable, "true");
+    }
+    String earlierValues = claim + ",backup.continuous=null,recovery.fromTarget=null";
+    for (String options : List.of(KAAS, OPTIONS, earlierValues)) {
+      assertThat(environment(render(options), "nexus")).doesNotContainKey(variable);
+    }
+  }
+
+  @Test
+  void onlyTargetRestorePodDependsOnBackupTarget() throws Exception {
+    for (String options : List.of(OPTIONS, ENTERPRISE)) {
+      List<Manifest> manifests = render(options);
+      Manifest nexus = pod(manifests, "nexus");
+      Manifest restore = targetRestorePod(manifests);
+      assertThat(nexus.all("containers.env"))
+          .filteredOn(variable -> variable.text("name").matches("SPIKE_NEXUS_BACKUP_(?!KEEP|INTERVAL).*")).isNotEmpty()
+          .isSubsetOf(restore.all("containers.env"));
+      assertThat(nexus.texts("containers.volumeMounts.mountPath"))
+          .filteredOn(path -> path.matches(".*/(bucket.*|backups)"))
+          .isNotEmpty().isSubsetOf(restore.texts("containers.volumeMounts.mountPath"));
+      assertThat(restore.all("containers.resources.limits")).isEqualTo(nexus.all("containers.resources.limits"));
+      assertThat(named(manifests, "CronJob", "spike-restore").toString()).doesNotContain("bucket", "backup");
+    }
+  }
+
+  @Test
+  void targetRestorePodGetsAwsRoleEgressAndItsOwnSettings() throws Exception {
+    List<Manifest> manifests = render(OPTIONS
+        + """
+            --set nexus.serviceAccountAnnotations.eks\\.amazonaws\\.com/role-arn=arn:role,networkPolicy.eksPodIdentity={nexus}
+            --set recovery.fromTarget.scratchSize=30Gi,recovery.fromTarget.resources.limits.memory=3Gi
+            --set recovery.extraVolumes[0].name=bucket,recovery.extraVolumes[0].secret.secretName=read-only
+            --set recovery.extraVolumeMounts[0].name=bucket,recovery.extraVolumeMounts[0].mountPath=/run/spike/bucket
+            """);
+    assertThat(named(manifests, "ServiceAccount", "spike-restore").text("metadata.annotations")).contains("arn:role");
+    assertThat(named(manifests, "ServiceAccount", "spike-recover").text("metadata.annotations")).isEmpty();
+    Manifest policy = named(manifests, "NetworkPolicy", "spike-from-target");
+    assertThat(policy.text("spec.egress.ports.port")).isEqualTo("443,80");
+    assertThat(policy.all("spec.podSelector.matchLabels"))
+        .isEqualTo(
+            named(manifests, "CronJob", "spike-from-target").all("spec.jobTemplate.spec.template.metadata.labels"));
+    Manifest pod = targetRestorePod(manifests);
+    assertThat(pod.text("volumes.ephemeral")).contains("30Gi");
+    assertThat(pod.text("containers.resources.limits.memory")).isEqualTo("3Gi");
+    assertThat(pod.texts("volumes.secret.secretName")).contains("read-only").doesNotContain("keys");
+  }
+
+  private static Manifest targetRestorePod(List<Manifest> manifests) {
+    return pod(List.of(named(manifests, "CronJob", "spike-from-target")), "restore");
+  }
+
+  @Test
   void lintFindsNothing() throws Exception {
     assertThat(Helm.offline(directory).run("helm lint --strict --set image.repository=spike " + Helm.CHART).succeeded())
         .contains("0 chart(s) failed");
@@ -500,7 +556,8 @@ class HelmChartIT {
 
   private static void upgradesKeepTheCaAndTheMembership(KubeApiServer server, Helm helm) throws Exception {
     String dedicated = "--set tenancy.mode=dedicated,tenancy.tenant=acme,tenancy.soleTenantNodes=true";
-    assertThat(helm.release("install", "live", dedicated).succeeded()).contains("for evaluation only",
+    assertThat(helm.release("install", "live", dedicated + ",backup.continuous=true").succeeded()).contains(
+        "for evaluation only", "no effect without a target",
         "save-shards", "label namespace live spike.ist/system=true");
     // What the CA's Job would create, and a pod of an earlier chart.
     server.create("/api/v1/namespaces/live/secrets", """
