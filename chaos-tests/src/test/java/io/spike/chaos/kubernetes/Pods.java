@@ -26,7 +26,7 @@ final class Pods implements AutoCloseable {
   static final String SERVERS = "app.kubernetes.io/component in (nexus,keeper)";
   static final String DB = "tenants/acme/clusters/prod/namespaces/web/secrets/db";
 
-  private static final String NAMESPACES = "spike spike2 web later spike-dedicated";
+  private static final String NAMESPACES = "spike spike2 web later spike-minio spike-dedicated";
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
   private static final String FUNCTIONS = """
       spike() { kubectl spike -n spike "$@"; }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RunbooksIT {
 
   private static final String RELEASE = "app.kubernetes.io/name=spike";
+  private static final String ON_TERMINAL = "python3 -c 'import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) != 0)' ";
 
   private Pods pods;
   private long start;
@@ -147,8 +149,7 @@ class RunbooksIT {
     apply(3);
     awaitVoters(3);
 
-    pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=0");
-    awaitNoNexusPods();
+    stopNexus();
     pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=3");
     awaitVoters(3);
     writer.stopAndVerify();
@@ -182,6 +183,67 @@ class RunbooksIT {
     assertThat(pods.run("kubectl -n spike exec spike-nexus-2 -- ls /data")).isEqualTo("nexus\n");
     // The plugin has scaled the StatefulSet, which must not make this a conflict.
     pods.run("helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --set nexus.replicas=4");
+  }
+
+  @Test
+  void quorumRunbookUsesTargetUnlessToldToIgnoreIt() throws Exception {
+    MinioPod minio = installWithBucket();
+    SteadyWriter writer = SteadyWriter.start(pods);
+    // The survivor stops first, so only the target has the later writes.
+    pods.run("""
+        kubectl -n spike scale statefulset/spike-nexus --replicas=2
+        kubectl -n spike wait pod/spike-nexus-2 --for=delete --timeout=5m
+        """);
+    writer.awaitProgress();
+    writer.stop();
+    awaitStatus("no later changes");
+    stopNexus();
+    pods.run("kubectl -n spike delete pvc data-spike-nexus-{0,1}");
+    String recover = runbookCommands("Recover from quorum loss").strip();
+
+    minio.setReachable(false);
+    assertThat(pods.run("! " + recover.replace("survivor.", "refused."))).contains("no data was changed",
+        "--survivor-only");
+    minio.setReachable(true);
+    assertThat(pods.run(recover)).contains("using the target", "has recovered");
+    writer.verify("spike", writer.acknowledged());
+
+    stopNexus();
+    minio.setReachable(false);
+    assertThat(pods.run(recover.replace("survivor.", "--survivor-only alone."))).contains("has recovered");
+    writer.verify("spike", writer.acknowledged());
+  }
+
+  @Test
+  void moveToAnotherNamespaceLosesNoAcknowledgedWrite() throws Exception {
+    installWithBucket().prepareNamespace("spike2");
+    SteadyWriter writer = SteadyWriter.start(pods);
+    List<String> steps = Pods.commands("runbooks.md", "Move to another namespace").lines().toList();
+    assertThat(steps).hasSize(4);
+
+    assertThat(pods.run(steps.get(0))).contains("restore --from-target");
+    pods.run("spike audit key > audit.key");
+    assertThat(pods.run(runbookCommands("Restore from the backup target").replace("--from-target",
+        "--dry-run --from " + MinioPod.URL))).contains("REACHES", "A restore would reach");
+    writer.awaitProgress();
+    String position = Pattern.compile("restore --from-target --final (\\S+)")
+        .matcher(pods.run(steps.get(1) + " <<< y")).results().findFirst().orElseThrow().group(1);
+    assertThat(pods.run("! " + steps.get(2).replace("1.4711", "1.1"))).contains("frozen at " + position);
+    Shell.Script restore = pods.shell.start(ON_TERMINAL + steps.get(2).replace("1.4711", position));
+    restore.awaitOutput("Continue?");
+    restore.send("y");
+    assertThat(restore.finish()).contains("downloading the backup", "No write is lost", "ready to use")
+        .doesNotContain(pods.run("cat shards/spike.recovery.1.txt").strip());
+    pods.run(steps.get(3));
+
+    writer.stop();
+    assertThat(writer.failures()).anyMatch(failure -> failure.contains("frozen"));
+    writer.verify("spike2", writer.acknowledged());
+    pods.run("kubectl spike -n spike2 secret put moved value=after");
+    assertThat(pods.run("""
+        kubectl -n spike2 delete secret/bucket
+        kubectl spike -n spike2 unseal shards/spike.recovery.1.txt
+        """)).as("unsealing does not need the target").containsAnyOf("already unsealed", "ready to use");
   }
 
   @Test
@@ -343,6 +405,20 @@ class RunbooksIT {
   private void install(String values) {
     writeValues(values);
     pods.run("helm install spike deploy/helm/spike -n spike --create-namespace -f values.yaml --wait --timeout 10m");
+  }
+
+  private MinioPod installWithBucket() throws Exception {
+    MinioPod minio = MinioPod.start(pods);
+    minio.prepareNamespace("spike");
+    install(MinioPod.VALUES);
+    runbook("Save the recovery shards");
+    awaitStatus("no later changes");
+    return minio;
+  }
+
+  private void stopNexus() {
+    pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=0");
+    awaitNoNexusPods();
   }
 
   private String apply(int replicas) {

@@ -1,0 +1,111 @@
+package io.spike.cli.helm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The plugin's arguments and decisions, with a stub of kubectl. RunbooksIT runs it on real pods. */
+class KubectlPluginIT {
+
+  private static final String RESTORED = "echo The cluster is restored to position 1.9.";
+  private static final String KUBECTL = """
+      #!/usr/bin/env bash
+      cd
+      echo "$*" >> calls
+      case $* in
+        'get statefulsets '*) echo spike ;;
+        'get cronjob/spike-from-target '*) [ -e released ] || echo found ;;
+        *BACKUP_TARGET*) echo /backups ;;
+        'get pods '*) echo true ;;
+        get*) echo 1 ;;
+        *' --help') [ -e released ] || echo --shard ;;
+        *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;
+        *'operator restore') echo SPIKE is now restored ;;
+      esac
+      """;
+
+  @TempDir
+  Path directory;
+
+  @BeforeEach
+  void writeFiles() throws Exception {
+    assertThat(Files.writeString(directory.resolve("kubectl"), KUBECTL).toFile().setExecutable(true)).isTrue();
+    Files.writeString(directory.resolve("shard"), "secret-shard");
+    Files.writeString(directory.resolve("file"), "");
+  }
+
+  /** @param restore a script that stands in for {@code spike operator backup restore} */
+  private Helm.Result run(String arguments, String restore) throws Exception {
+    Files.writeString(directory.resolve("restore"), restore);
+    return Helm.offline(directory).run("env PATH=" + directory + ":/usr/bin:/bin " + Helm.CHART + "/bin/kubectl-spike "
+        + arguments.replace("~", directory.toString()));
+  }
+
+  private String calls() throws Exception {
+    return Files.readString(directory.resolve("calls"));
+  }
+
+  @Test
+  void restorePassesFlagsAsArgumentsAndShardsAsInput() throws Exception {
+    assertThat(
+        run("restore --from-target --to 2026-01-02T03:04:05Z --reapply-revocations --except 1.5 --log-key=a+b= ~/shard",
+            RESTORED).succeeded())
+        .contains("restored to position", "now restored");
+
+    assertThat(calls()).doesNotContain("secret-shard")
+        .contains("--to=2026-01-02T03:04:05Z --reapply-revocations --except=1.5 --log-key=a+b= --from=/backups");
+    assertThat(directory.resolve("input")).hasContent("secret-shard");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      --yes     | echo the target is down; exit 2 | 2
+      --yes     | exit 0                          | 1
+      --to=1.5  | echo Operation canceled.        | 1
+      --dry-run | exit 0                          | 0
+      --dry-run | exit 10                         | 10
+      """)
+  void nothingIsRetriedOrUnsealedWithoutRestore(String flag, String restore, int status) throws Exception {
+    assertThat(run("restore --from-target " + flag + " ~/shard", restore).status()).isEqualTo(status);
+    assertThat(calls()).containsOnlyOnce("backup restore").doesNotContain("operator restore");
+  }
+
+  @Test
+  void restoreIsRetriedUntilNodesAreReady() throws Exception {
+    assertThat(
+        run("restore ~/file ~/shard", "if mkdir first; then echo SPIKE is not ready yet; exit 6; fi; " + RESTORED)
+            .succeeded())
+        .contains("now restored");
+  }
+
+  @Test
+  void releasedVersionGetsNoNewFlags() throws Exception {
+    Files.createFile(directory.resolve("released"));
+
+    run("restore --yes --to 1.5 ~/file ~/shard", RESTORED).succeeded();
+
+    assertThat(calls()).contains("backup restore --to=1.5 /tmp/spike.backup\n");
+    assertThat(run("backups", "").failed()).contains("cannot read a backup target; upgrade it");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      restore --from-target --from /backups | name one target
+      restore --from                        | --from needs a value
+      restore --to= ~/file                  | --to needs a value
+      restore --final 1.5 ~/file            | --final requires --from-target
+      restore --from-target --shard ~/shard | without --shard
+      unseal --rehearsal                    | unknown flag
+      operator backup restore --final 1.5   | kubectl spike restore
+      """)
+  void invalidArgumentsAreRejectedBeforeAnyRequest(String arguments, String message) throws Exception {
+    assertThat(run(arguments, "").failed()).contains(message);
+    assertThat(directory.resolve("calls")).doesNotExist();
+  }
+}
