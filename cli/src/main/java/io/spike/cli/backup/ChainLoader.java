@@ -69,7 +69,9 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
       console.notice("warning: " + TargetHistories.describe(e));
       FileTrees.delete(directory);
       // The store may hold part of a bad batch.
-      return replay.sequence() == 0 || replay.sequence() >= upTo ? Optional.empty() : loadFrom(base, replay.sequence(), directory);
+      return replay.sequence() == 0 || replay.sequence() >= upTo
+          ? Optional.empty()
+          : loadFrom(base, replay.sequence(), directory);
     } catch (InterruptedException | RuntimeException e) {
       store.close();
       throw e;

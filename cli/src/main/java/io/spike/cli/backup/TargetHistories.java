@@ -46,7 +46,9 @@ record TargetHistories(List<TargetHistory> all) {
   }
 
   static String describe(Exception cause) {
-    return cause instanceof FileSystemException ? cause.toString() : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    return cause instanceof FileSystemException
+        ? cause.toString()
+        : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 
   static CommandException failure(Exception cause) {

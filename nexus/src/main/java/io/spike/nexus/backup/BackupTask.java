@@ -192,7 +192,7 @@ public final class BackupTask implements AutoCloseable {
           rowHash = RowHash.ofBackup(file);
         }
       }
-      name = catalog.add(now, spooled.backup().position(), spooled.file(), 
+      name = catalog.add(now, spooled.backup().position(), spooled.file(),
           copy -> spool.verifyByRestore(spooled, copy));
     }
     LOG.info("backup {} verified", name.file());
@@ -229,7 +229,8 @@ public final class BackupTask implements AutoCloseable {
 
   /** Not during a root key rotation, when a backup would hold the new key under the old one. */
   private boolean isRepairDue() {
-    return newestVerified().filter(shipping::isBrokenAfter).isPresent() && store.state().requireCluster().rotation() == null
+    return newestVerified().filter(shipping::isBrokenAfter).isPresent()
+        && store.state().requireCluster().rotation() == null
         && report.verified.allowsExtraBackup(Instant.now(), interval());
   }
 

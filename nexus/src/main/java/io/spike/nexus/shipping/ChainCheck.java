@@ -100,9 +100,12 @@ final class ChainCheck {
     } else if (isNamed) {
       List<String> damaged = readBack(catalog.increments(), listed);
       reached = IncrementName.reach(start, listed.keySet().stream().filter(verifiedTags::containsKey).toList());
-      gap += damaged.isEmpty() ? ", because the target lacks entry " + (reached + 1) : ", because of " + damaged.getFirst();
+      gap += damaged.isEmpty()
+          ? ", because the target lacks entry " + (reached + 1)
+          : ", because of " + damaged.getFirst();
     }
-    if (leadingTerm.getAsLong() == term && !progress.onChecked(uploaded, file, start, reached, gap) && newest.isPresent()) {
+    if (leadingTerm.getAsLong() == term && !progress.onChecked(uploaded, file, start, reached, gap)
+        && newest.isPresent()) {
       LOG.warn("continuous backup is {}", gap);
     }
     base = newest;
@@ -117,16 +120,16 @@ final class ChainCheck {
     List<String> damaged = new ArrayList<>();
     verifiedTags.entrySet().removeIf(each -> !each.getValue().equals(listed.get(each.getKey())));
     try {
-    increments.download(listed.keySet().stream().filter(name -> !verifiedTags.containsKey(name)).toList(),
-        (name, object) -> {
-          try {
-            Increment.read(name.file(), object, log.state().requireCluster());
-            verifiedTags.put(name, Objects.requireNonNull(listed.get(name)));
-          } catch (DamagedException e) {
-            damaged.add(name.file() + ": " + e.getMessage());
-          }
-          return true;
-        });
+      increments.download(listed.keySet().stream().filter(name -> !verifiedTags.containsKey(name)).toList(),
+          (name, object) -> {
+            try {
+              Increment.read(name.file(), object, log.state().requireCluster());
+              verifiedTags.put(name, Objects.requireNonNull(listed.get(name)));
+            } catch (DamagedException e) {
+              damaged.add(name.file() + ": " + e.getMessage());
+            }
+            return true;
+          });
     } catch (IOException e) {
       // After a listing that succeeded each time, it is no outage.
       if (++failedReads < MAX_FAILED_READS) {

@@ -107,7 +107,9 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
           + "; export them with 'spike operator recover'");
     }
     ChainState state = progress.state();
-    return state.problem().or(() -> Optional.of("waiting for a verified full backup after two root key rotations").filter(_ -> spansTwoRotations(state)))
+    return state.problem()
+        .or(() -> Optional.of("waiting for a verified full backup after two root key rotations")
+            .filter(_ -> spansTwoRotations(state)))
         .or(() -> Optional.of("no unsealed leader has checked the target yet")
             .filter(_ -> state.chained() == ChainState.UNKNOWN));
   }
