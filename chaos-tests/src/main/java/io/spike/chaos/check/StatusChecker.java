@@ -28,6 +28,7 @@ public final class StatusChecker implements Checker {
       case POLICY -> status == 404 || status == 401 || status == 403;
       case TOKEN -> status == 404 || status == 403;
       case SUSPENSION -> status == 404 || status == 423;
+      case ERASURE -> status == 404 || status == 410;
     };
   }
 }

@@ -13,14 +13,16 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The MinIO server that holds a fault test's audit archive. It listens on the bridge, inside the sandbox. */
+/** The MinIO server that holds a fault test's audit archive or backups. It listens on the bridge, inside the sandbox. */
 public final class ArchiveServer {
 
   static final String HOST = "archive";
   private static final int PORT = 9000;
-  private static final String BUCKET = "audit";
+  private static final String BUCKET = "spike";
+  public static final String URL = "https://" + HOST + ":" + PORT + "/" + BUCKET;
   private static final String ACCESS_KEY = "testkey1";
   private static final String SECRET_KEY = "testsecret1";
   /** Where the plaintext checker searches it. */
@@ -49,13 +51,20 @@ public final class ArchiveServer {
     process = command.start();
   }
 
-  /** The variables that connect a node to it. */
-  Map<String, String> environmentOf(Server node) throws IOException {
-    Path keys = Files.writeString(node.directory().resolve("archive.keys"), ACCESS_KEY + "\n" + SECRET_KEY + "\n");
-    Path ca = writePem(node.directory().resolve("archive.pem"), authority.x509Bundle().getFirst());
-    return Map.of("SPIKE_NEXUS_AUDIT_ARCHIVE", "https://" + HOST + ":" + PORT + "/" + BUCKET,
-        "SPIKE_NEXUS_BACKUP_CREDENTIALS", keys.toString(), "SPIKE_NEXUS_BACKUP_CA", ca.toString(),
+  /** The variables that connect a process to it, with files in its directory. */
+  Map<String, String> environmentIn(Path directory) throws IOException {
+    Path keys = Files.writeString(directory.resolve("archive.keys"), ACCESS_KEY + "\n" + SECRET_KEY + "\n");
+    Path ca = writePem(directory.resolve("archive.pem"), authority.x509Bundle().getFirst());
+    return Map.of("SPIKE_NEXUS_BACKUP_CREDENTIALS", keys.toString(), "SPIKE_NEXUS_BACKUP_CA", ca.toString(),
         "AWS_EC2_METADATA_DISABLED", "true");
+  }
+
+  /** The names of the full backups in the bucket, oldest first. */
+  public List<String> fullBackups() throws IOException {
+    try (Stream<Path> objects = Files.list(DIRECTORY.resolve("data").resolve(BUCKET))) {
+      return objects.map(object -> object.getFileName().toString()).filter(name -> name.endsWith(".backup")).sorted()
+          .toList();
+    }
   }
 
   /** While it is paused, connections hang instead of being refused. */

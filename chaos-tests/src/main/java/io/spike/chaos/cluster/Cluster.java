@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.joining;
 import io.spike.chaos.history.Recorder;
 import io.spike.identity.dev.DevSocket;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,18 +49,49 @@ public final class Cluster {
 
   /** Starts all servers and initializes the cluster. */
   public void bootstrap() throws IOException, InterruptedException {
-    for (int i = 0; i < KEEPERS; i++) {
-      keepers.add(create("keeper"));
-    }
-    while (nodes.size() < spec.nodes()) {
-      addNode();
-    }
-    if (spec.hasArchive()) {
+    createSite(spec.nodes());
+    if (spec.needsMinio()) {
       archive.start();
     }
     start(servers);
     Files.writeString(logs.resolve("bootstrap.log"),
         runCli("/spike/bootstrap", List.of("bootstrap", "--timeout", "2m")));
+  }
+
+  private void createSite(int nodeCount) throws IOException, InterruptedException {
+    for (int i = 0; i < KEEPERS; i++) {
+      keepers.add(create("keeper"));
+    }
+    while (nodes.size() < nodeCount) {
+      addNode();
+    }
+  }
+
+  /** Kills all nodes and Keepers at once, and deletes their data. */
+  public void destroySite() throws IOException, InterruptedException {
+    Parallel.forEach(servers, Server::kill);
+    Parallel.forEach(nodes, node -> Shell.run("rm", "-rf", node.disk().data()));
+  }
+
+  /** Replaces a destroyed site with one empty node and empty Keepers, under new names. */
+  public void startNewSite() throws IOException, InterruptedException {
+    nodes = List.of();
+    keepers.clear();
+    createSite(1);
+    start(Stream.concat(nodes.stream(), keepers.stream()).toList());
+  }
+
+  /** The lines with this text in the logs of all servers, including former ones. */
+  public List<String> searchLogs(String text) throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Server server : servers) {
+      Path log = logs.resolve(server + ".log");
+      if (Files.exists(log)) {
+        Files.readString(log, StandardCharsets.ISO_8859_1).lines().filter(line -> line.contains(text))
+            .forEach(line -> found.add(server + ": " + line));
+      }
+    }
+    return found;
   }
 
   /** Runs the CLI against this cluster with the SPIFFE ID path {@code identity}, and returns its output. */
@@ -72,6 +105,9 @@ public final class Cluster {
       command.environment().putAll(Settings.commonEnvironment(directory, socket.endpoint()));
       command.environment()
           .putAll(Map.of("SPIKE_ADDR", Settings.urls(nodes), "SPIKE_NEXUS_KEEPER_PEERS", Settings.urls(keepers)));
+      if (spec.needsMinio()) {
+        command.environment().putAll(archive.environmentIn(directory));
+      }
       return Shell.run(command);
     }
   }
@@ -163,8 +199,8 @@ public final class Cluster {
     Map<String, String> settings = keepers.contains(server)
         ? Settings.keeperEnvironment(server)
         : Settings.nexusEnvironment(server, nodes, keepers, spec);
-    if (spec.hasArchive() && !keepers.contains(server)) {
-      settings.putAll(archive.environmentOf(server));
+    if (spec.needsMinio() && !keepers.contains(server)) {
+      settings.putAll(archive.environmentIn(server.directory()));
     }
     server.start(backend, new Backend.Launch(server.name(), server.address(), server.launcher(), server.role(),
         settings, server.directory(), logs.resolve(server + ".log")));

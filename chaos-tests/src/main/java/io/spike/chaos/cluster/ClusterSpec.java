@@ -2,6 +2,7 @@ package io.spike.chaos.cluster;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The cluster settings that differ between fault test scenarios.
@@ -10,9 +11,14 @@ import java.time.Duration;
  * @param nodes the number of Nexus nodes
  * @param fakeClocks whether the nodes run with libfaketime
  * @param hasArchive whether the nodes have an audit archive
+ * @param backupInterval between full backups; if present, continuous backup is on
  */
 public record ClusterSpec(Path launcher, int nodes, Duration svidLifetime, boolean fakeClocks, Compaction compaction,
-    boolean hasArchive) {
+    boolean hasArchive, Optional<Duration> backupInterval) {
+
+  boolean needsMinio() {
+    return hasArchive || backupInterval.isPresent();
+  }
 
   /** How often nodes take snapshots, purge their Raft log and erase destroyed values. */
   public record Compaction(int snapshotEntries, int keptEntries, int segmentBytes, int erasureSeconds) {

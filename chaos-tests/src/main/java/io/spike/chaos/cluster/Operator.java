@@ -1,10 +1,14 @@
 package io.spike.chaos.cluster;
 
+import io.spike.api.wire.RecoveryText;
 import io.spike.chaos.history.Outcome;
 import io.spike.chaos.http.Call;
 import io.spike.chaos.http.Client;
 import io.spike.chaos.http.Response;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Administers the cluster through its API, retrying on every node as an operator's CLI would. Thread-safe. */
 public final class Operator {
@@ -110,6 +115,14 @@ public final class Operator {
   public void exportShards() throws IOException, InterruptedException {
     JsonNode exported = sendOrThrow("/spike/pilot/role/recover", Call.post("/v1/operator/recover", Map.of())).json();
     shards = Map.of("1", exported.path("shards").path("1"), "3", exported.path("shards").path("3"));
+  }
+
+  /** Writes the exported shards as the CLI reads them. */
+  public Path writeShards(Path file) throws IOException {
+    return Files.write(file, shards.entrySet().stream()
+        .map(shard -> RecoveryText.print(Integer.parseInt(shard.getKey()),
+            JsonMapper.shared().treeToValue(shard.getValue(), byte[].class)))
+        .map(text -> new String(text, StandardCharsets.US_ASCII)).toList());
   }
 
   /** Unseals the cluster with the exported shards. */

@@ -55,6 +55,12 @@ public final class Settings {
     settings.put("SPIKE_NEXUS_ERASURE_INTERVAL", compaction.erasureSeconds() + "s");
     settings.put("SPIKE_NEXUS_SCRUB_INTERVAL", "20s");
     if (spec.hasArchive()) {
+      settings.put("SPIKE_NEXUS_AUDIT_ARCHIVE", ArchiveServer.URL);
+    }
+    spec.backupInterval().ifPresent(interval -> settings.putAll(Map.of("SPIKE_BACKUP_CONTINUOUS", "true",
+        "SPIKE_NEXUS_BACKUP_TARGET", ArchiveServer.URL, "SPIKE_NEXUS_BACKUP_INTERVAL", interval.toSeconds() + "s",
+        "SPIKE_NEXUS_BACKUP_KEEP", "2")));
+    if (spec.needsMinio()) {
       settings.put("SPIKE_NEXUS_PRUNING_DELAY", "2s");
     }
     if (spec.fakeClocks()) {

@@ -56,6 +56,9 @@ public enum Fault {
   ARCHIVE_HANGS(AuditStorageFaults::pauseArchive),
   ARCHIVE_DOWN(AuditStorageFaults::killArchive),
   KILL_DURING_EXPIRY(AuditStorageFaults::killDuringExpiry),
+
+  TARGET_DOWN(TargetOutage.STOPPED::inject),
+  TARGET_HANGS(TargetOutage.HANGING::inject),
   UPGRADE_NODE(Upgrades::upgradeNode),
   ROLL_BACK_NODE(Upgrades::rollBackNode),
   UPGRADE_KEEPERS(Upgrades::upgradeKeepers);

@@ -86,4 +86,23 @@ public sealed interface Event {
   /** A record of the cluster's audit log; {@code outcome} is empty for success. */
   record Audited(String actor, String operation, String key, long version, String outcome, String request,
       long count) implements Event {}
+
+  /** A node's status called a higher log position safe than any before. */
+  record Safe(long time, String node, long position) implements Event {}
+
+  /** The backup target stored nothing during this interval. */
+  record TargetOutage(long start, long end) implements Event {}
+
+  /** All servers were destroyed. The target had caught up with all earlier faults, and worked until {@code healthyUntil}. */
+  record SiteLost(long time, long healthyUntil) implements Event {}
+
+  /** A new cluster was restored from the target, up to this log position. */
+  record Restored(long time, long position) implements Event {}
+
+  /**
+   * A ciphertext that a client received after it had rotated the key.
+   *
+   * @param problem why the restored cluster does not decrypt it; empty if it does
+   */
+  record Ciphertext(long received, String engine, String problem) implements Event {}
 }

@@ -122,6 +122,9 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         || seenOptions.contains("--upgrade-from"))) {
       throw new IllegalArgumentException("--release needs --backend netns, and a --scenario other than upgrade");
     }
+    if (testRelease && scenarios.contains(Scenario.SITE_LOST)) {
+      throw new IllegalArgumentException("--release cannot run site-lost, because no release has continuous backup");
+    }
     if (scenarios.isEmpty() && defects.isEmpty()) {
       scenarios.addAll(List.of(Scenario.values()));
       scenarios.remove(Scenario.SMOKE);

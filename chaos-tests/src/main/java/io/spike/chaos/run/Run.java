@@ -6,7 +6,6 @@ import io.spike.chaos.check.AuditChecker;
 import io.spike.chaos.check.CanaryChecker;
 import io.spike.chaos.check.Checker;
 import io.spike.chaos.check.ConvergenceChecker;
-import io.spike.chaos.check.SurvivingDataChecker;
 import io.spike.chaos.check.CoverageChecker;
 import io.spike.chaos.check.DurabilityChecker;
 import io.spike.chaos.check.ExactlyOnceChecker;
@@ -15,8 +14,10 @@ import io.spike.chaos.check.ListChecker;
 import io.spike.chaos.check.PorcupineChecker;
 import io.spike.chaos.check.ProgressChecker;
 import io.spike.chaos.check.ReleaseDefects;
+import io.spike.chaos.check.RestoredHistory;
 import io.spike.chaos.check.RevocationChecker;
 import io.spike.chaos.check.StatusChecker;
+import io.spike.chaos.check.SurvivingDataChecker;
 import io.spike.chaos.check.WatchChecker;
 import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Backend;
@@ -33,9 +34,11 @@ import io.spike.chaos.report.LatencyPlot;
 import io.spike.chaos.report.Totals;
 import io.spike.chaos.report.Verdict;
 import io.spike.chaos.workload.Load;
+import io.spike.chaos.workload.SiteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +60,7 @@ final class Run {
   private final Path directory;
   private final ReleaseDefects knownDefects;
   private final String canary = "canary-" + UUID.randomUUID();
+  private final List<String> notes = new ArrayList<>();
 
   Run(Artifacts artifacts, Scenario scenario, long seed, Options options, Path directory) {
     this.artifacts = artifacts;
@@ -80,7 +84,7 @@ final class Run {
         History history = recorder.history();
         Files.writeString(directory.resolve("latency.svg"),
             LatencyPlot.draw(history, "Latency in the " + scenario + " scenario, seed " + seed));
-        Verdict verdict = new Verdict(Totals.of(history), check(history, errors));
+        Verdict verdict = new Verdict(Totals.of(history), notes, check(cluster, history, errors));
         if (!verdict.failedCheckers().isEmpty()) {
           Shell.run("tar", "-C", Cluster.DIRECTORY, "-czf", directory.resolve("data.tar.gz"), "--exclude=*.img",
               "--exclude=*.sock", "--exclude=ballast.*", "--no-wildcards-match-slash", "--exclude=./*/tmp", ".");
@@ -96,11 +100,30 @@ final class Run {
   private List<String> runLoadAndFaults(Cluster cluster, Recorder recorder) throws InterruptedException {
     Operator operator = new Operator(cluster);
     Monitor monitor = new Monitor(cluster, recorder);
-    Nemesis nemesis = new Nemesis(new Environment(cluster, monitor, operator, recorder, artifacts.launcher()));
-    try (Load load = new Load(cluster, operator, recorder, canary, rate)) {
+    Environment environment = new Environment(cluster, monitor, operator, recorder, artifacts.launcher());
+    Nemesis nemesis = new Nemesis(environment);
+    try {
       cluster.bootstrap();
       nemesis.awaitRecovery();
       operator.exportShards();
+      if (scenario == Scenario.SITE_LOST) {
+        try (SiteLoad load = new SiteLoad(cluster, operator, recorder, canary, rate)) {
+          notes.add(new SiteLoss(environment, load, seed).run(schedule, directory.resolve("logs/restore.log")));
+        }
+      } else {
+        runWorkloads(cluster, operator, recorder, nemesis);
+      }
+      return List.of();
+    } catch (IOException | RuntimeException e) {
+      return List.of(e instanceof IOException ? String.valueOf(e.getMessage()) : e + " at " + e.getStackTrace()[0]);
+    } finally {
+      monitor.stop();
+    }
+  }
+
+  private void runWorkloads(Cluster cluster, Operator operator, Recorder recorder, Nemesis nemesis)
+      throws IOException, InterruptedException {
+    try (Load load = new Load(cluster, operator, recorder, canary, rate)) {
       Random random = new Random(seed);
       load.start(random);
       boolean snapshots = scenario.hasSnapshots(seed);
@@ -121,27 +144,32 @@ final class Run {
       load.stop();
       nemesis.awaitRecovery();
       load.recordFinalState();
-      return List.of();
-    } catch (IOException | RuntimeException e) {
-      return List.of(e instanceof IOException ? String.valueOf(e.getMessage()) : e + " at " + e.getStackTrace()[0]);
-    } finally {
-      monitor.stop();
     }
   }
 
-  private SequencedMap<String, List<String>> check(History history, List<String> errors)
+  private SequencedMap<String, List<String>> check(Cluster cluster, History history, List<String> errors)
       throws IOException, InterruptedException {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
-    checkers.put("copies", new SurvivingDataChecker());
     checkers.put("progress", new ProgressChecker());
     checkers.put("status-codes", knownDefects.withoutWrongStatuses(new StatusChecker()));
-    checkers.put("revocation", RevocationChecker.REVOKED);
-    checkers.put("destruction", RevocationChecker.DESTROYED);
-    checkers.put("lists", new ListChecker());
     checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
+    if (scenario == Scenario.SITE_LOST) {
+      checkers.put("test-restores", _ -> cluster.searchLogs(SiteLoss.CHAIN_FAILED));
+    } else {
+      checkers.put("copies", new SurvivingDataChecker());
+      checkers.put("revocation", RevocationChecker.REVOKED);
+      checkers.put("destruction", RevocationChecker.DESTROYED);
+      checkers.put("lists", new ListChecker());
+    }
     // The others need the final state.
-    if (errors.isEmpty()) {
+    if (errors.isEmpty() && scenario == Scenario.SITE_LOST) {
+      RestoredHistory restored = RestoredHistory.of(history);
+      checkers.put("prefix", _ -> restored.checkPrefix());
+      checkers.put("safe-position", _ -> restored.checkSafePositions());
+      checkers.put("ciphertexts", _ -> restored.checkCiphertexts());
+      checkers.put("coverage", _ -> restored.checkCoverage());
+    } else if (errors.isEmpty()) {
       checkers.put("linearizability", knownDefects.withUnorderedReads(new LinearizabilityChecker()));
       checkers.put("porcupine", knownDefects.withoutReads(new PorcupineChecker(artifacts.porcupine(), directory)));
       checkers.put("durability", new DurabilityChecker());

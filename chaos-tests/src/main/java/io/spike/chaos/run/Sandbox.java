@@ -43,7 +43,7 @@ final class Sandbox {
     if (options.docker()) {
       missing.add("dockerd");
     }
-    if (options.scenarios().contains(Scenario.AUDIT_STORAGE)) {
+    if (options.scenarios().contains(Scenario.AUDIT_STORAGE) || options.scenarios().contains(Scenario.SITE_LOST)) {
       missing.add("minio");
     }
     List<String> path = Arrays.asList(System.getenv().getOrDefault("PATH", "").split(":"));

@@ -11,10 +11,11 @@ import io.spike.chaos.fault.Schedule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** The faults that a run injects, and the cluster that it needs. All scenarios run all workloads and checkers. */
+/** The faults that a run injects, and the cluster that it needs. All but {@link #SITE_LOST} share their workloads and checkers. */
 enum Scenario {
 
   // @formatter:off
@@ -29,6 +30,8 @@ enum Scenario {
   /** Any four consecutive seeds cover three and five nodes, with and without snapshots. */
   LOST_DISKS(LOSE_DISKS),
   RESTORE(RESTORE_BACKUP, KILL_LEADER),
+  /** Ends with the loss of all servers; see {@link SiteLoss}. */
+  SITE_LOST(KILL_LEADER, TARGET_DOWN, TARGET_HANGS, ROOT_KEY_ROTATION, TENANT_KEY_ROTATION),
   KEEPERS(KEEPER_DOWN, KEEPERS_LOST, TOTAL_OUTAGE),
   IDENTITY(LEADER_SVID_EXPIRES, FOLLOWER_SVID_EXPIRES, CA_ROTATION),
   MAINTENANCE(ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL, BACKUP, KILL_LEADER),
@@ -67,6 +70,7 @@ enum Scenario {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     return switch (this) {
       case UPGRADE, AUDIT_STORAGE -> Schedule.ordered(faults, random);
+      case SITE_LOST -> SiteLossPlan.of(seed).schedule(rounds, random);
       case MIXED -> Schedule.shuffled(faults, rounds, random).overlappedWith(DURING_NETWORK_FAULTS, random);
       default -> Schedule.shuffled(faults, rounds, random);
     };
@@ -78,7 +82,8 @@ enum Scenario {
         this == BLACKOUT || !hasSnapshots(seed)
             ? Compaction.RARE
             : this == LOST_DISKS || faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL,
-        this == AUDIT_STORAGE);
+        this == AUDIT_STORAGE,
+        this == SITE_LOST ? Optional.of(SiteLossPlan.of(seed).backupInterval()) : Optional.empty());
   }
 
   /** Without snapshots, a node's store has never been flushed when the first fault strikes. */

@@ -74,7 +74,7 @@ final class Suite {
     totals = totals.plus(verdict.totals());
     if (ok) {
       passedRuns++;
-      System.out.println("ok   " + title + ": " + verdict.totals());
+      System.out.println("ok   " + title + ": " + verdict.summary());
     } else {
       failedRuns++;
       System.out.print("FAIL " + title + "; see " + directory + "\n" + text.indent(5));

@@ -7,9 +7,9 @@ import io.spike.chaos.cluster.Identities;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.history.Action;
 import io.spike.chaos.history.Api;
+import io.spike.chaos.history.AuditModeTenant;
 import io.spike.chaos.history.Event;
 import io.spike.chaos.history.Recorder;
-import io.spike.chaos.history.AuditModeTenant;
 import io.spike.chaos.history.Workload;
 import io.spike.chaos.http.Call;
 import io.spike.chaos.http.Client;
@@ -22,7 +22,7 @@ import java.util.Random;
 /** Starts and stops all client workloads of a fault test, and records the cluster's final state. */
 public final class Load implements AutoCloseable {
 
-  private static final String APPLICATION = "/workload/application";
+  static final String APPLICATION = "/workload/application";
   private static final int WRITERS_PER_NODE = 2;
 
   private final Cluster cluster;
@@ -46,18 +46,7 @@ public final class Load implements AutoCloseable {
 
   /** Starts all workloads except {@linkplain #startDestroying destroys}. */
   public void start(Random random) throws IOException, InterruptedException {
-    for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
-      operator.sendOrThrow(Call.post("/v1/tenants", Map.of("name", modeTenant.tenant())));
-      Call setMode = Call.post("/v1/audit/recording",
-          Map.of("tenant", modeTenant.tenant(), "mode", modeTenant.tenant()));
-      // In a build with stale reads, the next node may not know the tenant yet.
-      Await.until("tenant " + modeTenant.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
-    }
-    Position start = Position.parse(operator.sendOrThrow(Call.post("/v1/acl/policy",
-        Map.of("name", "application", "spiffeidPattern",
-            RevocationWorkload.exactMatchPattern(Identities.spiffeId(APPLICATION)),
-            "pathPattern", "^tenants/.*$", "permissions", List.of("read", "write", "list"))))
-        .position());
+    Position start = createTenants(operator);
     for (String prefix : List.of("", AuditModeTenant.STRICT.pathPrefix())) {
       watchers.add(new Watcher(cluster, recorder, application, prefix, start));
       watchThreads.start(watchers.getLast(), random);
@@ -76,6 +65,22 @@ public final class Load implements AutoCloseable {
         revocations::runSuspensionCycle)) {
       clients.start(activity, random);
     }
+  }
+
+  /** Also gives the application access, and returns the position of that. */
+  static Position createTenants(Operator operator) throws IOException, InterruptedException {
+    for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
+      operator.sendOrThrow(Call.post("/v1/tenants", Map.of("name", modeTenant.tenant())));
+      Call setMode = Call.post("/v1/audit/recording",
+          Map.of("tenant", modeTenant.tenant(), "mode", modeTenant.tenant()));
+      // In a build with stale reads, the next node may not know the tenant yet.
+      Await.until("tenant " + modeTenant.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
+    }
+    return Position.parse(operator.sendOrThrow(Call.post("/v1/acl/policy",
+        Map.of("name", "application", "spiffeidPattern",
+            RevocationWorkload.exactMatchPattern(Identities.spiffeId(APPLICATION)),
+            "pathPattern", "^tenants/.*$", "permissions", List.of("read", "write", "list"))))
+        .position());
   }
 
   /** Separate from {@link #start}, because the first destroy makes nodes erase its value and so take a snapshot. */

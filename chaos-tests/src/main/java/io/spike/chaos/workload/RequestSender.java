@@ -37,6 +37,7 @@ final class RequestSender {
   private final RequestPacer pacer;
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong retryableWriteCount = new AtomicLong();
+  private volatile boolean retrying = true;
 
   RequestSender(Cluster cluster, Recorder recorder, SecretCalls secrets, RequestPacer pacer) {
     this.pacer = pacer;
@@ -55,6 +56,11 @@ final class RequestSender {
 
   RequestPacer pacer() {
     return pacer;
+  }
+
+  /** From now on, a write ends with its current attempt, and no response is treated as lost. */
+  void stopRetrying() {
+    retrying = false;
   }
 
   String newId() {
@@ -96,7 +102,7 @@ final class RequestSender {
       Result result = secrets.toResult(request,
           cluster.traffic().send(() -> client.send(node.apiUri(), call.withRequestId(request.id()))));
       Outcome outcome = result.outcome();
-      if (outcome == Outcome.OK && loseResponse && attempt == 0) {
+      if (outcome == Outcome.OK && loseResponse && attempt == 0 && retrying) {
         mayTakeEffect = true;
         continue;
       }
@@ -107,7 +113,7 @@ final class RequestSender {
       }
       mayTakeEffect |= outcome == Outcome.UNKNOWN;
       // A retry would hide an internal error from the checkers.
-      if (outcome == Outcome.REJECTED || result.status() == INTERNAL_ERROR
+      if (outcome == Outcome.REJECTED || result.status() == INTERNAL_ERROR || !retrying
           || recorder.elapsedNanos() - start > RETRY_TIMEOUT.toNanos()) {
         return record(start, node, request,
             Result.failure(mayTakeEffect ? Outcome.UNKNOWN : outcome, result.status(), result.error()));

@@ -1,5 +1,7 @@
 package io.spike.chaos.workload;
 
+import io.spike.api.Headers;
+import io.spike.api.Position;
 import io.spike.chaos.history.Api;
 import io.spike.chaos.history.Outcome;
 import io.spike.chaos.history.Request;
@@ -78,7 +80,8 @@ final class SecretCalls {
     List<String> names = vault
         ? body.path("keys").valueStream().map(name -> request.key() + name.asString()).toList()
         : body.path("names").valueStream().map(name -> name.path("path").asString()).toList();
-    return new Result(Outcome.OK, response.status(), "", version, data(body), names);
+    return new Result(Outcome.OK, response.status(), "", version, data(body), names,
+        response.header(Headers.POSITION).map(text -> Position.parse(text).sequence()).orElse(0L));
   }
 
   /** The fields of a read, without the canary unless it has been altered. */

@@ -27,12 +27,12 @@ final class Histories {
 
   static Operation put(long time, String id, Outcome outcome, long version) {
     return operation(time, new Request(Workload.REGISTER, Action.PUT, Api.NATIVE, KEY, id, 0, data(id)),
-        new Result(outcome, status(outcome), "", version, Map.of(), List.of()));
+        new Result(outcome, status(outcome), "", version, Map.of(), List.of(), 0));
   }
 
   static Operation read(long time, String key, String writer) {
     return operation(time, new Request(Workload.REGISTER, Action.READ, Api.NATIVE, key, "read" + time, 0, Map.of()),
-        new Result(Outcome.OK, 200, "", 0, data(writer), List.of()));
+        new Result(Outcome.OK, 200, "", 0, data(writer), List.of(), 0));
   }
 
   static Operation operation(long time, Workload workload, Action action, String key, int status) {
@@ -43,7 +43,7 @@ final class Histories {
 
   static Operation list(long time, Api api, String... names) {
     return operation(time, new Request(Workload.DESTROY, Action.LIST, api, "folder/", "r" + time, 0, Map.of()),
-        new Result(Outcome.OK, 200, "", 0, Map.of(), List.of(names)));
+        new Result(Outcome.OK, 200, "", 0, Map.of(), List.of(names), 0));
   }
 
   static StoredVersion stored(long version, String writer) {

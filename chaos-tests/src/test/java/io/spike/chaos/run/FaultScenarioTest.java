@@ -24,6 +24,11 @@ class FaultScenarioTest {
   }
 
   @Test
+  void siteLossScenarioCoversEachTargetStateWithAndWithoutLaterBackups() {
+    assertThat(LongStream.range(5, 13).mapToObj(SiteLossPlan::of).distinct()).hasSize(6);
+  }
+
+  @Test
   void diskLossScenarioCoversBothClusterSizesWithAndWithoutSnapshots() {
     assertThat(LongStream.range(5, 9).mapToObj(seed -> Scenario.LOST_DISKS.clusterSpec(Path.of("spike"), seed).nodes()
         + " " + Scenario.LOST_DISKS.hasSnapshots(seed)))
