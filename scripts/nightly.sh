@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -127,6 +127,7 @@ step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soa
 step audit-storage scripts/chaos.sh --scenario audit-storage --runs 3 --output "$work/soak"
 step small-disks tests chaos-tests SmallDiskIT
 step lost-disks scripts/chaos.sh --scenario lost-disks --runs 20 --rate 20 --output "$work/soak"
+step site-lost scripts/chaos.sh --scenario site-lost --runs 20 --rate 20 --output "$work/soak"
 step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
@@ -135,6 +136,7 @@ step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
 step bench-commands tests bench AuditCommandIT,MicroCommandIT,ReplayCommandIT
 step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
+step backup ./spike bench backup
 step growth ./spike bench growth --plot "$work/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
 step cold-start scripts/cold-start.sh --own 41
@@ -171,12 +173,14 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section '`scripts/chaos.sh --hours 1`' "$work/soak.txt"
   section '`scripts/chaos.sh --hours 1 --backend docker`' "$work/soak-docker.txt"
   section '`scripts/chaos.sh --scenario lost-disks --runs 20`' "$work/lost-disks.txt"
+  section '`scripts/chaos.sh --scenario site-lost --runs 20`' "$work/site-lost.txt"
   section '`scripts/chaos.sh --scenario audit-storage --runs 3`' "$work/audit-storage.txt"
   section '`examples/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"
   section '`./spike bench write --own --rounds 3`' "$work/write.txt"
   section '`./spike bench read --own`' "$work/read.txt"
+  section '`./spike bench backup`' "$work/backup.txt"
   section '`./spike bench growth`' "$work/growth.txt"
   section '`./spike bench vault --rounds 1`' "$work/vault-comparison.txt"
   section '`scripts/cold-start.sh --own 41`' "$work/cold-start.txt"
