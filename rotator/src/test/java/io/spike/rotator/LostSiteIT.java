@@ -22,13 +22,17 @@ class LostSiteIT {
   private static final String ADMIN = "tenants/shop/admin";
 
   @Test
-  void administratorsPendingPasswordSurvives(@TempDir Path databaseHome, @TempDir Path home, @TempDir Path newHome) throws Exception {
+  void administratorsPendingPasswordSurvives(@TempDir Path databaseHome, @TempDir Path home, @TempDir Path newHome)
+      throws Exception {
     Path target = Files.createDirectory(home.resolve("target"));
     Path remains = home.resolve("remains");
     Path shards = home.resolve("shards");
-    try (HeldPorts ports = new HeldPorts(); TestDatabase database = TestDatabase.postgreSql(databaseHome, ports.next())) {
-      String definition = "{kind: postgresql, url: '%s', admin: %s, secrets: {%s: [admin]}}".formatted(database.url, ADMIN, ADMIN);
-      try (RotatorFixture lost = new RotatorFixture(home, "--set", "SPIKE_NEXUS_BACKUP_TARGET=" + target, "--set", "SPIKE_BACKUP_CONTINUOUS=true")) {
+    try (HeldPorts ports = new HeldPorts();
+        TestDatabase database = TestDatabase.postgreSql(databaseHome, ports.next())) {
+      String definition = "{kind: postgresql, url: '%s', admin: %s, secrets: {%s: [admin]}}".formatted(database.url,
+          ADMIN, ADMIN);
+      try (RotatorFixture lost = new RotatorFixture(home, "--set", "SPIKE_NEXUS_BACKUP_TARGET=" + target, "--set",
+          "SPIKE_BACKUP_CONTINUOUS=true")) {
         lost.cluster.spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
         lost.defineTarget("db", definition);
         lost.put(ADMIN, Map.of("username", "admin", "password", TestDatabase.ADMIN_PASSWORD));
@@ -38,14 +42,16 @@ class LostSiteIT {
         Awaitility.await().atMost(Duration.ofMinutes(2))
             .until(() -> Objects.requireNonNull(lost.admin.cluster().continuousBackup()).unsafeAgeMillis() == 0);
 
-        assertThatThrownBy(() -> lost.crashingAfter(Rotator.Step.APPLIED).rotate(lost.admin.rotations().rotate(ADMIN, false)))
+        assertThatThrownBy(
+            () -> lost.crashingAfter(Rotator.Step.APPLIED).rotate(lost.admin.rotations().rotate(ADMIN, false)))
             .isInstanceOf(RotatorFixture.Crash.class);
         Files.move(target, remains);
         assertThat(database.accepts(lost.read(ADMIN))).isFalse();
       }
 
       try (RotatorFixture restored = new RotatorFixture(newHome, "--empty")) {
-        restored.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", "--from", remains.toString(), "--temp-dir", newHome.toString()).orFail();
+        restored.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", "--from", remains.toString(),
+            "--temp-dir", newHome.toString()).orFail();
         restored.submitShard(shards).orFail();
         restored.defineTarget("db", definition);
         restored.cli("secret", "rotation", "resume").orFail();

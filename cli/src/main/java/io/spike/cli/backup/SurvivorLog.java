@@ -38,7 +38,8 @@ record SurvivorLog(LogStore log, Console console) implements AutoCloseable {
     }
     if (!Arrays.equals(log.state().requireCluster().logPublicKey(), target.state().requireCluster().logPublicKey()))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "nothing was restored: the target's backups are not signed by the file's log key; restore the file without " + TargetFlags.FROM + ".");
+          "nothing was restored: the target's backups are not signed by the file's log key; restore the file without "
+              + TargetFlags.FROM + ".");
     long end = target.state().sequence();
     boolean isAhead = log.state().sequence() > end;
     // Only entries that were committed long ago are packed, and their tree roots may be gone.

@@ -1,6 +1,5 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Position;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
@@ -40,13 +39,14 @@ final class TargetRestore {
   }
 
   /** @param survivor a backup of the same history, which is used instead if it is ahead */
-  int run(SpikeClient client, Optional<Path> survivor, @Nullable Position to) throws CommandException {
+  int run(SpikeClient client, Optional<Path> survivor, @Nullable RestorePoint to) throws CommandException {
     TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), console);
     Path file = job.tempPath("latest");
     Backup backup;
+    Optional<TargetHistory> history;
     Optional<MoveRestore> move;
     try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
-      Optional<TargetHistory> history = other == null
+      history = other == null
           ? Optional
               .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
@@ -62,11 +62,12 @@ final class TargetRestore {
     console.notice("the log is intact up to " + backup.position() + " (" + BackupInspector.time(backup)
         + "), with the key " + backup.key());
     // A target can only vouch for itself.
-    if (survivor.isEmpty() && !parsed.has(TargetFlags.LOG_KEY) && !parsed.has(BackupRestore.DRY_RUN) && !Confirmation.warnAndConfirm(parsed, console,
-        "check that this key is your copy of 'spike audit key', or pass that with " + TargetFlags.LOG_KEY))
+    if (survivor.isEmpty() && !parsed.has(TargetFlags.LOG_KEY) && !parsed.has(BackupRestore.DRY_RUN)
+        && !Confirmation.warnAndConfirm(parsed, console,
+            "check that this key is your copy of 'spike audit key', or pass that with " + TargetFlags.LOG_KEY))
       return ExitCode.OK;
     if (to != null)
-      return EarlierRestore.run(client, file, backup, to, job);
+      return new EarlierRestore(client, backup, to, job).run(file, history);
     if (!parsed.has(BackupRestore.DRY_RUN))
       return move.isPresent() ? move.get().upload(client, file) : BackupUpload.run(client, file.toString(), job);
     console.out()

@@ -82,7 +82,8 @@ public final class BackupDeletion {
     }
     Instant dayAgo = Instant.now().minus(Duration.ofDays(1));
     if (!request.force() && new Increments(catalog.target(), catalog.cluster(), other.id())
-        .listAfter(other.files().getFirst().position().sequence()).keySet().stream().anyMatch(name -> name.time().isAfter(dayAgo))) {
+        .listAfter(other.files().getFirst().position().sequence()).keySet().stream()
+        .anyMatch(name -> name.time().isAfter(dayAgo))) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "that history has shipped entries within the last day; if you are sure that its cluster has stopped, add --force");
     }

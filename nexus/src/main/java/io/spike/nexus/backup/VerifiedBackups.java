@@ -36,7 +36,8 @@ record VerifiedBackups(List<BackupName> entries) {
   /** Backs off from the third backup within an interval, because each one displaces the oldest. */
   boolean allowsExtraBackup(Instant now, Duration interval) {
     long recent = entries.stream().filter(backup -> backup.time().isAfter(now.minus(interval))).count();
-    return recent < 3 || !now.isBefore(entries.getFirst().time().plus(interval.dividedBy(8L << (2 * Math.max(0, 6 - recent)))));
+    return recent < 3
+        || !now.isBefore(entries.getFirst().time().plus(interval.dividedBy(8L << (2 * Math.max(0, 6 - recent)))));
   }
 
   /** The summary that {@code spike status} shows. */

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param brokenBackup the newest verified backup, if its chain does not reach {@code uploaded}
  * @param gap why {@code chained} cannot advance
  */
-record ChainState(long uploaded, long chained, long base, String uploadError, String checkError, String brokenBackup, String gap) {
+record ChainState(long uploaded, long chained, long base, String uploadError, String checkError, String brokenBackup,
+    String gap) {
 
   static final long UNKNOWN = -1;
   static final ChainState INITIAL = new ChainState(UNKNOWN, UNKNOWN, 0, "", "", "", "");
@@ -56,6 +57,7 @@ record ChainState(long uploaded, long chained, long base, String uploadError, St
 
   static ChainState decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-    return new ChainState(in.readLong(), in.readLong(), in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
+    return new ChainState(in.readLong(), in.readLong(), in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
+        in.readUTF());
   }
 }
