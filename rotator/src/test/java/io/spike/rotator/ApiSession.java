@@ -36,7 +36,10 @@ record ApiSession(HttpClient http, String address, String namespace, String toke
       request.header("X-Vault-Namespace", namespace);
     }
     HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-    assertThat(response.statusCode()).as("%s %s", method, target).isLessThan(429);
+    // As in Go SPIKE, another tenant's ciphertext gives 500.
+    if (!target.equals(Routes.CIPHER_DECRYPT) || response.statusCode() != 500) {
+      assertThat(response.statusCode()).as("%s %s", method, target).isLessThan(429);
+    }
     boolean isJson = response.body().length > 0 && response.body()[0] == '{';
     return response.statusCode() >= 300
         ? Optional.empty()

@@ -118,7 +118,7 @@ final class Team {
   /** Makes a user's password useless, as the owner of its account would. */
   void revoke(String user) throws SQLException {
     for (String secret : MANAGED) {
-      if (user.equals(userOf(secret))) {
+      if (user.equals(userOf(secret)) && livePaths().contains(path(secret))) {
         spike.cli("secret", "rotate", path(secret), "--revoke").orFail();
         return;
       }
