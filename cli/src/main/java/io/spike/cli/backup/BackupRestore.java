@@ -8,7 +8,6 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.nexus.call.Call;
 import io.spike.store.backup.Backup;
 import java.nio.file.Path;
 import java.util.Optional;
