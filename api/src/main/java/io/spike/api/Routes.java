@@ -161,6 +161,8 @@ public final class Routes {
   public static final String OPERATOR_ROTATE = "/v1/operator/rotate";
   /** {@code POST}, extension: adds a decryption key to a tenant's cipher. For superuser pilots. */
   public static final String CIPHER_KEY_IMPORT = "/v1/keys/cipher/import";
+  /** The settings of transit keys. */
+  public static final String TRANSIT_KEYS = "/v1/keys/transit";
   /**
    * {@code POST}, extension: create ({@link #ACTION_NONE}), get, list, update, suspend, resume, seal, unseal, erase.
    * For superuser pilots.

@@ -1,6 +1,8 @@
 package io.spike.api;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * message that names the field and the limit without quoting the value.
  */
 public final class Validation {
+  private static final Pattern TRANSIT_KEY_NAME = Pattern.compile("\\w(?:[\\w.-]{0,126}\\w)?");
 
   private Validation() {}
 
@@ -128,5 +131,16 @@ public final class Validation {
   private static @Nullable String checkLength(String field, String value, int maxBytes) {
     int bytes = value.length() * 3 <= maxBytes ? 0 : value.getBytes(StandardCharsets.UTF_8).length;
     return bytes > maxBytes ? field + " must be at most " + maxBytes + " bytes long, not " + bytes : null;
+  }
+
+  /** Why the name of a transit key is invalid; null if it is valid. */
+  public static @Nullable String transitKeyName(String name) {
+    return TRANSIT_KEY_NAME.matcher(name).matches() ? null
+        : "a key name must have 1 to 128 letters, digits, '_', '-' and '.', and cannot begin or end with '-' or '.'";
+  }
+
+  /** Why the time between a transit key's automatic rotations is invalid, in Vault's words; null if it is valid. */
+  public static @Nullable String transitRotationPeriod(long nanos) {
+    return nanos == 0 || nanos >= Duration.ofHours(1).toNanos() ? null : "auto rotate period must be 0 to disable or at least an hour";
   }
 }

@@ -9,6 +9,7 @@ import io.spike.cli.cipher.CipherCommands;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.command.Verb;
 import io.spike.cli.completion.Completion;
+import io.spike.cli.config.ConfigCommands;
 import io.spike.cli.context.ContextCommands;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -48,6 +49,7 @@ public final class CommandTree {
       .group("tenant", () -> TenantCommands.table())
       .group("tenancy", () -> TenancyCommands.table())
       .group("mount", () -> MountCommands.table())
+      .group("config", () -> ConfigCommands.table())
       .group("operator", () -> OperatorCommands.table())
       .group("context", () -> ContextCommands.table())
       .add("login", () -> new Login())
@@ -142,6 +144,8 @@ public final class CommandTree {
       case "secret-id" -> "Manage the secret IDs with which machines log in by AppRole.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";
+      case "config" -> "Keep tenants, issuers, policies and other settings in files." + "\n\nExamples:"
+          + "\n  spike config export -o spike.yaml" + "\n  spike config plan -f spike.yaml";
       case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:"
           + "\n  spike mount put kv"
           + "\n  spike mount list --tenant acme";

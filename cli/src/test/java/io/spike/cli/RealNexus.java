@@ -10,6 +10,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
+import io.spike.identity.TrustBundle;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
@@ -134,6 +135,11 @@ final class RealNexus implements AutoCloseable {
     Shell shell = new Shell((_, _) -> client(identity));
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
     return shell;
+  }
+
+  Shell shellWithToken(String token) {
+    return new Shell((_, _) -> SpikeClient.open(ClientSettings.of(List.of(address.toString()), TrustBundle.of("spike.ist", FakeNexus.AUTHORITY.x509Bundle()), FakeNexus.NEXUS::equals)
+        .withToken(() -> token).withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT)));
   }
 
   /** Runs commands that must succeed, and returns the result of the last. */

@@ -1,12 +1,17 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.ConfigureTransitKeyRequest;
+import io.spike.api.CreateTransitKeyRequest;
 import io.spike.api.DecryptAnswer;
 import io.spike.api.DecryptRequest;
 import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
+import io.spike.api.ListTransitKeysResponse;
 import io.spike.api.Routes;
+import io.spike.api.TransitKeyRequest;
+import io.spike.api.TransitKeyResponse;
 
 /** Endpoints for encryption as a service. Those under {@code /v1/cipher} are compatible with SPIKE. */
 public final class CipherEndpoints {
@@ -43,6 +48,22 @@ public final class CipherEndpoints {
   public static final Endpoint<ImportCipherKeyRequest, ImportCipherKeyAnswer> IMPORT_CIPHER_KEY = Endpoint
       .write(Routes.CIPHER_KEY_IMPORT, ImportCipherKeyRequest.class, ImportCipherKeyAnswer.class, "cipher key import")
       .withErrorsAs(ImportCipherKeyAnswer.class);
+
+  /** Create a transit key. An existing one stays unchanged. */
+  public static final Endpoint<CreateTransitKeyRequest, TransitKeyResponse> CREATE_TRANSIT_KEY = Endpoint
+      .write(Routes.TRANSIT_KEYS, CreateTransitKeyRequest.class, TransitKeyResponse.class, "transit key change");
+
+  /** Change the settings of a transit key. */
+  public static final Endpoint<ConfigureTransitKeyRequest, TransitKeyResponse> CONFIGURE_TRANSIT_KEY = Endpoint
+      .write(Routes.TRANSIT_KEYS, ConfigureTransitKeyRequest.class, TransitKeyResponse.class, "transit key change").withAction("configure");
+
+  /** Read the settings of a transit key. */
+  public static final Endpoint<TransitKeyRequest, TransitKeyResponse> GET_TRANSIT_KEY = Endpoint
+      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, TransitKeyResponse.class, "transit key get").withAction(Routes.ACTION_GET);
+
+  /** List a tenant's transit keys. */
+  public static final Endpoint<TransitKeyRequest, ListTransitKeysResponse> LIST_TRANSIT_KEYS = Endpoint
+      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, ListTransitKeysResponse.class, "transit key list").withAction(Routes.ACTION_LIST);
 
   private CipherEndpoints() {}
 }

@@ -1,5 +1,6 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.DeleteTenantPolicyRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
@@ -12,6 +13,7 @@ import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
 import io.spike.api.PolicyIdRequest;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateRequest;
@@ -46,6 +48,14 @@ public final class PolicyEndpoints {
   public static final Endpoint<TenantPoliciesRequest, ListPoliciesAnswer> LIST_TENANT_POLICIES = Endpoint
       .read(Routes.POLICIES, TenantPoliciesRequest.class, ListPoliciesAnswer.class, "policy list")
       .withAction("list-tenant");
+
+  /** Create or replace a tenant's own policy, as a superuser. The tenant must be open to operators. */
+  public static final Endpoint<PutTenantPolicyRequest, EmptyAnswer> PUT_TENANT_POLICY = Endpoint
+      .write(Routes.POLICIES, PutTenantPolicyRequest.class, EmptyAnswer.class, "policy put").withAction("put-tenant");
+
+  /** Delete a tenant's own policy, as a superuser. The tenant must be open to operators. */
+  public static final Endpoint<DeleteTenantPolicyRequest, EmptyAnswer> DELETE_TENANT_POLICY = Endpoint
+      .write(Routes.POLICIES, DeleteTenantPolicyRequest.class, EmptyAnswer.class, "policy delete").withAction("delete-tenant");
 
   /** List who wrote or deleted each version of a policy, and when. A page has up to 100 changes, newest first. */
   public static final Endpoint<PolicyHistoryRequest, PolicyHistoryAnswer> POLICY_HISTORY = Endpoint

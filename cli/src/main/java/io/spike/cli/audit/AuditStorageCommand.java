@@ -76,7 +76,7 @@ public final class AuditStorageCommand extends ClusterVerb {
     }
   }
 
-  private static List<String> irreversibleEffects(AuditStorageResponse current, long sizeLimit, boolean archive) {
+  public static List<String> irreversibleEffects(AuditStorageResponse current, long sizeLimit, boolean archive) {
     List<String> effects = new ArrayList<>();
     if (!current.enabled())
       effects

@@ -2,27 +2,23 @@ package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.FileTree;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.io.YamlFile;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +55,6 @@ public final class PolicyFiles {
     return policies;
   }
 
-  /** Lists each file once, even if several links lead to it, as in Kubernetes mounts. */
   private static Collection<Path> files(Path path, String asGiven) throws CommandException {
     if (!Files.exists(path)) {
       throw CommandException.usage("Error reading policy file: [fs_file_open_failed] file " + asGiven
@@ -67,21 +62,11 @@ public final class PolicyFiles {
     }
     if (!Files.isDirectory(path))
       return List.of(path);
-    Map<Path, Path> files = new LinkedHashMap<>();
-    try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : all.filter(PolicyFiles::isPolicyFile).sorted().toList()) {
-        files.putIfAbsent(file.toRealPath(), file);
-      }
-      return files.values();
-    } catch (UncheckedIOException e) {
-      throw unreadableError(path, Objects.requireNonNull(e.getCause()));
+    try {
+      return FileTree.find(path, ".*\\.(yaml|yml|json)");
     } catch (IOException e) {
       throw unreadableError(path, e);
     }
-  }
-
-  private static boolean isPolicyFile(Path file) {
-    return file.toString().matches(".*\\.(yaml|yml|json)") && !Files.isDirectory(file);
   }
 
   private static List<YamlFile.Mapping> mappings(Console console, String source) throws CommandException {

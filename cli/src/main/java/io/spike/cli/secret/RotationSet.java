@@ -33,7 +33,7 @@ public final class RotationSet extends ClusterVerb {
   private static final String WINDOW = "--window";
   private static final String DERIVE = "--derive";
   private static final String REMOVE_DERIVED = "--remove-derived";
-  private static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
+  public static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
       Duration.ofDays(1).toSeconds());
 
   public RotationSet() {

@@ -32,7 +32,8 @@ import java.util.function.Predicate;
 
 /**
  * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
- * its tenant, and it sees only those, filtered by {@link ScopedPolicyFilter}. All other policies belong to the system tenant.
+ * its tenant, and it sees only those, filtered by {@link ScopedPolicyFilter}. Other callers write those of the system tenant,
+ * unless a superuser names a tenant.
  * Thread-safe.
  */
 public final class Policies {
@@ -103,6 +104,29 @@ public final class Policies {
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
 
+  /** Like {@link #put}, for a superuser in a tenant that is open to operators. */
+  public LogPosition putAsOperator(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
+    int number = requireTenantForOperator(call, tenant);
+    PolicyText text = draft.toPolicyText(tenant);
+    awaitRequiredFeatureLevel(call, text);
+    return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()), policyNotFound(),
+        existing -> existing.filter(policy -> policy.covers(text)).isPresent());
+  }
+
+  /** Like {@link #delete}, for a superuser in a tenant that is open to operators. */
+  public LogPosition deleteAsOperator(Call call, String tenant, String name, OptionalLong cas) throws Exception {
+    return write(call, requireTenantForOperator(call, tenant), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)), policyNotFound(), _ -> true);
+  }
+
+  private int requireTenantForOperator(Call call, String tenant) throws Exception {
+    if (!call.principal().has(Role.SUPERUSER)) {
+      throw call.permissions().explainedDenial("only a superuser may name the tenant of a policy that it changes");
+    }
+    int number = tenants.requireNumberAfterCatchUp(call, tenant);
+    requirePoliciesReadable(store, number);
+    return number;
+  }
+
   /** Waits until every node can read such a policy; throws a 503 failure if some node is not upgraded in time. */
   public void awaitRequiredFeatureLevel(Call call, PolicyText text) throws Exception {
     writer.awaitFeatureLevel(text.minFeatureLevel(), call.deadline());
@@ -123,6 +147,9 @@ public final class Policies {
       Predicate<Optional<ActivePolicy>> onlyRevokes) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
+      if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
+        throw Failure.badRequest("the tenant is closed to operators, so only its pilot can change its policies");
+      }
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
       Optional<ActivePolicy> existing = store.policies().activePolicies(tenant).policy(mutation.path());
       if (existing.isPresent() && !ScopedPolicyFilter.isOwnedByCaller(call, existing.get().text())) {

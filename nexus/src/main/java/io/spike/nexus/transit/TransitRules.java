@@ -1,13 +1,12 @@
 package io.spike.nexus.transit;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.transit.TransitKey;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The limits of transit keys, and the rules for their settings. Messages begin with Vault's, which clients may match. */
@@ -19,8 +18,6 @@ public final class TransitRules {
   static final String VERSION_LIMIT = "a key can have at most " + MAX_VERSIONS + " versions: rewrap old ciphertexts, "
       + "raise min_decryption_version and min_encryption_version, and trim the key";
 
-  private static final Pattern NAME = Pattern.compile("\\w(?:[\\w.-]{0,126}\\w)?");
-  private static final long MIN_AUTO_ROTATE_PERIOD = Duration.ofHours(1).toNanos();
 
   private TransitRules() {}
 
@@ -34,9 +31,7 @@ public final class TransitRules {
 
   /** Why a key name is invalid; null if it is valid. */
   public static @Nullable String nameError(String name) {
-    return NAME.matcher(name).matches()
-        ? null
-        : "a key name must have 1 to 128 letters, digits, '_', '-' and '.', and cannot begin or end with '-' or '.'";
+    return Validation.transitKeyName(name);
   }
 
   public static void requireRoom(StoredTransitKeys.KeyList keys) throws Failure {
@@ -47,8 +42,10 @@ public final class TransitRules {
   }
 
   static long requireValidPeriod(long nanos) throws Failure {
-    require(nanos == 0 || nanos >= MIN_AUTO_ROTATE_PERIOD,
-        "auto rotate period must be 0 to disable or at least an hour");
+    String error = Validation.transitRotationPeriod(nanos);
+    if (error != null) {
+      throw Failure.badRequest(error);
+    }
     return nanos;
   }
 

@@ -3,6 +3,7 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
+import io.spike.api.DeleteTenantPolicyRequest;
 import io.spike.api.ListPoliciesAnswer;
 import io.spike.api.ListPoliciesRequest;
 import io.spike.api.PolicyAnswer;
@@ -12,6 +13,7 @@ import io.spike.api.PolicyHistoryRequest;
 import io.spike.api.PolicyIdRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.PolicyEndpoints;
@@ -52,6 +54,12 @@ public final class PolicyRoutes {
         route(PolicyEndpoints.LIST_TENANT_POLICIES, routes::listOfTenant).authorizedOn(ReservedPaths.ACL)
             .auditedAs(request -> "tenants/" + request.tenant() + "/")
             .validatedBy(PolicyRoutes::validationError),
+        rawRoute(PolicyEndpoints.PUT_TENANT_POLICY, routes::putInTenant).authorizedOn(ReservedPaths.ACL)
+            .auditedAs(request -> "tenants/" + request.tenant() + "/")
+            .validatedBy(request -> validationError(request.tenant(), draft(request.policy()).validationError())),
+        rawRoute(PolicyEndpoints.DELETE_TENANT_POLICY, routes::deleteInTenant).authorizedOn(ReservedPaths.ACL)
+            .auditedAs(request -> "tenants/" + request.tenant() + "/")
+            .validatedBy(request -> validationError(request.tenant(), Validation.policyName(request.name()))),
         route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)
             .auditedAs(PolicyHistoryRequest::name)
             .validatedBy(PolicyRoutes::validationError));
@@ -70,8 +78,20 @@ public final class PolicyRoutes {
   }
 
   private static @Nullable String validationError(TenantPoliciesRequest request) {
-    String error = Validation.tenantName(request.tenant());
-    return error == null ? null : "tenant " + error;
+    return validationError(request.tenant(), null);
+  }
+
+  private static @Nullable String validationError(String tenant, @Nullable String policyError) {
+    String error = Validation.tenantName(tenant);
+    return error == null ? policyError : "tenant " + error;
+  }
+
+  private HttpResponse putInTenant(Call call, PutTenantPolicyRequest request) throws Exception {
+    return Responses.emptySuccess(policies.putAsOperator(call, request.tenant(), draft(request.policy()), request.policy().cas()));
+  }
+
+  private HttpResponse deleteInTenant(Call call, DeleteTenantPolicyRequest request) throws Exception {
+    return Responses.emptySuccess(policies.deleteAsOperator(call, request.tenant(), request.name(), request.cas()));
   }
 
   private HttpResponse put(Call call, PutPolicyRequest request) throws Exception {

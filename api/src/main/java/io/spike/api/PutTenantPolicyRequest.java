@@ -1,0 +1,10 @@
+package io.spike.api;
+
+/**
+ * Creates or replaces one of a tenant's own policies.
+ *
+ * @param tenant the tenant's name
+ * @param policy the policy, and the version that it replaces
+ */
+@Json(strict = "the request")
+public record PutTenantPolicyRequest(String tenant, PutPolicyRequest policy) {}

@@ -1,0 +1,57 @@
+package io.spike.cli.config;
+
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.config.file.ConfigWriter;
+import io.spike.cli.config.file.LocalSecrets;
+import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.Configuration;
+import io.spike.cli.config.plan.Exporter;
+import io.spike.cli.config.plan.Selection;
+import io.spike.cli.io.OutputTarget;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.nio.charset.StandardCharsets;
+
+/** The {@code spike config export} command. */
+final class ConfigExport extends ClusterVerb {
+
+  private static final String OUTPUT = "--output";
+  private static final String FORMAT = "--format";
+
+  ConfigExport() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return SelectionFlags.addTo(Command.named("export", "", "Write the cluster's configuration, without any secret.", """
+        Exports everything that you administer, unless you select a part. Fails if any of it cannot be read.
+
+        Example:
+          spike config export --tenant acme -o config/acme.yaml"""))
+        .with(Flag.value("FILE", "write to this file instead of standard output", "-o", OUTPUT))
+        .with(Flag.value("FORMAT", "yaml or json; the default is yaml, or json for a file named *.json", FORMAT));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    Selection selection = SelectionFlags.read(parsed);
+    String file = parsed.value(OUTPUT, "");
+    String format = parsed.value(FORMAT, file.endsWith(".json") ? "json" : "yaml");
+    if (!format.matches("yaml|json"))
+      throw CommandException.usage(FORMAT + " must be yaml or json.");
+    return client -> {
+      Configuration configuration = Exporter.export(Cluster.open(client, new LocalSecrets(console)), selection, console::notice);
+      if (configuration.objects().isEmpty())
+        throw new CommandException(ExitCode.NOT_FOUND, "Nothing was exported: nothing is configured in the selected tenants and kinds.");
+      String text = format.equals("json") ? ConfigWriter.json(configuration) : ConfigWriter.yaml(configuration);
+      OutputTarget.writeAll(file, console, text.getBytes(StandardCharsets.UTF_8));
+      return ExitCode.OK;
+    };
+  }
+}

@@ -1,0 +1,25 @@
+package io.spike.cli.config.kind;
+
+import io.spike.cli.config.model.ObjectKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The kinds of configuration objects. */
+public final class Kinds {
+
+  public static final ObjectKind TENANT = new TenantKind();
+  /** In the order of writing. Issuers are last, because changing one can revoke the caller's token. */
+  public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), new AuditKind(), new MountKind(),
+      new TransitKeyKind(), new PolicyKind(), new RotationKind(), new IssuerKind());
+
+  private Kinds() {}
+
+  public static Optional<ObjectKind> find(String name) {
+    return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
+  }
+
+  public static String names() {
+    return ALL.stream().map(ObjectKind::name).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,98 @@
+package io.spike.cli.config.kind;
+
+import io.spike.api.DerivedKey;
+import io.spike.api.ListRotationsResponse;
+import io.spike.api.RotationRule;
+import io.spike.api.SetRotationRequest;
+import io.spike.api.Validation;
+import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.FieldType;
+import io.spike.cli.config.model.ObjectChange;
+import io.spike.cli.config.model.ObjectKind;
+import io.spike.cli.config.model.ObjectType;
+import io.spike.cli.config.model.Step;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.config.model.Values;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.RotationSet;
+import io.spike.client.SpikeException;
+import java.util.List;
+
+/** A rotation rule, named by the path of its secret within the tenant. */
+final class RotationKind implements ObjectKind {
+
+  @Override
+  public String name() {
+    return "Rotation";
+  }
+
+  @Override
+  public ObjectType type() {
+    RotationRule defaults = RotationSet.DEFAULTS;
+    ObjectType derivedKey = ObjectType.EMPTY.optional(FieldType.TEXT, "path").required(FieldType.TEXT, "key", "template");
+    return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, "target")
+        .withDefault(FieldType.TEXT_LIST, "keys", defaults.keys()).withDefault(FieldType.TEXT, "userKey", defaults.userKey())
+        .withDefault(FieldType.COUNT, "length", defaults.length()).optional(FieldType.COUNT, "everySeconds")
+        .withDefault(FieldType.COUNT, "maxWaitSeconds", defaults.maxWaitSeconds()).optional(FieldType.TEXT, "window")
+        .optional(new FieldType.ListOf(derivedKey, true), "derivedKeys");
+  }
+
+  @Override
+  public Values validate(Values desired) throws CommandException {
+    if (tenantOf(desired).isEmpty() && !DerivedKey.tenantRoot(desired.text("name")).isEmpty())
+      throw CommandException.usage("name is the path within the tenant; write the tenant in the field 'tenant'.");
+    String error = Validation.secretPath(desired.text("name"));
+    if (error == null)
+      error = rule(desired).validationError();
+    if (error != null)
+      throw CommandException.usage(error + ".");
+    return desired;
+  }
+
+  /** A request without a window would keep the stored one. */
+  private static RotationRule rule(Values values) throws CommandException {
+    return values.without("tenant", "name").with("window", values.text("window")).toMessage(RotationRule.class);
+  }
+
+  private static String root(String tenant) {
+    return tenant.isEmpty() ? "" : "tenants/" + tenant + "/";
+  }
+
+  @Override
+  public List<StoredObject> read(Cluster cluster, String tenant) throws CommandException {
+    cluster.requireOpenToCaller(tenant);
+    String root = root(tenant);
+    ListRotationsResponse all = cluster.client().rotations().list(root);
+    if (all.skippedTenants().contains(tenant))
+      throw new CommandException(ExitCode.NOT_READY, "the tenant is sealed or suspended; leave it out with --tenant or --kind.");
+    return all.rotations().stream().filter(rotation -> DerivedKey.tenantRoot(rotation.path()).equals(root))
+        .map(rotation -> StoredObject.prunable(Values.of(RotationRule.class, rotation.rule()).with("tenant", tenant).with("name", rotation.path().substring(root.length())), 0))
+        .toList();
+  }
+
+  @Override
+  public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
+    cluster.requireOpenToCaller(change.tenant());
+    String path = root(change.tenant()) + change.name();
+    RotationRule rule = rule(change.after());
+    List<DerivedKey> removed = rule(change.before()).derivedKeys().stream().filter(old -> rule.derivedKeys().stream().noneMatch(old::hasDestinationOf)).toList();
+    return Step.of(change, () -> cluster.client().rotations().set(new SetRotationRequest(path, rule, false, removed)))
+        .withEffectIf(!cluster.exists(change.tenant()) || !hasValue(cluster, path), Step.Impact.WAITING, "the secret " + path + " does not exist; write it, and apply again");
+  }
+
+  private static boolean hasValue(Cluster cluster, String path) {
+    try {
+      return cluster.client().readMetadata(path).currentVersion() != 0;
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
+        return false;
+      throw e;
+    }
+  }
+
+  @Override
+  public Step prepareRemoval(Cluster cluster, ObjectChange change) {
+    return Step.of(change, () -> cluster.client().rotations().set(new SetRotationRequest(root(change.tenant()) + change.name(), null, false)));
+  }
+}

@@ -1,0 +1,50 @@
+package io.spike.cli.config.plan;
+
+import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.ConfigObject;
+import io.spike.cli.config.model.Configuration;
+import io.spike.cli.config.model.ObjectKind;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads a cluster's configuration. */
+public final class Exporter {
+
+  private Exporter() {}
+
+  /** Throws unless the whole selection can be read. */
+  public static Configuration export(Cluster cluster, Selection selection, Consumer<String> warnings) throws CommandException {
+    Configuration configuration = new Configuration();
+    Problems problems = new Problems();
+    for (String tenant : selection.tenantsIn(cluster)) {
+      if (!problems.attempt(Problems.describe(tenant), () -> requireTenant(cluster, tenant)))
+        continue;
+      for (ObjectKind kind : Kinds.ALL) {
+        if (selection.kinds().contains(kind))
+          problems.attempt(kind.name() + " in " + Problems.describe(tenant), () -> add(kind, kind.read(cluster, tenant), configuration, warnings));
+      }
+    }
+    problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
+    return configuration;
+  }
+
+  private static void requireTenant(Cluster cluster, String tenant) throws CommandException {
+    cluster.requireReadable(tenant);
+    if (!cluster.exists(tenant))
+      throw new CommandException(ExitCode.NOT_FOUND, "it does not exist; see 'spike tenant list'.");
+  }
+
+  private static void add(ObjectKind kind, List<StoredObject> objects, Configuration configuration, Consumer<String> warnings) throws CommandException {
+    for (StoredObject stored : objects) {
+      ConfigObject object = new ConfigObject(kind, kind.normalize(stored.values()), "the cluster");
+      if (!kind.isImplicit(object.values()))
+        configuration.add(object);
+      if (!stored.exportWarning().isEmpty())
+        warnings.accept(object.title() + ": " + stored.exportWarning());
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.spike.cli.config.plan;
+
+import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.ConfigObject;
+import io.spike.cli.config.model.Configuration;
+import io.spike.cli.config.model.ObjectChange;
+import io.spike.cli.config.model.ObjectKind;
+import io.spike.cli.config.model.Step;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.config.model.Values;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a configuration with a cluster. Lists each kind at most once per tenant, and writes nothing. */
+public final class Planner {
+
+  private final Cluster cluster;
+  private final Set<ObjectKind> prunedKinds;
+  private final List<Step> writes = new ArrayList<>();
+  private final List<Step> removals = new ArrayList<>();
+  private final List<String> kept = new ArrayList<>();
+  private final List<String> notices = new ArrayList<>();
+  private final Problems problems = new Problems();
+
+  private Planner(Cluster cluster, Set<ObjectKind> prunedKinds) {
+    this.cluster = cluster;
+    this.prunedKinds = prunedKinds;
+  }
+
+  /** @param prune whether to remove the selected objects that the configuration omits */
+  public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune) throws CommandException {
+    List<ConfigObject> selected = desired.objects().stream().filter(selection::includes).toList();
+    if (selected.isEmpty() && !prune)
+      throw CommandException.usage("no object is in the selected tenants and kinds; select others.");
+    Set<String> closing = selected.stream().filter(object -> object.values().isTrue("closedToOperator")).map(ConfigObject::tenant).collect(Collectors.toSet());
+    Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kinds() : Set.of());
+    int skipped = desired.objects().size() - selected.size();
+    if (skipped > 0)
+      planner.notices.add("objects outside the selection, which were not compared: " + skipped);
+    Map<String, List<ConfigObject>> byTenant = new TreeMap<>(selected.stream().collect(Collectors.groupingBy(ConfigObject::tenant)));
+    if (prune || !selection.tenants().isEmpty())
+      selection.tenantsIn(cluster).forEach(tenant -> byTenant.putIfAbsent(tenant, List.of()));
+    byTenant.forEach((tenant, objects) -> planner.problems.attempt(Problems.describe(tenant), () -> planner.planTenant(tenant, objects)));
+    return planner.finish();
+  }
+
+  /** Writes come before removals, so that renaming an object does not interrupt access. */
+  private Plan finish() {
+    writes.sort(Comparator.comparingInt(step -> Kinds.ALL.indexOf(step.change().object().kind())));
+    return new Plan(Stream.concat(writes.stream(), removals.stream()).toList(), kept, notices, problems);
+  }
+
+  private void planTenant(String tenant, List<ConfigObject> objects) throws CommandException {
+    cluster.requireReadable(tenant);
+    if (!cluster.exists(tenant) && objects.stream().noneMatch(object -> object.kind().equals(Kinds.TENANT)))
+      throw new CommandException(ExitCode.NOT_FOUND, "it does not exist; correct the name"
+          + (objects.isEmpty() ? "" : " in " + objects.getFirst().location()) + ", or define it with 'kind: Tenant'.");
+    for (ObjectKind kind : Kinds.ALL) {
+      List<ConfigObject> ofKind = objects.stream().filter(object -> object.kind().equals(kind)).toList();
+      // A pilot's files have the tenant's objects, but need not define the tenant.
+      boolean isImplied = kind.equals(Kinds.TENANT) && !objects.isEmpty();
+      if (!ofKind.isEmpty() || (prunedKinds.contains(kind) && !isImplied))
+        problems.attempt(kind.name() + " in " + Problems.describe(tenant), () -> planKind(kind, tenant, ofKind));
+    }
+  }
+
+  private void planKind(ObjectKind kind, String tenant, List<ConfigObject> objects) throws CommandException {
+    Map<String, StoredObject> unmatched = new TreeMap<>();
+    if (cluster.exists(tenant))
+      kind.read(cluster, tenant).forEach(stored -> unmatched.put(stored.values().text("name"), stored));
+    for (ConfigObject object : objects) {
+      problems.attempt(object.location() + ": " + object.title(), () -> planWrite(object, unmatched.remove(object.name())));
+    }
+    if (prunedKinds.contains(kind)) {
+      for (StoredObject stored : unmatched.values()) {
+        planRemoval(kind, stored);
+      }
+    }
+  }
+
+  private void planWrite(ConfigObject object, @Nullable StoredObject stored) throws CommandException {
+    ObjectKind kind = object.kind();
+    Values before = stored == null ? Values.NONE : kind.normalize(stored.values());
+    Values after = kind.normalize(kind.complete(object.values(), before));
+    kind.comparisonWarning(object.values()).ifPresent(warning -> notices.add(object.title() + ": " + warning));
+    if (stored == null)
+      writes.add(kind.prepareWrite(cluster, new ObjectChange(ObjectChange.Action.CREATE, object, before, after, 0)));
+    else if (!before.equals(after))
+      writes.add(kind.prepareWrite(cluster, new ObjectChange(ObjectChange.Action.UPDATE, object, before, after, stored.version())));
+  }
+
+  private void planRemoval(ObjectKind kind, StoredObject stored) throws CommandException {
+    ConfigObject object = new ConfigObject(kind, kind.normalize(stored.values()), "the cluster");
+    if (stored.keepReason().isEmpty())
+      removals.add(kind.prepareRemoval(cluster, new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
+    else if (!kind.isImplicit(object.values()))
+      kept.add(object.title() + ": " + stored.keepReason());
+  }
+}

@@ -1,0 +1,24 @@
+package io.spike.cli.config.plan;
+
+import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.ConfigObject;
+import io.spike.cli.config.model.ObjectKind;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The part of a configuration to work on.
+ *
+ * @param tenants their names, with an empty one for the system tenant; none for all that the caller administers
+ */
+public record Selection(Set<String> tenants, Set<ObjectKind> kinds) {
+
+  boolean includes(ConfigObject object) {
+    return kinds.contains(object.kind()) && (tenants.isEmpty() || tenants.contains(object.tenant()));
+  }
+
+  Collection<String> tenantsIn(Cluster cluster) {
+    return tenants.isEmpty() ? cluster.tenantNames() : new TreeSet<>(tenants);
+  }
+}
