@@ -9,4 +9,5 @@ package io.spike.api;
  * @param autoRotateSeconds the time between automatic rotations: at least 3600, or 0 for none
  */
 @Json(strict = "the request")
-public record ConfigureTransitKeyRequest(@OmitEmpty String tenant, String name, boolean deletionAllowed, long autoRotateSeconds) {}
+public record ConfigureTransitKeyRequest(@OmitEmpty String tenant, String name, boolean deletionAllowed,
+    long autoRotateSeconds) {}

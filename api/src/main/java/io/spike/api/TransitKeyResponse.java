@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param autoRotateSeconds the time between automatic rotations; 0 for none
  */
 @Json
-public record TransitKeyResponse(boolean derived, boolean deletionAllowed, long autoRotateSeconds, @Nullable ErrorCode err) {}
+public record TransitKeyResponse(boolean derived, boolean deletionAllowed, long autoRotateSeconds,
+    @Nullable ErrorCode err) {}

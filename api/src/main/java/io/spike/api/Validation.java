@@ -135,12 +135,15 @@ public final class Validation {
 
   /** Why the name of a transit key is invalid; null if it is valid. */
   public static @Nullable String transitKeyName(String name) {
-    return TRANSIT_KEY_NAME.matcher(name).matches() ? null
+    return TRANSIT_KEY_NAME.matcher(name).matches()
+        ? null
         : "a key name must have 1 to 128 letters, digits, '_', '-' and '.', and cannot begin or end with '-' or '.'";
   }
 
   /** Why the time between a transit key's automatic rotations is invalid, in Vault's words; null if it is valid. */
   public static @Nullable String transitRotationPeriod(long nanos) {
-    return nanos == 0 || nanos >= Duration.ofHours(1).toNanos() ? null : "auto rotate period must be 0 to disable or at least an hour";
+    return nanos == 0 || nanos >= Duration.ofHours(1).toNanos()
+        ? null
+        : "auto rotate period must be 0 to disable or at least an hour";
   }
 }

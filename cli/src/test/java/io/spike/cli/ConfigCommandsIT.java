@@ -38,19 +38,22 @@ class ConfigCommandsIT {
 
   @Test
   void anExportRecreatesTheConfigurationInAnEmptyCluster(@TempDir Path data) throws Exception {
-    String files = "\ufeff" + (tenant("code") + policy("code", "web", "read, list") + appRole("code", "apps") + jwtIssuer("code") + """
-        - {kind: Scope, tenant: code, name: team, limits: {secrets: 5, bytes: 0}}
-        - {kind: Mount, tenant: code, name: kv, folder: /}
-        - {kind: TransitKey, tenant: code, name: sops, derived: true, autoRotateSeconds: 7200}
-        ---
-        - {kind: Audit, tenant: code, accessDays: 90, keepSummary: true, recording: full, nonSecretKeys: [b, a]}
-        - {kind: Rotation, tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
-        """).replace("\n", "\r\n");
-    assertThat(run(1, "apply --yes", files)).contains("--allow-data-loss");
-    assertThat(run(4, "apply --allow-data-loss", files)).contains("Made 8 of 9", "tenants/code/db does not exist");
+    String files = "\ufeff"
+        + (tenant("code") + policy("code", "web", "read, list") + appRole("code", "apps") + jwtIssuer("code")
+            + """
+                - {kind: Scope, tenant: code, name: team, limits: {secrets: 5, bytes: 0}}
+                - {kind: Mount, tenant: code, name: kv, folder: /}
+                - {kind: TransitKey, tenant: code, name: sops, derived: true, autoRotateSeconds: 7200}
+                ---
+                - {kind: Audit, tenant: code, accessDays: 90, recording: full, nonSecretKeys: [b, a]}
+                - {kind: Rotation, tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
+                """)
+            .replace("\n", "\r\n");
+    assertThat(run(4, "apply", files)).contains("Made 8 of 9", "tenants/code/db does not exist");
     nexus.run("secret put tenants/code/db password=hunter2");
     run(0, "apply", files);
     assertThat(run(0, "plan --prune --tenant code", files)).isEqualTo("No changes.\n");
+    assertThat(run(1, "apply --yes", "{kind: Audit, tenant: code, accessDays: 7}")).contains("--allow-data-loss");
     String export = nexus.run("config export --tenant code").out();
     assertThat(nexus.shell(PILOT + "code").run("config export")).isEqualTo(new Shell.Result(0, export, ""));
 
@@ -58,7 +61,7 @@ class ConfigCommandsIT {
       String all = export + """
           ---
           - {kind: AuditStorage, sizeLimit: 1000000000}
-          - {kind: Audit, denialDays: 30}
+          - {kind: Audit, denialDays: 30, keepSummary: true}
           - {kind: TransitKey, name: root}
           - {kind: Policy, name: root, group: 'sso:ops', pathPattern: '^a$', permissions: [read]}
           """;
@@ -78,7 +81,8 @@ class ConfigCommandsIT {
         """;
     run(0, "apply --prune --tenant code --yes", defaults);
     run(0, "plan --prune --tenant code", defaults);
-    assertThat(run(0, "apply --prune --tenant code --yes", tenant("code"))).contains("kept: TransitKey", "Rotation 'db' in tenant code removed");
+    assertThat(run(0, "apply --prune --tenant code --yes", tenant("code"))).contains("kept: TransitKey",
+        "Rotation 'db' in tenant code removed");
   }
 
   @Test
@@ -91,7 +95,8 @@ class ConfigCommandsIT {
 
   @Test
   void validatesEverythingFirstAndConvergesAfterAFailure() {
-    String files = "- {kind: Tenant, name: half, limits: {policies: 1}}\n" + policy("half", "a", "read") + policy("half", "b", "read");
+    String files = "- {kind: Tenant, name: half, limits: {policies: 1}}\n" + policy("half", "a", "read")
+        + policy("half", "b", "read");
     run(1, "apply", files + appRole("half", "token"));
     run(1, "apply", files + policy("half", "c", "read").replace(".*", "("));
     run(1, "apply", files + "- {kind: Mount, tenant: half, name: sys, folder: a}");
@@ -116,13 +121,17 @@ class ConfigCommandsIT {
     run(0, "apply", tenant("trim") + appRole("trim", "blocked") + appRole("trim", "stray") + own);
     nexus.admin.call(AuthEndpoints.BLOCK, new BlockLoginRequest("trim", "blocked", "a"));
     run(0, "apply", appRole("trim", "blocked").replace("name: a,", "name: a, ttlSeconds: 60,"));
-    String roleId = nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest("trim", "own")).issuers().getFirst().roles().getLast().appRoleOrDefaults().roleId();
+    String roleId = nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest("trim", "own")).issuers().getFirst()
+        .roles().getLast().appRoleOrDefaults().roleId();
     nexus.callVault("POST", "trim/auth/own/role/b/custom-secret-id", "{'secret_id':'0123456789abcdef'}");
-    Shell pilot = nexus.shellWithToken(nexus.admin.call(AuthEndpoints.APP_ROLE_LOGIN, new AppRoleLoginRequest("trim", "own", roleId, "0123456789abcdef")).token());
+    Shell pilot = nexus.shellWithToken(nexus.admin
+        .call(AuthEndpoints.APP_ROLE_LOGIN, new AppRoleLoginRequest("trim", "own", roleId, "0123456789abcdef"))
+        .token());
 
     assertThat(run(pilot, 1, "apply --prune", tenant("trim"))).contains("needs a scope");
     assertThat(run(pilot, 1, "apply --prune --all", tenant("trim"))).contains("- Issuer 'stray'", "--yes");
-    assertThat(run(pilot, 0, "apply --prune --all --yes", tenant("trim"))).contains("1 to remove", "holds login blocks", "you logged in through it");
+    assertThat(run(pilot, 0, "apply --prune --all --yes", tenant("trim"))).contains("1 to remove", "holds login blocks",
+        "you logged in through it");
     run(pilot, 5, "apply --yes", "{kind: Issuer, tenant: trim, name: own, type: approle}");
 
     nexus.run("tenant suspend trim");
@@ -144,19 +153,27 @@ class ConfigCommandsIT {
     run(0, "plan", policy);
     run(nexus.shell(PILOT + "shut"), 3, "plan", policy.replace("tenant: shut,", ""));
     run(nexus.shell(PILOT + "shut/team"), 3, "plan", policy);
-    assertThat(nexus.shell().run("config export --tenant shut")).extracting(Shell.Result::exitCode, Shell.Result::out).containsExactly(3, "");
+    assertThat(nexus.shell().run("config export --tenant shut")).extracting(Shell.Result::exitCode, Shell.Result::out)
+        .containsExactly(3, "");
 
-    PutTenantPolicyRequest put = new PutTenantPolicyRequest("shut", new PutPolicyRequest("x", "^a$", "^b$", List.of("read"), OptionalLong.empty()));
+    PutTenantPolicyRequest put = new PutTenantPolicyRequest("shut",
+        new PutPolicyRequest("x", "^spiffe://a/b$", "^b$", List.of("read"), OptionalLong.empty()));
     DeleteTenantPolicyRequest delete = new DeleteTenantPolicyRequest("shut", "web", OptionalLong.empty());
-    assertThatThrownBy(() -> nexus.admin.call(PolicyEndpoints.PUT_TENANT_POLICY, put)).hasMessageContaining("closed to operators");
-    assertThatThrownBy(() -> nexus.admin.call(PolicyEndpoints.DELETE_TENANT_POLICY, delete)).hasMessageContaining("closed to operators");
+    assertThatThrownBy(() -> nexus.admin.call(PolicyEndpoints.PUT_TENANT_POLICY, put))
+        .hasMessageContaining("closed to operators");
+    assertThatThrownBy(() -> nexus.admin.call(PolicyEndpoints.DELETE_TENANT_POLICY, delete))
+        .hasMessageContaining("closed to operators");
     run(nexus.shell(PILOT + "shut"), 0, "apply", "{kind: Tenant, name: shut}");
     run(0, "apply", tenant("next-door"));
     try (SpikeClient other = nexus.client(PILOT + "next-door")) {
-      assertThatThrownBy(() -> other.call(PolicyEndpoints.PUT_TENANT_POLICY, put)).hasMessageContaining("only a superuser");
-      assertThatThrownBy(() -> other.call(PolicyEndpoints.DELETE_TENANT_POLICY, delete)).hasMessageContaining("only a superuser");
-      assertThatThrownBy(() -> other.call(CipherEndpoints.CREATE_TRANSIT_KEY, new CreateTransitKeyRequest("shut", "x", false)))
-          .isInstanceOfSatisfying(SpikeException.class, e -> assertThat(e.kind()).isEqualTo(SpikeException.Kind.DENIED));
+      assertThatThrownBy(() -> other.call(PolicyEndpoints.PUT_TENANT_POLICY, put))
+          .hasMessageContaining("only a superuser");
+      assertThatThrownBy(() -> other.call(PolicyEndpoints.DELETE_TENANT_POLICY, delete))
+          .hasMessageContaining("only a superuser");
+      assertThatThrownBy(
+          () -> other.call(CipherEndpoints.CREATE_TRANSIT_KEY, new CreateTransitKeyRequest("shut", "x", false)))
+          .isInstanceOfSatisfying(SpikeException.class,
+              e -> assertThat(e.kind()).isEqualTo(SpikeException.Kind.DENIED));
     }
 
     nexus.admin.tenants().seal("shut");
@@ -183,7 +200,8 @@ class ConfigCommandsIT {
   }
 
   private static String policy(String tenant, String name, String permissions) {
-    return "- {kind: Policy, tenant: %s, name: %s, spiffeidPattern: '^spiffe://a/b$', pathPattern: '^tenants/%s/.*$', permissions: [%s]}\n".formatted(tenant, name, tenant, permissions);
+    return "- {kind: Policy, tenant: %s, name: %s, spiffeidPattern: '^spiffe://a/b$', pathPattern: '^tenants/%s/.*$', permissions: [%s]}\n"
+        .formatted(tenant, name, tenant, permissions);
   }
 
   private static String appRole(String tenant, String name) {
@@ -206,6 +224,7 @@ class ConfigCommandsIT {
             -----BEGIN PUBLIC KEY-----
             %2$s
             -----END PUBLIC KEY-----
-        """.formatted(tenant, Base64.getEncoder().encodeToString(KeyPairGenerator.getInstance("EC").generateKeyPair().getPublic().getEncoded()));
+        """.formatted(tenant, Base64.getEncoder()
+        .encodeToString(KeyPairGenerator.getInstance("EC").generateKeyPair().getPublic().getEncoded()));
   }
 }

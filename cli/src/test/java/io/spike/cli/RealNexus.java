@@ -51,6 +51,7 @@ final class RealNexus implements AutoCloseable {
   private final KeeperServer keeper;
   private final NexusNode node;
   private final URI address;
+  private final String tokenListener;
   final SpikeClient admin;
 
   /** Injects one node into all tests of a JVM. */
@@ -78,8 +79,10 @@ final class RealNexus implements AutoCloseable {
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
     Map<String, String> environment = new HashMap<>(variables);
+    tokenListener = "127.0.0.1:" + ports.next();
     environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
+        "SPIKE_NEXUS_VAULT_PORT", tokenListener,
         "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
         "SPIKE_NEXUS_NODE", "nexus-1",
         "SPIKE_NEXUS_MEMBERS", "nexus-1@127.0.0.1:" + ports.next() + "=" + address,
@@ -138,8 +141,11 @@ final class RealNexus implements AutoCloseable {
   }
 
   Shell shellWithToken(String token) {
-    return new Shell((_, _) -> SpikeClient.open(ClientSettings.of(List.of(address.toString()), TrustBundle.of("spike.ist", FakeNexus.AUTHORITY.x509Bundle()), FakeNexus.NEXUS::equals)
-        .withToken(() -> token).withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT)));
+    return new Shell((_,
+        _) -> SpikeClient.open(ClientSettings
+            .of(List.of("https://" + tokenListener), TrustBundle.of("spike.ist", FakeNexus.AUTHORITY.x509Bundle()),
+                FakeNexus.NEXUS::equals)
+            .withToken(() -> token).withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT)));
   }
 
   /** Runs commands that must succeed, and returns the result of the last. */

@@ -55,15 +55,18 @@ public final class CipherEndpoints {
 
   /** Change the settings of a transit key. */
   public static final Endpoint<ConfigureTransitKeyRequest, TransitKeyResponse> CONFIGURE_TRANSIT_KEY = Endpoint
-      .write(Routes.TRANSIT_KEYS, ConfigureTransitKeyRequest.class, TransitKeyResponse.class, "transit key change").withAction("configure");
+      .write(Routes.TRANSIT_KEYS, ConfigureTransitKeyRequest.class, TransitKeyResponse.class, "transit key change")
+      .withAction("configure");
 
   /** Read the settings of a transit key. */
   public static final Endpoint<TransitKeyRequest, TransitKeyResponse> GET_TRANSIT_KEY = Endpoint
-      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, TransitKeyResponse.class, "transit key get").withAction(Routes.ACTION_GET);
+      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, TransitKeyResponse.class, "transit key get")
+      .withAction(Routes.ACTION_GET);
 
   /** List a tenant's transit keys. */
   public static final Endpoint<TransitKeyRequest, ListTransitKeysResponse> LIST_TRANSIT_KEYS = Endpoint
-      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, ListTransitKeysResponse.class, "transit key list").withAction(Routes.ACTION_LIST);
+      .read(Routes.TRANSIT_KEYS, TransitKeyRequest.class, ListTransitKeysResponse.class, "transit key list")
+      .withAction(Routes.ACTION_LIST);
 
   private CipherEndpoints() {}
 }

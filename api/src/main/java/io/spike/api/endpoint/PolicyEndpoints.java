@@ -55,7 +55,8 @@ public final class PolicyEndpoints {
 
   /** Delete a tenant's own policy, as a superuser. The tenant must be open to operators. */
   public static final Endpoint<DeleteTenantPolicyRequest, EmptyAnswer> DELETE_TENANT_POLICY = Endpoint
-      .write(Routes.POLICIES, DeleteTenantPolicyRequest.class, EmptyAnswer.class, "policy delete").withAction("delete-tenant");
+      .write(Routes.POLICIES, DeleteTenantPolicyRequest.class, EmptyAnswer.class, "policy delete")
+      .withAction("delete-tenant");
 
   /** List who wrote or deleted each version of a policy, and when. A page has up to 100 changes, newest first. */
   public static final Endpoint<PolicyHistoryRequest, PolicyHistoryAnswer> POLICY_HISTORY = Endpoint

@@ -23,12 +23,14 @@ final class ConfigApply extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Confirmation.addTo(PlanInput.addTo(Command.named("apply", "", "Make the cluster match configuration files.", """
-        Prints the plan first, and asks before it removes anything. After a failure, run it again to continue.
+    return Confirmation
+        .addTo(PlanInput.addTo(Command.named("apply", "", "Make the cluster match configuration files.", """
+            Prints the plan first, and asks before it removes anything. After a failure, run it again to continue.
 
-        Example:
-          spike config apply -f config/ --prune --tenant acme"""))
-        .with(Flag.toggle("confirm audit settings that delete records or cannot be undone; --yes does not", ALLOW_DATA_LOSS)));
+            Example:
+              spike config apply -f config/ --prune --tenant acme"""))
+            .with(Flag.toggle("confirm audit settings that delete records or cannot be undone; --yes does not",
+                ALLOW_DATA_LOSS)));
   }
 
   @Override
@@ -38,14 +40,16 @@ final class ConfigApply extends ClusterVerb {
       Plan plan = input.planAndPrint(client, console);
       if (plan.isIrreversible() && !parsed.has(ALLOW_DATA_LOSS)
           && !Confirmation.confirmByTyping(parsed, console, "Type 'delete' to make the irreversible changes", "delete"))
-        throw CommandException.usage("nothing was changed: the plan has irreversible changes; confirm them with " + ALLOW_DATA_LOSS + ".");
+        throw CommandException.usage(
+            "nothing was changed: the plan has irreversible changes; confirm them with " + ALLOW_DATA_LOSS + ".");
       if (plan.removes() && !Confirmation.confirm(parsed, console, "Apply this plan, with its removals?"))
         return ExitCode.CHANGES;
-      Applier.apply(plan, change -> console.out().println(Printable.line(change.object().title()) + switch (change.action()) {
-        case CREATE -> " created";
-        case UPDATE -> " updated";
-        case REMOVE -> " removed";
-      }));
+      Applier.apply(plan,
+          change -> console.out().println(Printable.line(change.object().title()) + switch (change.action()) {
+            case CREATE -> " created";
+            case UPDATE -> " updated";
+            case REMOVE -> " removed";
+          }));
       return ExitCode.OK;
     };
   }

@@ -28,11 +28,12 @@ final class ConfigExport extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return SelectionFlags.addTo(Command.named("export", "", "Write the cluster's configuration, without any secret.", """
-        Exports everything that you administer, unless you select a part. Fails if any of it cannot be read.
+    return SelectionFlags
+        .addTo(Command.named("export", "", "Write the cluster's configuration, without any secret.", """
+            Exports everything that you administer, unless you select a part. Fails if any of it cannot be read.
 
-        Example:
-          spike config export --tenant acme -o config/acme.yaml"""))
+            Example:
+              spike config export --tenant acme -o config/acme.yaml"""))
         .with(Flag.value("FILE", "write to this file instead of standard output", "-o", OUTPUT))
         .with(Flag.value("FORMAT", "yaml or json; the default is yaml, or json for a file named *.json", FORMAT));
   }
@@ -46,9 +47,11 @@ final class ConfigExport extends ClusterVerb {
     if (!format.matches("yaml|json"))
       throw CommandException.usage(FORMAT + " must be yaml or json.");
     return client -> {
-      Configuration configuration = Exporter.export(Cluster.open(client, new LocalSecrets(console)), selection, console::notice);
+      Configuration configuration = Exporter.export(Cluster.open(client, new LocalSecrets(console)), selection,
+          console::notice);
       if (configuration.objects().isEmpty())
-        throw new CommandException(ExitCode.NOT_FOUND, "Nothing was exported: nothing is configured in the selected tenants and kinds.");
+        throw new CommandException(ExitCode.NOT_FOUND,
+            "Nothing was exported: nothing is configured in the selected tenants and kinds.");
       String text = format.equals("json") ? ConfigWriter.json(configuration) : ConfigWriter.yaml(configuration);
       OutputTarget.writeAll(file, console, text.getBytes(StandardCharsets.UTF_8));
       return ExitCode.OK;

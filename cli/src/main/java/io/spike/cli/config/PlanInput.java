@@ -24,7 +24,10 @@ record PlanInput(Configuration desired, Selection selection, boolean prune) {
   private static final String ALL = "--all";
 
   static Command addTo(Command command) {
-    return SelectionFlags.addTo(command.with(Flag.value("FILE", "YAML or JSON file, or a directory of them; - for standard input; repeatable", "-f", FILE).repeatable()))
+    return SelectionFlags
+        .addTo(command.with(Flag
+            .value("FILE", "YAML or JSON file, or a directory of them; - for standard input; repeatable", "-f", FILE)
+            .repeatable()))
         .with(Flag.toggle("select everything that you administer (the default without --prune)", ALL))
         .with(Flag.toggle("remove the selected objects that the files omit; needs --tenant, --system or --all", PRUNE));
   }

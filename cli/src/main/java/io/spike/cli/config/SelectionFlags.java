@@ -38,7 +38,8 @@ final class SelectionFlags {
       tenants.add("");
     List<ObjectKind> kinds = new ArrayList<>();
     for (String name : parsed.values(KIND)) {
-      kinds.add(Kinds.find(name).orElseThrow(() -> CommandException.usage(KIND + " must be one of: " + Kinds.names() + ".")));
+      kinds.add(
+          Kinds.find(name).orElseThrow(() -> CommandException.usage(KIND + " must be one of: " + Kinds.names() + ".")));
     }
     return new Selection(tenants, Set.copyOf(kinds.isEmpty() ? Kinds.ALL : kinds));
   }

@@ -20,7 +20,8 @@ public final class FileTree {
   public static Collection<Path> find(Path directory, String pathPattern) throws IOException {
     Map<Path, Path> files = new LinkedHashMap<>();
     try (Stream<Path> all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : all.filter(each -> each.toString().matches(pathPattern) && !Files.isDirectory(each)).sorted().toList()) {
+      for (Path file : all.filter(each -> each.toString().matches(pathPattern) && !Files.isDirectory(each)).sorted()
+          .toList()) {
         files.putIfAbsent(file.toRealPath(), file);
       }
       return files.values();

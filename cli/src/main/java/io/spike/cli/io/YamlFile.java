@@ -31,7 +31,8 @@ public final class YamlFile {
    */
   public static List<Mapping> mappings(String file, String text, String what) throws CommandException {
     TextFile.requireDecrypted(file, text);
-    LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(false).setCodePointLimit(Integer.MAX_VALUE).build();
+    LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(false).setCodePointLimit(Integer.MAX_VALUE)
+        .build();
     List<Mapping> mappings = new ArrayList<>();
     try {
       for (Node document : new Compose(settings).composeAllFromString(text)) {

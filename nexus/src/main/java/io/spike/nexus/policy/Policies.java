@@ -109,13 +109,15 @@ public final class Policies {
     int number = requireTenantForOperator(call, tenant);
     PolicyText text = draft.toPolicyText(tenant);
     awaitRequiredFeatureLevel(call, text);
-    return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()), policyNotFound(),
+    return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
+        policyNotFound(),
         existing -> existing.filter(policy -> policy.covers(text)).isPresent());
   }
 
   /** Like {@link #delete}, for a superuser in a tenant that is open to operators. */
   public LogPosition deleteAsOperator(Call call, String tenant, String name, OptionalLong cas) throws Exception {
-    return write(call, requireTenantForOperator(call, tenant), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)), policyNotFound(), _ -> true);
+    return write(call, requireTenantForOperator(call, tenant), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
+        policyNotFound(), _ -> true);
   }
 
   private int requireTenantForOperator(Call call, String tenant) throws Exception {

@@ -18,7 +18,6 @@ public final class TransitRules {
   static final String VERSION_LIMIT = "a key can have at most " + MAX_VERSIONS + " versions: rewrap old ciphertexts, "
       + "raise min_decryption_version and min_encryption_version, and trim the key";
 
-
   private TransitRules() {}
 
   /**

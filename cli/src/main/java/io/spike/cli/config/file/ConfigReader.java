@@ -61,7 +61,8 @@ public final class ConfigReader {
 
   private void readFile(String file, Console console) {
     try {
-      YamlFile.mappings(file, TextFile.read(file, console, MAX_BYTES), "a configuration object").forEach(this::readObject);
+      YamlFile.mappings(file, TextFile.read(file, console, MAX_BYTES), "a configuration object")
+          .forEach(this::readObject);
     } catch (CommandException e) {
       errors.add(String.valueOf(e.getMessage()));
     }
@@ -71,7 +72,8 @@ public final class ConfigReader {
     Values values = new Values(mapping.fields());
     try {
       ObjectKind kind = Kinds.find(values.text("kind"))
-          .orElseThrow(() -> CommandException.usage(mapping.location() + ": kind must be one of: " + Kinds.names() + "."));
+          .orElseThrow(
+              () -> CommandException.usage(mapping.location() + ": kind must be one of: " + Kinds.names() + "."));
       // An unset variable in a template must not turn a tenant's object into a system object.
       if ("".equals(mapping.fields().get("tenant")))
         throw CommandException.usage(mapping.location() + ": tenant is empty; omit it for the system tenant.");

@@ -12,10 +12,12 @@ public final class ConfigSchema {
   private ConfigSchema() {}
 
   public static String text() {
-    List<Map<String, Object>> kinds = Kinds.ALL.stream().map(kind -> kind.type().required(FieldType.oneOf(kind.name()), "kind").jsonSchema()).toList();
+    List<Map<String, Object>> kinds = Kinds.ALL.stream()
+        .map(kind -> kind.type().required(FieldType.oneOf(kind.name()), "kind").jsonSchema()).toList();
     Map<String, String> object = Map.of("$ref", "#/definitions/object");
-    return ConfigWriter.indentedJson(new TreeMap<>(Map.of("$schema", "http://json-schema.org/draft-07/schema#", "title", "SPIKE configuration",
-        "anyOf", List.of(object, new TreeMap<>(Map.of("type", "array", "items", object))),
-        "definitions", Map.of("object", Map.of("oneOf", kinds)))));
+    return ConfigWriter.indentedJson(
+        new TreeMap<>(Map.of("$schema", "http://json-schema.org/draft-07/schema#", "title", "SPIKE configuration",
+            "anyOf", List.of(object, new TreeMap<>(Map.of("type", "array", "items", object))),
+            "definitions", Map.of("object", Map.of("oneOf", kinds)))));
   }
 }

@@ -15,7 +15,8 @@ public final class ConfigWriter {
   private ConfigWriter() {}
 
   public static String yaml(Configuration configuration) {
-    return configuration.objects().stream().map(object -> Renderer.yaml(document(object))).collect(Collectors.joining("---\n"));
+    return configuration.objects().stream().map(object -> Renderer.yaml(document(object)))
+        .collect(Collectors.joining("---\n"));
   }
 
   public static String json(Configuration configuration) {

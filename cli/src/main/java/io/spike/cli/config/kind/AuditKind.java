@@ -33,8 +33,10 @@ final class AuditKind implements ObjectKind {
 
   @Override
   public ObjectType type() {
-    return ObjectType.IN_TENANT.optional(new FieldType.Count(36_500), ACCESS_DAYS, DENIAL_DAYS).optional(FieldType.TOGGLE, KEEP_SUMMARY)
-        .withDefault(FieldType.oneOf(DEFAULT_MODE, "full", "strict"), RECORDING, DEFAULT_MODE).optional(FieldType.TEXT_SET, NON_SECRET_KEYS);
+    return ObjectType.IN_TENANT.optional(new FieldType.Count(36_500), ACCESS_DAYS, DENIAL_DAYS)
+        .optional(FieldType.TOGGLE, KEEP_SUMMARY)
+        .withDefault(FieldType.oneOf(DEFAULT_MODE, "full", "strict"), RECORDING, DEFAULT_MODE)
+        .optional(FieldType.TEXT_SET, NON_SECRET_KEYS);
   }
 
   @Override
@@ -53,7 +55,8 @@ final class AuditKind implements ObjectKind {
         DENIAL_DAYS, Objects.requireNonNullElse(retention.denials(), 0L),
         KEEP_SUMMARY, Boolean.TRUE.equals(retention.keepSummary()),
         RECORDING, tenant.isEmpty() ? DEFAULT_MODE : audit.recording(tenant, ""),
-        NON_SECRET_KEYS, audit.nonSecretKeys(new NonSecretKeysRequest(tenant, List.of(), List.of())))), "audit settings are never pruned"));
+        NON_SECRET_KEYS, audit.nonSecretKeys(new NonSecretKeysRequest(tenant, List.of(), List.of())))),
+        "audit settings are never pruned"));
   }
 
   @Override
@@ -63,20 +66,25 @@ final class AuditKind implements ObjectKind {
 
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) {
-    boolean dropsSummary = change.before().isTrue(KEEP_SUMMARY) && change.changes(KEEP_SUMMARY) && change.after().number(ACCESS_DAYS) > 0;
-    boolean deletes = LimitFields.isLowered(change, ACCESS_DAYS) || LimitFields.isLowered(change, DENIAL_DAYS) || dropsSummary;
+    boolean dropsSummary = change.before().isTrue(KEEP_SUMMARY) && change.changes(KEEP_SUMMARY)
+        && change.after().number(ACCESS_DAYS) > 0;
+    boolean deletes = LimitFields.isLowered(change, ACCESS_DAYS) || LimitFields.isLowered(change, DENIAL_DAYS)
+        || dropsSummary;
     return Step.of(change, () -> write(cluster.client().audit(), change)).wideningIf(false)
-        .withEffectIf(deletes, Step.Impact.IRREVERSIBLE, "older audit records or their summary will be permanently deleted");
+        .withEffectIf(deletes && cluster.exists(change.tenant()), Step.Impact.IRREVERSIBLE,
+            "older audit records or their summary will be permanently deleted");
   }
 
   private static void write(Audit audit, ObjectChange change) {
     Values after = change.after();
     if (change.changes(ACCESS_DAYS, DENIAL_DAYS, KEEP_SUMMARY))
-      audit.retention(change.tenant(), after.number(ACCESS_DAYS), after.number(DENIAL_DAYS), change.changes(KEEP_SUMMARY) ? after.isTrue(KEEP_SUMMARY) : null);
+      audit.retention(change.tenant(), after.number(ACCESS_DAYS), after.number(DENIAL_DAYS),
+          change.changes(KEEP_SUMMARY) ? after.isTrue(KEEP_SUMMARY) : null);
     if (change.changes(RECORDING))
       audit.recording(change.tenant(), after.text(RECORDING));
     List<String> keys = after.texts(NON_SECRET_KEYS);
     if (change.changes(NON_SECRET_KEYS))
-      audit.nonSecretKeys(new NonSecretKeysRequest(change.tenant(), keys, change.before().texts(NON_SECRET_KEYS).stream().filter(key -> !keys.contains(key)).toList()));
+      audit.nonSecretKeys(new NonSecretKeysRequest(change.tenant(), keys,
+          change.before().texts(NON_SECRET_KEYS).stream().filter(key -> !keys.contains(key)).toList()));
   }
 }

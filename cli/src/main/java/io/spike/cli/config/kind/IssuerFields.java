@@ -19,19 +19,25 @@ final class IssuerFields {
   private static final FieldType CLAIMS = new FieldType.MapOf(FieldType.TEXT_LIST);
   private static final ObjectType APP_ROLE = ObjectType.EMPTY.optional(FieldType.TEXT, "roleId")
       .optional(FieldType.COUNT, "secretIdTtlSeconds", "secretIdUses").optional(FieldType.TEXT_LIST, "boundCidrs");
-  private static final ObjectType ROLE = ObjectType.NAMED.required(FieldType.TEXT, "spiffeId").optional(CLAIMS, "boundClaims")
-      .optional(FieldType.oneOf("batch", "service", "periodic"), "tokenType").optional(FieldType.COUNT, "ttlSeconds", "maxTtlSeconds")
-      .optional(FieldType.TEXT, "groupsClaim").optional(FieldType.TEXT_LIST, "groupsFilter").optional(APP_ROLE, "appRole");
-  static final ObjectType TYPE = ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.oneOf(Issuer.APP_ROLE), "type")
+  private static final ObjectType ROLE = ObjectType.NAMED.required(FieldType.TEXT, "spiffeId")
+      .optional(CLAIMS, "boundClaims")
+      .optional(FieldType.oneOf("batch", "service", "periodic"), "tokenType")
+      .optional(FieldType.COUNT, "ttlSeconds", "maxTtlSeconds")
+      .optional(FieldType.TEXT, "groupsClaim").optional(FieldType.TEXT_LIST, "groupsFilter")
+      .optional(APP_ROLE, "appRole");
+  static final ObjectType TYPE = ObjectType.IN_TENANT.required(FieldType.TEXT, "name")
+      .optional(FieldType.oneOf(Issuer.APP_ROLE), "type")
       .optional(FieldType.TEXT, "issuer").optional(FieldType.TEXT_LIST, "audiences")
       .optional(FieldType.TEXT, "discoveryUrl", "jwksUrl", "keys", "caBundle").optional(CLAIMS, "boundClaims")
-      .optional(FieldType.TEXT, "subjectClaim", "clientId", SECRET, SECRET_FILE, SECRET_VARIABLE).optional(FieldType.TOGGLE, "clientSecretPublic")
+      .optional(FieldType.TEXT, "subjectClaim", "clientId", SECRET, SECRET_FILE, SECRET_VARIABLE)
+      .optional(FieldType.TOGGLE, "clientSecretPublic")
       .optional(FieldType.TEXT_LIST, "scopes").optional(new FieldType.ListOf(ROLE, true), "roles");
 
   private IssuerFields() {}
 
   static Values of(Issuer issuer) {
-    return Values.of(Issuer.class, issuer.with(issuer.roles().stream().map(role -> role.withId(0)).toList(), 0).withBlocks(List.of()));
+    return Values.of(Issuer.class,
+        issuer.with(issuer.roles().stream().map(role -> role.withId(0)).toList(), 0).withBlocks(List.of()));
   }
 
   static Issuer toIssuer(Values values) throws CommandException {

@@ -69,7 +69,8 @@ final class IssuerKind implements ObjectKind {
   }
 
   private static boolean isCallersIssuer(WhoAmIAnswer caller, Issuer issuer) {
-    return caller.tenant().equals(issuer.tenant()) && caller.login().replaceFirst("^tenants/[^/]+/", "").startsWith(issuer.name() + ":");
+    return caller.tenant().equals(issuer.tenant())
+        && caller.login().replaceFirst("^tenants/[^/]+/", "").startsWith(issuer.name() + ":");
   }
 
   /** The server does not say which role a token has, so this compares the literal start of the role's ID. */
@@ -81,7 +82,8 @@ final class IssuerKind implements ObjectKind {
   public Values complete(Values desired, Values stored) throws CommandException {
     Issuer issuer = IssuerFields.toIssuer(desired);
     Issuer old = IssuerFields.toIssuer(stored);
-    if (!IssuerFields.secretSource(desired).isEmpty() || (!issuer.clientId().isEmpty() && !old.clientSecret().isEmpty()))
+    if (!IssuerFields.secretSource(desired).isEmpty()
+        || (!issuer.clientId().isEmpty() && !old.clientSecret().isEmpty()))
       issuer = issuer.withClientSecret(Issuer.STORED_SECRET);
     if (issuer.isAppRole())
       issuer = issuer.with(issuer.roles().stream().map(role -> withStoredRoleId(role, old)).toList(), 0);
@@ -101,7 +103,8 @@ final class IssuerKind implements ObjectKind {
   @Override
   public Optional<String> comparisonWarning(Values desired) {
     return Optional.of(IssuerFields.secretSource(desired)).filter(source -> !source.isEmpty())
-        .map(source -> "the client secret in " + source + " cannot be compared, and is sent only when the issuer is created or changed");
+        .map(source -> "the client secret in " + source
+            + " cannot be compared, and is sent only when the issuer is created or changed");
   }
 
   @Override
@@ -109,9 +112,12 @@ final class IssuerKind implements ObjectKind {
     Issuer old = IssuerFields.toIssuer(change.before());
     Issuer desired = withSecret(cluster, change);
     List<IssuerRole> removed = old.roles().stream().filter(role -> findRole(desired, role.name()).isEmpty()).toList();
-    if (isCallersIssuer(cluster.caller(), old) && removed.stream().anyMatch(role -> mayBeCallersRole(cluster.caller(), role)))
-      throw new CommandException(ExitCode.CONFLICT, "you may have logged in with a role that the files omit; keep it, or use 'spike auth role delete'.");
-    boolean onlyRemoves = change.before().without("roles").equals(change.after().without("roles")) && old.roles().containsAll(desired.roles());
+    if (isCallersIssuer(cluster.caller(), old)
+        && removed.stream().anyMatch(role -> mayBeCallersRole(cluster.caller(), role)))
+      throw new CommandException(ExitCode.CONFLICT,
+          "you may have logged in with a role that the files omit; keep it, or use 'spike auth role delete'.");
+    boolean onlyRemoves = change.before().without("roles").equals(change.after().without("roles"))
+        && old.roles().containsAll(desired.roles());
     if (!onlyRemoves)
       cluster.requireOpenToCaller(change.tenant());
     PutIssuerRequest request = new PutIssuerRequest(desired, OptionalLong.of(change.version()));
@@ -141,13 +147,15 @@ final class IssuerKind implements ObjectKind {
       Optional<IssuerRole> next = findRole(response.issuers().getFirst(), role.name());
       if (next.isEmpty() || next.get().id() != role.id())
         effects.add(new Step.Effect(next.isEmpty() || old.isAppRole() ? Step.Impact.REMOVAL : Step.Impact.NOTE,
-            "the tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of role '" + role.name() + "' become invalid"));
+            "the tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of role '" + role.name()
+                + "' become invalid"));
     }
     return effects;
   }
 
   private static Issuer fetch(Cluster cluster, ObjectChange change) {
-    return cluster.client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(change.tenant(), change.name())).issuers().getFirst();
+    return cluster.client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(change.tenant(), change.name())).issuers()
+        .getFirst();
   }
 
   @Override

@@ -10,7 +10,8 @@ public final class Kinds {
 
   public static final ObjectKind TENANT = new TenantKind();
   /** In the order of writing. Issuers are last, because changing one can revoke the caller's token. */
-  public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), new AuditKind(), new MountKind(),
+  public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), new AuditKind(),
+      new MountKind(),
       new TransitKeyKind(), new PolicyKind(), new RotationKind(), new IssuerKind());
 
   private Kinds() {}

@@ -21,7 +21,8 @@ final class LimitFields {
   /** The limits to send, with 0 for those that are lifted. */
   static Map<String, Long> changed(ObjectChange change) {
     Values after = change.after().object("limits");
-    return Stream.of(TenantLimit.values()).map(TenantLimit::wire).filter(name -> after.number(name) != change.before().object("limits").number(name))
+    return Stream.of(TenantLimit.values()).map(TenantLimit::wire)
+        .filter(name -> after.number(name) != change.before().object("limits").number(name))
         .collect(Collectors.toMap(name -> name, after::number));
   }
 

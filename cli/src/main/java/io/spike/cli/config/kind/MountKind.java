@@ -53,11 +53,15 @@ final class MountKind implements ObjectKind {
   }
 
   private static void put(Cluster cluster, ObjectChange change, boolean isDryRun) {
-    cluster.client().call(MountEndpoints.PUT_MOUNT, new PutMountRequest(change.tenant(), change.name(), change.after().text("folder"), change.isCreation(), isDryRun));
+    cluster.client().call(MountEndpoints.PUT_MOUNT, new PutMountRequest(change.tenant(), change.name(),
+        change.after().text("folder"), change.isCreation(), isDryRun));
   }
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) {
-    return Step.of(change, () -> cluster.client().call(MountEndpoints.DELETE_MOUNT, new MountRequest(change.tenant(), change.name()))).wideningIf(false);
+    return Step
+        .of(change,
+            () -> cluster.client().call(MountEndpoints.DELETE_MOUNT, new MountRequest(change.tenant(), change.name())))
+        .wideningIf(false);
   }
 }

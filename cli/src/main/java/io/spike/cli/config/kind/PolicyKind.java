@@ -35,36 +35,43 @@ final class PolicyKind implements ObjectKind {
 
   @Override
   public ObjectType type() {
-    return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, GRANTEE, "group").required(FieldType.TEXT, PATH)
+    return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, GRANTEE, "group")
+        .required(FieldType.TEXT, PATH)
         .required(FieldType.TEXT_SET, PERMISSIONS);
   }
 
   @Override
   public Values validate(Values desired) throws CommandException {
     PutPolicyRequest policy = PolicyFiles.parsePolicy("invalid policy", desired.without("tenant").map());
-    return values(tenantOf(desired), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions());
+    return values(tenantOf(desired), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
+        policy.permissions());
   }
 
   private static Values values(String tenant, String name, String grantee, String path, List<String> permissions) {
-    return new Values(Map.of("tenant", tenant, "name", name, GRANTEE, grantee, PATH, path, PERMISSIONS, permissions.stream().distinct().toList()));
+    return new Values(Map.of("tenant", tenant, "name", name, GRANTEE, grantee, PATH, path, PERMISSIONS,
+        permissions.stream().distinct().toList()));
   }
 
   @Override
   public List<StoredObject> read(Cluster cluster, String tenant) {
-    List<PolicyDetails> policies = tenant.isEmpty() ? cluster.client().policies("", "")
+    List<PolicyDetails> policies = tenant.isEmpty()
+        ? cluster.client().policies("", "")
         : cluster.client().call(PolicyEndpoints.LIST_TENANT_POLICIES, new TenantPoliciesRequest(tenant)).policies();
     return policies.stream().map(policy -> StoredObject.prunable(
-        values(tenant, policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions()), policy.version())).toList();
+        values(tenant, policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions()),
+        policy.version())).toList();
   }
 
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     cluster.requireOpenToCaller(change.tenant());
-    PutPolicyRequest policy = change.after().without("tenant").with("cas", change.version()).toMessage(PutPolicyRequest.class);
+    PutPolicyRequest policy = change.after().without("tenant").with("cas", change.version())
+        .toMessage(PutPolicyRequest.class);
     List<Step.Effect> findings = new ArrayList<>();
     cluster.check(change.tenant(), () -> cluster.client().lint(change.tenant(), List.of(policy)).findings()
         .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.text()))));
-    boolean mayWiden = change.changes(GRANTEE, PATH) || !change.before().texts(PERMISSIONS).containsAll(policy.permissions());
+    boolean mayWiden = change.changes(GRANTEE, PATH)
+        || !change.before().texts(PERMISSIONS).containsAll(policy.permissions());
     return new Step(change, () -> {
       if (isInCallersTenant(cluster, change))
         cluster.client().putPolicy(policy);
@@ -81,7 +88,8 @@ final class PolicyKind implements ObjectKind {
       if (isInCallersTenant(cluster, change))
         cluster.client().deletePolicy(change.name(), version);
       else
-        cluster.client().call(PolicyEndpoints.DELETE_TENANT_POLICY, new DeleteTenantPolicyRequest(change.tenant(), change.name(), version));
+        cluster.client().call(PolicyEndpoints.DELETE_TENANT_POLICY,
+            new DeleteTenantPolicyRequest(change.tenant(), change.name(), version));
     }).wideningIf(false);
   }
 

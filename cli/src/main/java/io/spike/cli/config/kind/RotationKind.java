@@ -30,9 +30,11 @@ final class RotationKind implements ObjectKind {
   @Override
   public ObjectType type() {
     RotationRule defaults = RotationSet.DEFAULTS;
-    ObjectType derivedKey = ObjectType.EMPTY.optional(FieldType.TEXT, "path").required(FieldType.TEXT, "key", "template");
+    ObjectType derivedKey = ObjectType.EMPTY.optional(FieldType.TEXT, "path").required(FieldType.TEXT, "key",
+        "template");
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, "target")
-        .withDefault(FieldType.TEXT_LIST, "keys", defaults.keys()).withDefault(FieldType.TEXT, "userKey", defaults.userKey())
+        .withDefault(FieldType.TEXT_LIST, "keys", defaults.keys())
+        .withDefault(FieldType.TEXT, "userKey", defaults.userKey())
         .withDefault(FieldType.COUNT, "length", defaults.length()).optional(FieldType.COUNT, "everySeconds")
         .withDefault(FieldType.COUNT, "maxWaitSeconds", defaults.maxWaitSeconds()).optional(FieldType.TEXT, "window")
         .optional(new FieldType.ListOf(derivedKey, true), "derivedKeys");
@@ -65,9 +67,11 @@ final class RotationKind implements ObjectKind {
     String root = root(tenant);
     ListRotationsResponse all = cluster.client().rotations().list(root);
     if (all.skippedTenants().contains(tenant))
-      throw new CommandException(ExitCode.NOT_READY, "the tenant is sealed or suspended; leave it out with --tenant or --kind.");
+      throw new CommandException(ExitCode.NOT_READY,
+          "the tenant is sealed or suspended; leave it out with --tenant or --kind.");
     return all.rotations().stream().filter(rotation -> DerivedKey.tenantRoot(rotation.path()).equals(root))
-        .map(rotation -> StoredObject.prunable(Values.of(RotationRule.class, rotation.rule()).with("tenant", tenant).with("name", rotation.path().substring(root.length())), 0))
+        .map(rotation -> StoredObject.prunable(Values.of(RotationRule.class, rotation.rule()).with("tenant", tenant)
+            .with("name", rotation.path().substring(root.length())), 0))
         .toList();
   }
 
@@ -76,9 +80,11 @@ final class RotationKind implements ObjectKind {
     cluster.requireOpenToCaller(change.tenant());
     String path = root(change.tenant()) + change.name();
     RotationRule rule = rule(change.after());
-    List<DerivedKey> removed = rule(change.before()).derivedKeys().stream().filter(old -> rule.derivedKeys().stream().noneMatch(old::hasDestinationOf)).toList();
+    List<DerivedKey> removed = rule(change.before()).derivedKeys().stream()
+        .filter(old -> rule.derivedKeys().stream().noneMatch(old::hasDestinationOf)).toList();
     return Step.of(change, () -> cluster.client().rotations().set(new SetRotationRequest(path, rule, false, removed)))
-        .withEffectIf(!cluster.exists(change.tenant()) || !hasValue(cluster, path), Step.Impact.WAITING, "the secret " + path + " does not exist; write it, and apply again");
+        .withEffectIf(!cluster.exists(change.tenant()) || !hasValue(cluster, path), Step.Impact.WAITING,
+            "the secret " + path + " does not exist; write it, and apply again");
   }
 
   private static boolean hasValue(Cluster cluster, String path) {
@@ -93,6 +99,7 @@ final class RotationKind implements ObjectKind {
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) {
-    return Step.of(change, () -> cluster.client().rotations().set(new SetRotationRequest(root(change.tenant()) + change.name(), null, false)));
+    return Step.of(change, () -> cluster.client().rotations()
+        .set(new SetRotationRequest(root(change.tenant()) + change.name(), null, false)));
   }
 }

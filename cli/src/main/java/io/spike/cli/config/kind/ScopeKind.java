@@ -24,7 +24,9 @@ final class ScopeKind implements ObjectKind {
   @Override
   public ObjectType type() {
     return ObjectType.EMPTY.required(FieldType.TEXT, "tenant", "name")
-        .required(LimitFields.type(TenantLimit.SECRETS, TenantLimit.VERSIONS, TenantLimit.BYTES, TenantLimit.VALUE_BYTES), "limits");
+        .required(
+            LimitFields.type(TenantLimit.SECRETS, TenantLimit.VERSIONS, TenantLimit.BYTES, TenantLimit.VALUE_BYTES),
+            "limits");
   }
 
   @Override
@@ -39,12 +41,17 @@ final class ScopeKind implements ObjectKind {
     if (tenant.isEmpty())
       return List.of();
     return cluster.client().tenants().parts(tenant).stream().filter(scope -> !scope.limits().isEmpty())
-        .map(scope -> StoredObject.prunable(new Values(Map.of("tenant", tenant, "name", scope.part(), "limits", scope.limits())), 0)).toList();
+        .map(scope -> StoredObject
+            .prunable(new Values(Map.of("tenant", tenant, "name", scope.part(), "limits", scope.limits())), 0))
+        .toList();
   }
 
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) {
-    return Step.of(change, () -> cluster.client().tenants().limitPart(change.tenant(), change.name(), LimitFields.changed(change))).wideningIf(false);
+    return Step
+        .of(change,
+            () -> cluster.client().tenants().limitPart(change.tenant(), change.name(), LimitFields.changed(change)))
+        .wideningIf(false);
   }
 
   @Override

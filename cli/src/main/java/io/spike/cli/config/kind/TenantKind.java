@@ -43,7 +43,8 @@ final class TenantKind implements ObjectKind {
     TenantDetails tenant = cluster.tenants().get(name);
     if (tenant == null)
       return List.of();
-    Values values = new Values(Map.of("name", name, "class", tenant.tenantClass(), "labels", tenant.labels(), "limits", tenant.limits(), CLOSED, tenant.closedToOperator()));
+    Values values = new Values(Map.of("name", name, "class", tenant.tenantClass(), "labels", tenant.labels(), "limits",
+        tenant.limits(), CLOSED, tenant.closedToOperator()));
     return List.of(new StoredObject(values, 0, "only 'spike tenant erase' removes a tenant",
         tenant.state().equals("suspended") ? "its suspension is not exported" : ""));
   }
@@ -54,10 +55,12 @@ final class TenantKind implements ObjectKind {
     boolean opens = change.changes(CLOSED) && !isClosed;
     boolean changesSettings = change.changes("class", "labels", "limits");
     if (opens && !cluster.isPilot())
-      throw new CommandException(ExitCode.DENIED, "only its pilot can open it to operators; write '" + CLOSED + ": true'.");
+      throw new CommandException(ExitCode.DENIED,
+          "only its pilot can open it to operators; write '" + CLOSED + ": true'.");
     if (changesSettings && cluster.isPilot())
       throw new CommandException(ExitCode.DENIED, "only a superuser can change its class, labels and limits.");
-    Values settings = change.after().with("class", change.after().text("class")).with("labels", change.after().object("labels").map())
+    Values settings = change.after().with("class", change.after().text("class"))
+        .with("labels", change.after().object("labels").map())
         .with("limits", LimitFields.changed(change));
     TenantRequest request = (change.isCreation() ? settings : settings.without(CLOSED)).toMessage(TenantRequest.class);
     Tenants tenants = cluster.client().tenants();

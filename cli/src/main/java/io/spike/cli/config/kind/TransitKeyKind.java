@@ -52,9 +52,12 @@ final class TransitKeyKind implements ObjectKind {
   public List<StoredObject> read(Cluster cluster, String tenant) throws CommandException {
     cluster.requireOpenToCaller(tenant);
     List<StoredObject> keys = new ArrayList<>();
-    for (String name : cluster.client().call(CipherEndpoints.LIST_TRANSIT_KEYS, new TransitKeyRequest(tenant, "")).names()) {
-      TransitKeyResponse key = cluster.client().call(CipherEndpoints.GET_TRANSIT_KEY, new TransitKeyRequest(tenant, name));
-      keys.add(StoredObject.kept(Values.of(TransitKeyResponse.class, key).with("tenant", tenant).with("name", name), "its ciphertexts would be lost"));
+    for (String name : cluster.client().call(CipherEndpoints.LIST_TRANSIT_KEYS, new TransitKeyRequest(tenant, ""))
+        .names()) {
+      TransitKeyResponse key = cluster.client().call(CipherEndpoints.GET_TRANSIT_KEY,
+          new TransitKeyRequest(tenant, name));
+      keys.add(StoredObject.kept(Values.of(TransitKeyResponse.class, key).with("tenant", tenant).with("name", name),
+          "its ciphertexts would be lost"));
     }
     return keys;
   }
@@ -67,9 +70,11 @@ final class TransitKeyKind implements ObjectKind {
     Values after = change.after();
     return Step.of(change, () -> {
       if (change.isCreation())
-        cluster.client().call(CipherEndpoints.CREATE_TRANSIT_KEY, new CreateTransitKeyRequest(change.tenant(), change.name(), after.isTrue(DERIVED)));
+        cluster.client().call(CipherEndpoints.CREATE_TRANSIT_KEY,
+            new CreateTransitKeyRequest(change.tenant(), change.name(), after.isTrue(DERIVED)));
       if (change.changes(DELETION_ALLOWED, PERIOD))
-        cluster.client().call(CipherEndpoints.CONFIGURE_TRANSIT_KEY, new ConfigureTransitKeyRequest(change.tenant(), change.name(), after.isTrue(DELETION_ALLOWED), after.number(PERIOD)));
+        cluster.client().call(CipherEndpoints.CONFIGURE_TRANSIT_KEY, new ConfigureTransitKeyRequest(change.tenant(),
+            change.name(), after.isTrue(DELETION_ALLOWED), after.number(PERIOD)));
     }).wideningIf(change.changes(DELETION_ALLOWED) && after.isTrue(DELETION_ALLOWED))
         .withEffectIf(change.isCreation(), Step.Impact.NOTE, "a new key cannot decrypt another cluster's ciphertexts");
   }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param tenants those that the caller administers, by name
  * @param closing the tenants that the configuration closes to operators
  */
-public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String, TenantDetails> tenants, Set<String> closing, SecretSource secrets) {
+public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String, TenantDetails> tenants,
+    Set<String> closing, SecretSource secrets) {
 
   private static final String PILOT_PREFIX = "scope tenants/";
 
@@ -27,7 +28,8 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
   public static Cluster open(SpikeClient client, SecretSource secrets) throws CommandException {
     WhoAmIAnswer caller = client.whoAmI();
     if (!caller.isAdministrator())
-      throw new CommandException(ExitCode.DENIED, "Only a superuser or the pilot of a whole tenant can read a complete configuration; see 'spike whoami'.");
+      throw new CommandException(ExitCode.DENIED,
+          "Only a superuser or the pilot of a whole tenant can read a complete configuration; see 'spike whoami'.");
     SortedMap<String, TenantDetails> tenants = new TreeMap<>();
     pilotTenant(caller).map(name -> List.of(client.tenants().get(name))).orElseGet(() -> client.tenants().list())
         .forEach(tenant -> tenants.put(tenant.name(), tenant));
@@ -35,7 +37,8 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
   }
 
   private static Optional<String> pilotTenant(WhoAmIAnswer caller) {
-    return caller.roles().stream().filter(role -> role.startsWith(PILOT_PREFIX)).map(role -> role.substring(PILOT_PREFIX.length())).findFirst();
+    return caller.roles().stream().filter(role -> role.startsWith(PILOT_PREFIX))
+        .map(role -> role.substring(PILOT_PREFIX.length())).findFirst();
   }
 
   public Cluster withClosing(Set<String> names) {
@@ -60,7 +63,8 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
     TenantDetails tenant = tenants.get(name);
     // The server would take a pilot's request for the system tenant as one for its own.
     if (tenant == null && isPilot())
-      throw new CommandException(ExitCode.DENIED, "a pilot manages only its own tenant; write 'tenant: " + tenants.firstKey() + "' in its objects, and select them with --tenant.");
+      throw new CommandException(ExitCode.DENIED, "a pilot manages only its own tenant; write 'tenant: "
+          + tenants.firstKey() + "' in its objects, and select them with --tenant.");
     if (tenant != null && tenant.state().equals("sealed"))
       throw new CommandException(ExitCode.NOT_READY, "it is sealed; unseal it, or select other tenants with --tenant.");
     if (tenant != null && tenant.state().equals("erased"))
@@ -70,7 +74,8 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
   public void requireOpenToCaller(String name) throws CommandException {
     TenantDetails tenant = tenants.get(name);
     if (!isPilot() && (closing.contains(name) || (tenant != null && tenant.closedToOperator())))
-      throw new CommandException(ExitCode.DENIED, "the tenant is closed to operators; run this as its pilot, or leave it out with --tenant or --kind.");
+      throw new CommandException(ExitCode.DENIED,
+          "the tenant is closed to operators; run this as its pilot, or leave it out with --tenant or --kind.");
   }
 
   /** Runs a server's dry run, which validates the request before it misses a tenant that the plan has yet to create. */

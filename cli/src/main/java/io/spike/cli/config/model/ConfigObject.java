@@ -35,6 +35,7 @@ public record ConfigObject(ObjectKind kind, Values values, String location) {
 
   /** Unique in a cluster, such as {@code Policy 'web' in tenant acme}. */
   public String title() {
-    return kind.name() + (name().isEmpty() ? "" : " '" + name() + "'") + (values.text("tenant").isEmpty() ? "" : " in tenant " + tenant());
+    return kind.name() + (name().isEmpty() ? "" : " '" + name() + "'")
+        + (values.text("tenant").isEmpty() ? "" : " in tenant " + tenant());
   }
 }

@@ -13,7 +13,8 @@ public final class Configuration {
   public void add(ConfigObject object) throws CommandException {
     ConfigObject first = objects.putIfAbsent(object.title(), object);
     if (first != null)
-      throw CommandException.usage(object.location() + ": " + object.title() + " is already defined in " + first.location() + "; keep one definition.");
+      throw CommandException.usage(object.location() + ": " + object.title() + " is already defined in "
+          + first.location() + "; keep one definition.");
   }
 
   public List<ConfigObject> objects() {

@@ -29,7 +29,8 @@ public record FieldChange(String path, @Nullable String before, @Nullable String
   private static void flatten(String path, Object value, Map<String, String> leaves) {
     if (value instanceof Map<?, ?> map) {
       map.forEach((name, member) -> flatten((path.isEmpty() ? "" : path + ".") + name, member, leaves));
-    } else if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Map<?, ?> first && first.containsKey("name")) {
+    } else if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Map<?, ?> first
+        && first.containsKey("name")) {
       for (Object element : list) {
         Values named = new Values((Map<?, ?>) element);
         flatten(path + "[" + named.text("name") + "]", named.without("name").map(), leaves);

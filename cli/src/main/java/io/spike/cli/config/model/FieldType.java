@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The values that a field accepts. */
-public sealed interface FieldType permits ObjectType, FieldType.Text, FieldType.Count, FieldType.Toggle, FieldType.ListOf, FieldType.MapOf {
+public sealed interface FieldType
+    permits ObjectType, FieldType.Text, FieldType.Count, FieldType.Toggle, FieldType.ListOf, FieldType.MapOf {
 
   FieldType TEXT = new Text(List.of());
   FieldType COUNT = new Count(Long.MAX_VALUE);
@@ -47,9 +48,12 @@ public sealed interface FieldType permits ObjectType, FieldType.Text, FieldType.
   record Count(long max) implements FieldType {
     @Override
     public Object normalize(String path, @Nullable Object value) throws CommandException {
-      long number = value instanceof Integer small ? small.longValue() : value instanceof Long large ? large.longValue() : -1;
+      long number = value instanceof Integer small
+          ? small.longValue()
+          : value instanceof Long large ? large.longValue() : -1;
       if (number < 0 || number > max)
-        throw CommandException.usage(path + " must be a whole number from 0" + (max == Long.MAX_VALUE ? "" : " to " + max) + ", without quotes or a unit.");
+        throw CommandException.usage(path + " must be a whole number from 0"
+            + (max == Long.MAX_VALUE ? "" : " to " + max) + ", without quotes or a unit.");
       return number;
     }
 

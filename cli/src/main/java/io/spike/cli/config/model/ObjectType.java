@@ -45,11 +45,14 @@ public record ObjectType(List<Field> fields) implements FieldType {
     List<String> names = fields.stream().map(Field::name).toList();
     for (Object name : given.keySet()) {
       if (!names.contains(String.valueOf(name)))
-        throw CommandException.usage("unknown field '" + prefix + name + "'; the fields are " + String.join(", ", names) + ".");
+        throw CommandException
+            .usage("unknown field '" + prefix + name + "'; the fields are " + String.join(", ", names) + ".");
     }
     Map<String, Object> normal = new LinkedHashMap<>();
     for (Field field : fields) {
-      Object member = given.containsKey(field.name) ? field.type.normalize(prefix + field.name, given.get(field.name)) : field.defaultValue;
+      Object member = given.containsKey(field.name)
+          ? field.type.normalize(prefix + field.name, given.get(field.name))
+          : field.defaultValue;
       if (member != null && (field.defaultValue != null || !EMPTY_VALUES.contains(member)))
         normal.put(field.name, member);
       else if (field.isRequired)

@@ -34,7 +34,10 @@ public record Step(ObjectChange change, Task write, boolean mayWiden, List<Effec
   }
 
   public Step withEffectIf(boolean condition, Impact impact, String text) {
-    return condition ? new Step(change, write, mayWiden, Stream.concat(effects.stream(), Stream.of(new Effect(impact, text))).toList()) : this;
+    return condition
+        ? new Step(change, write, mayWiden,
+            Stream.concat(effects.stream(), Stream.of(new Effect(impact, text))).toList())
+        : this;
   }
 
   public boolean has(Impact impact) {

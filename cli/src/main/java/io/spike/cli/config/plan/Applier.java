@@ -29,7 +29,8 @@ public final class Applier {
       try {
         run(step);
       } catch (CommandException e) {
-        throw e.withDetail(progress(plan, done) + ", and stopped at " + title + ", which may have changed too. Apply again to continue.");
+        throw e.withDetail(progress(plan, done) + ", and stopped at " + title
+            + ", which may have changed too. Apply again to continue.");
       }
       done++;
       onDone.accept(step.change());

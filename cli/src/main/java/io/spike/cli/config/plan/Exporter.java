@@ -17,7 +17,8 @@ public final class Exporter {
   private Exporter() {}
 
   /** Throws unless the whole selection can be read. */
-  public static Configuration export(Cluster cluster, Selection selection, Consumer<String> warnings) throws CommandException {
+  public static Configuration export(Cluster cluster, Selection selection, Consumer<String> warnings)
+      throws CommandException {
     Configuration configuration = new Configuration();
     Problems problems = new Problems();
     for (String tenant : selection.tenantsIn(cluster)) {
@@ -25,7 +26,8 @@ public final class Exporter {
         continue;
       for (ObjectKind kind : Kinds.ALL) {
         if (selection.kinds().contains(kind))
-          problems.attempt(kind.name() + " in " + Problems.describe(tenant), () -> add(kind, kind.read(cluster, tenant), configuration, warnings));
+          problems.attempt(kind.name() + " in " + Problems.describe(tenant),
+              () -> add(kind, kind.read(cluster, tenant), configuration, warnings));
       }
     }
     problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
@@ -38,7 +40,8 @@ public final class Exporter {
       throw new CommandException(ExitCode.NOT_FOUND, "it does not exist; see 'spike tenant list'.");
   }
 
-  private static void add(ObjectKind kind, List<StoredObject> objects, Configuration configuration, Consumer<String> warnings) throws CommandException {
+  private static void add(ObjectKind kind, List<StoredObject> objects, Configuration configuration,
+      Consumer<String> warnings) throws CommandException {
     for (StoredObject stored : objects) {
       ConfigObject object = new ConfigObject(kind, kind.normalize(stored.values()), "the cluster");
       if (!kind.isImplicit(object.values()))

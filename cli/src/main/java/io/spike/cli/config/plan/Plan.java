@@ -19,7 +19,8 @@ public record Plan(List<Step> steps, List<String> kept, List<String> notices, Pr
   }
 
   public boolean removes() {
-    return steps.stream().anyMatch(step -> step.change().action() == ObjectChange.Action.REMOVE || step.has(Step.Impact.REMOVAL));
+    return steps.stream()
+        .anyMatch(step -> step.change().action() == ObjectChange.Action.REMOVE || step.has(Step.Impact.REMOVAL));
   }
 
   public boolean isIrreversible() {

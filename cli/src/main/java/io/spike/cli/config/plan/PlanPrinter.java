@@ -39,12 +39,15 @@ public final class PlanPrinter {
       if (field.after() != null)
         out.accept("    + " + field.path() + ": " + field.after());
     }
-    step.effects().forEach(effect -> out.accept("    " + effect.impact().name().toLowerCase(Locale.ROOT) + ": " + effect.text()));
+    step.effects()
+        .forEach(effect -> out.accept("    " + effect.impact().name().toLowerCase(Locale.ROOT) + ": " + effect.text()));
   }
 
   private static String summary(Plan plan) {
     return Stream.of(ObjectChange.Action.values())
-        .map(action -> plan.steps().stream().filter(step -> step.change().action() == action).count() + " to " + action.name().toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining(", ", "Plan: ", "; " + plan.steps().stream().filter(Step::mayWiden).count() + " may widen access."));
+        .map(action -> plan.steps().stream().filter(step -> step.change().action() == action).count() + " to "
+            + action.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", ", "Plan: ",
+            "; " + plan.steps().stream().filter(Step::mayWiden).count() + " may widen access."));
   }
 }

@@ -38,19 +38,23 @@ public final class Planner {
   }
 
   /** @param prune whether to remove the selected objects that the configuration omits */
-  public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune) throws CommandException {
+  public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune)
+      throws CommandException {
     List<ConfigObject> selected = desired.objects().stream().filter(selection::includes).toList();
     if (selected.isEmpty() && !prune)
       throw CommandException.usage("no object is in the selected tenants and kinds; select others.");
-    Set<String> closing = selected.stream().filter(object -> object.values().isTrue("closedToOperator")).map(ConfigObject::tenant).collect(Collectors.toSet());
+    Set<String> closing = selected.stream().filter(object -> object.values().isTrue("closedToOperator"))
+        .map(ConfigObject::tenant).collect(Collectors.toSet());
     Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kinds() : Set.of());
     int skipped = desired.objects().size() - selected.size();
     if (skipped > 0)
       planner.notices.add("objects outside the selection, which were not compared: " + skipped);
-    Map<String, List<ConfigObject>> byTenant = new TreeMap<>(selected.stream().collect(Collectors.groupingBy(ConfigObject::tenant)));
+    Map<String, List<ConfigObject>> byTenant = new TreeMap<>(
+        selected.stream().collect(Collectors.groupingBy(ConfigObject::tenant)));
     if (prune || !selection.tenants().isEmpty())
       selection.tenantsIn(cluster).forEach(tenant -> byTenant.putIfAbsent(tenant, List.of()));
-    byTenant.forEach((tenant, objects) -> planner.problems.attempt(Problems.describe(tenant), () -> planner.planTenant(tenant, objects)));
+    byTenant.forEach((tenant, objects) -> planner.problems.attempt(Problems.describe(tenant),
+        () -> planner.planTenant(tenant, objects)));
     return planner.finish();
   }
 
@@ -79,7 +83,8 @@ public final class Planner {
     if (cluster.exists(tenant))
       kind.read(cluster, tenant).forEach(stored -> unmatched.put(stored.values().text("name"), stored));
     for (ConfigObject object : objects) {
-      problems.attempt(object.location() + ": " + object.title(), () -> planWrite(object, unmatched.remove(object.name())));
+      problems.attempt(object.location() + ": " + object.title(),
+          () -> planWrite(object, unmatched.remove(object.name())));
     }
     if (prunedKinds.contains(kind)) {
       for (StoredObject stored : unmatched.values()) {
@@ -96,13 +101,15 @@ public final class Planner {
     if (stored == null)
       writes.add(kind.prepareWrite(cluster, new ObjectChange(ObjectChange.Action.CREATE, object, before, after, 0)));
     else if (!before.equals(after))
-      writes.add(kind.prepareWrite(cluster, new ObjectChange(ObjectChange.Action.UPDATE, object, before, after, stored.version())));
+      writes.add(kind.prepareWrite(cluster,
+          new ObjectChange(ObjectChange.Action.UPDATE, object, before, after, stored.version())));
   }
 
   private void planRemoval(ObjectKind kind, StoredObject stored) throws CommandException {
     ConfigObject object = new ConfigObject(kind, kind.normalize(stored.values()), "the cluster");
     if (stored.keepReason().isEmpty())
-      removals.add(kind.prepareRemoval(cluster, new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
+      removals.add(kind.prepareRemoval(cluster,
+          new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
     else if (!kind.isImplicit(object.values()))
       kept.add(object.title() + ": " + stored.keepReason());
   }

@@ -87,7 +87,8 @@ public final class PolicyRoutes {
   }
 
   private HttpResponse putInTenant(Call call, PutTenantPolicyRequest request) throws Exception {
-    return Responses.emptySuccess(policies.putAsOperator(call, request.tenant(), draft(request.policy()), request.policy().cas()));
+    return Responses
+        .emptySuccess(policies.putAsOperator(call, request.tenant(), draft(request.policy()), request.policy().cas()));
   }
 
   private HttpResponse deleteInTenant(Call call, DeleteTenantPolicyRequest request) throws Exception {

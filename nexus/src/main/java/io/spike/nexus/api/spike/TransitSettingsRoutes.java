@@ -34,22 +34,27 @@ public final class TransitSettingsRoutes {
             .authorizedOn(request -> TransitAction.READ.fullPath(request.tenant(), request.name()))
             .validatedBy(request -> validationError(request.tenant(), request.name())),
         route(CipherEndpoints.CREATE_TRANSIT_KEY,
-            (call, request) -> keys.create(call, request.tenant(), request.name(), 0, request.derived()).map(TransitSettingsRoutes::response))
+            (call, request) -> keys.create(call, request.tenant(), request.name(), 0, request.derived())
+                .map(TransitSettingsRoutes::response))
             .authorizedOn(request -> TransitAction.MANAGE.fullPath(request.tenant(), request.name()))
             .validatedBy(request -> validationError(request.tenant(), request.name())),
         route(CipherEndpoints.CONFIGURE_TRANSIT_KEY,
-            (call, request) -> keys.configure(call, request.tenant(), request.name(), change(request)).map(TransitSettingsRoutes::response))
+            (call, request) -> keys.configure(call, request.tenant(), request.name(), change(request))
+                .map(TransitSettingsRoutes::response))
             .authorizedOn(request -> TransitAction.MANAGE.fullPath(request.tenant(), request.name()))
             .validatedBy(request -> validationError(request.tenant(), request.name())));
   }
 
-  private static Result<TransitKeyResponse> get(TransitKeys keys, Call call, TransitKeyRequest request) throws Exception {
+  private static Result<TransitKeyResponse> get(TransitKeys keys, Call call, TransitKeyRequest request)
+      throws Exception {
     Result<Optional<TransitKeys.Description>> found = keys.read(call, request.tenant(), request.name());
-    return new Result<>(response(found.value().orElseThrow(() -> Failure.notFound("there is no such transit key"))), found.position());
+    return new Result<>(response(found.value().orElseThrow(() -> Failure.notFound("there is no such transit key"))),
+        found.position());
   }
 
   private static TransitRules.SettingsChange change(ConfigureTransitKeyRequest request) {
-    return new TransitRules.SettingsChange(OptionalLong.empty(), OptionalLong.empty(), Optional.of(request.deletionAllowed()),
+    return new TransitRules.SettingsChange(OptionalLong.empty(), OptionalLong.empty(),
+        Optional.of(request.deletionAllowed()),
         OptionalLong.of(TimeUnit.SECONDS.toNanos(request.autoRotateSeconds())));
   }
 
@@ -59,6 +64,7 @@ public final class TransitSettingsRoutes {
   }
 
   private static TransitKeyResponse response(TransitKeys.Description key) {
-    return new TransitKeyResponse(key.isDerived(), key.settings().deletionAllowed(), TimeUnit.NANOSECONDS.toSeconds(key.settings().autoRotatePeriod()), null);
+    return new TransitKeyResponse(key.isDerived(), key.settings().deletionAllowed(),
+        TimeUnit.NANOSECONDS.toSeconds(key.settings().autoRotatePeriod()), null);
   }
 }
