@@ -8,6 +8,6 @@ package io.spike.api;
  * @param deletionAllowed whether the key can be deleted
  * @param autoRotateSeconds the time between automatic rotations: at least 3600, or 0 for none
  */
-@Json(strict = "the request")
+@Json
 public record ConfigureTransitKeyRequest(@OmitEmpty String tenant, String name, boolean deletionAllowed,
     long autoRotateSeconds) {}

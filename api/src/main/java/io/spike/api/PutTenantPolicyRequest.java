@@ -6,5 +6,5 @@ package io.spike.api;
  * @param tenant the tenant's name
  * @param policy the policy, and the version that it replaces
  */
-@Json(strict = "the request")
+@Json
 public record PutTenantPolicyRequest(String tenant, PutPolicyRequest policy) {}

@@ -45,17 +45,20 @@ class ConfigCommandsIT {
                 - {kind: Mount, tenant: code, name: kv, folder: /}
                 - {kind: TransitKey, tenant: code, name: sops, derived: true, autoRotateSeconds: 7200}
                 ---
-                - {kind: Audit, tenant: code, accessDays: 90, recording: full, nonSecretKeys: [b, a]}
+                - {kind: Audit, tenant: code, accessDays: 90, recording: full}
+                - {kind: NonSecretKeys, tenant: code, keys: [b, a]}
                 - {kind: Rotation, tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
                 """)
             .replace("\n", "\r\n");
-    assertThat(run(4, "apply", files)).contains("Made 8 of 9", "tenants/code/db does not exist");
+    assertThat(run(4, "apply", files)).contains("Made 9 of 10", "tenants/code/db does not exist");
     nexus.run("secret put tenants/code/db password=hunter2");
     run(0, "apply", files);
     assertThat(run(0, "plan --prune --tenant code", files)).isEqualTo("No changes.\n");
     assertThat(run(1, "apply --yes", "{kind: Audit, tenant: code, accessDays: 7}")).contains("--allow-data-loss");
     String export = nexus.run("config export --tenant code").out();
-    assertThat(nexus.shell(PILOT + "code").run("config export")).isEqualTo(new Shell.Result(0, export, ""));
+    Shell pilot = nexus.shell(PILOT + "code");
+    run(pilot, 0, "plan --prune --all", pilot.run("config export").out());
+    assertThat(run(pilot, 3, "plan", export)).contains("Audit in tenant code: only a superuser");
 
     try (RealNexus empty = new RealNexus(data)) {
       String all = export + """
@@ -76,6 +79,7 @@ class ConfigCommandsIT {
     String defaults = """
         - {kind: Tenant, name: code}
         - {kind: Audit, tenant: code}
+        - {kind: NonSecretKeys, tenant: code}
         - {kind: Rotation, tenant: code, name: db}
         - {kind: TransitKey, tenant: code, name: sops, derived: true}
         """;

@@ -41,6 +41,6 @@ final class SelectionFlags {
       kinds.add(
           Kinds.find(name).orElseThrow(() -> CommandException.usage(KIND + " must be one of: " + Kinds.names() + ".")));
     }
-    return new Selection(tenants, Set.copyOf(kinds.isEmpty() ? Kinds.ALL : kinds));
+    return new Selection(tenants, Set.copyOf(kinds));
   }
 }

@@ -1,6 +1,5 @@
 package io.spike.cli.config.kind;
 
-import io.spike.api.NonSecretKeysRequest;
 import io.spike.api.Retention;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.FieldType;
@@ -11,19 +10,19 @@ import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.client.Audit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A tenant's audit retention, recording mode and keys that are not secret. */
+/** A tenant's audit retention and recording mode. */
 final class AuditKind implements ObjectKind {
 
   private static final String ACCESS_DAYS = "accessDays";
   private static final String DENIAL_DAYS = "denialDays";
   private static final String KEEP_SUMMARY = "keepSummary";
   private static final String RECORDING = "recording";
-  private static final String NON_SECRET_KEYS = "nonSecretKeys";
   private static final String DEFAULT_MODE = "folded";
 
   @Override
@@ -35,8 +34,7 @@ final class AuditKind implements ObjectKind {
   public ObjectType type() {
     return ObjectType.IN_TENANT.optional(new FieldType.Count(36_500), ACCESS_DAYS, DENIAL_DAYS)
         .optional(FieldType.TOGGLE, KEEP_SUMMARY)
-        .withDefault(FieldType.oneOf(DEFAULT_MODE, "full", "strict"), RECORDING, DEFAULT_MODE)
-        .optional(FieldType.TEXT_SET, NON_SECRET_KEYS);
+        .withDefault(FieldType.oneOf(DEFAULT_MODE, "full", "strict"), RECORDING, DEFAULT_MODE);
   }
 
   @Override
@@ -47,15 +45,16 @@ final class AuditKind implements ObjectKind {
   }
 
   @Override
-  public List<StoredObject> read(Cluster cluster, String tenant) {
+  public List<StoredObject> read(Cluster cluster, String tenant) throws CommandException {
+    if (cluster.isPilot())
+      throw new CommandException(ExitCode.DENIED, "only a superuser manages it; leave it out of a pilot's files.");
     Audit audit = cluster.client().audit();
     Retention retention = audit.retention(tenant, null, null, null);
     return List.of(StoredObject.kept(new Values(Map.of("tenant", tenant,
         ACCESS_DAYS, Objects.requireNonNullElse(retention.answers(), 0L),
         DENIAL_DAYS, Objects.requireNonNullElse(retention.denials(), 0L),
         KEEP_SUMMARY, Boolean.TRUE.equals(retention.keepSummary()),
-        RECORDING, tenant.isEmpty() ? DEFAULT_MODE : audit.recording(tenant, ""),
-        NON_SECRET_KEYS, audit.nonSecretKeys(new NonSecretKeysRequest(tenant, List.of(), List.of())))),
+        RECORDING, tenant.isEmpty() ? DEFAULT_MODE : audit.recording(tenant, ""))),
         "audit settings are never pruned"));
   }
 
@@ -82,9 +81,5 @@ final class AuditKind implements ObjectKind {
           change.changes(KEEP_SUMMARY) ? after.isTrue(KEEP_SUMMARY) : null);
     if (change.changes(RECORDING))
       audit.recording(change.tenant(), after.text(RECORDING));
-    List<String> keys = after.texts(NON_SECRET_KEYS);
-    if (change.changes(NON_SECRET_KEYS))
-      audit.nonSecretKeys(new NonSecretKeysRequest(change.tenant(), keys,
-          change.before().texts(NON_SECRET_KEYS).stream().filter(key -> !keys.contains(key)).toList()));
   }
 }

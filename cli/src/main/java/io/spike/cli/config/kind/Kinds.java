@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 public final class Kinds {
 
   public static final ObjectKind TENANT = new TenantKind();
+  public static final ObjectKind AUDIT = new AuditKind();
   /** In the order of writing. Issuers are last, because changing one can revoke the caller's token. */
-  public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), new AuditKind(),
+  public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), AUDIT,
+      new NonSecretKeysKind(),
       new MountKind(),
       new TransitKeyKind(), new PolicyKind(), new RotationKind(), new IssuerKind());
 

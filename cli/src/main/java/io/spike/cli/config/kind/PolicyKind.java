@@ -19,6 +19,7 @@ import io.spike.cli.policy.PolicyFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /** An access policy. The caller has a built-in role, so its own access depends on none. */
@@ -57,7 +58,7 @@ final class PolicyKind implements ObjectKind {
     List<PolicyDetails> policies = tenant.isEmpty()
         ? cluster.client().policies("", "")
         : cluster.client().call(PolicyEndpoints.LIST_TENANT_POLICIES, new TenantPoliciesRequest(tenant)).policies();
-    return policies.stream().map(policy -> StoredObject.prunable(
+    return Objects.requireNonNull(policies).stream().map(policy -> StoredObject.prunable(
         values(tenant, policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions()),
         policy.version())).toList();
   }

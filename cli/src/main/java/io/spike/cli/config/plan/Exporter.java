@@ -25,12 +25,14 @@ public final class Exporter {
       if (!problems.attempt(Problems.describe(tenant), () -> requireTenant(cluster, tenant)))
         continue;
       for (ObjectKind kind : Kinds.ALL) {
-        if (selection.kinds().contains(kind))
+        if (selection.kindsIn(cluster).contains(kind))
           problems.attempt(kind.name() + " in " + Problems.describe(tenant),
               () -> add(kind, kind.read(cluster, tenant), configuration, warnings));
       }
     }
     problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
+    if (cluster.isPilot() && selection.kinds().isEmpty())
+      warnings.accept("audit retention and recording are not exported, because only a superuser manages them");
     return configuration;
   }
 

@@ -45,7 +45,7 @@ public final class Planner {
       throw CommandException.usage("no object is in the selected tenants and kinds; select others.");
     Set<String> closing = selected.stream().filter(object -> object.values().isTrue("closedToOperator"))
         .map(ConfigObject::tenant).collect(Collectors.toSet());
-    Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kinds() : Set.of());
+    Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kindsIn(cluster) : Set.of());
     int skipped = desired.objects().size() - selected.size();
     if (skipped > 0)
       planner.notices.add("objects outside the selection, which were not compared: " + skipped);
