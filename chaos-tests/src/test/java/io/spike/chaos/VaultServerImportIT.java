@@ -138,6 +138,60 @@ class VaultServerImportIT {
     }
   }
 
+  @Test
+  void reportListsWhatStaysBehindAndWhatVaultHasRemoved(ProcessCluster cluster, @TempDir Path home) throws Exception {
+    try (http; HeldPorts ports = new HeldPorts(); ExternalServer _ = startVault(home, ports.next())) {
+      await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> write("secret/data/web/db", "{'data':{'v':'1'}}"));
+      write("secret/data/old/db", "{'data':{'v':'1'}}");
+      write("sys/auth/approle", "{'type':'approle','config':{'default_lease_ttl':'2m','max_lease_ttl':'5m'}}");
+      for (String name : List.of("web", "old")) {
+        policy(name, "");
+        write("auth/approle/role/" + name, "{'token_policies':'" + name + "'}");
+      }
+      SoftAssertions softly = new SoftAssertions();
+      Spike.Result first = importInto(cluster, "inventory");
+      softly.assertThat(first.status()).as(first.out()).isZero();
+      softly.assertThat(Spike.run(cluster.environment(), "auth", "issuer", "get", "approle", "--tenant", "inventory", "-f", "json")
+          .orFail().out().replaceAll("\\s", "")).contains("\"ttlSeconds\":120", "\"maxTtlSeconds\":300");
+
+      write("sys/mounts/sops", "{'type':'transit'}");
+      write("sops/keys/orders", "{}");
+      write("sys/mounts/pki", "{'type':'pki'}");
+      write("sys/policies/acl/signer", "{'policy':'path \\'pki/*\\' { capabilities = [\\'update\\'] }'}");
+      write("sys/auth/userpass", "{'type':'userpass'}");
+      write("auth/userpass/users/signer", "{'password':'unused','token_policies':'signer'}");
+      Spike.Result selected = importInto(cluster, "inventory", "--mount", "secret");
+      softly.assertThat(selected.status()).as(selected.out()).isZero();
+
+      policy("web", "path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
+      write("auth/userpass/users/ann", "{'password':'unused','token_policies':'web'}");
+      write("identity/group", "{'name':'sre','policies':['web']}");
+      write("auth/approle/role/web", "{'token_ttl':'1m'}");
+      write("auth/approle/role/retired", "{'role_id':'retired','token_policies':'web'}");
+      write("identity/entity-alias", "{'name':'retired','canonical_id':'%s','mount_accessor':'%s'}".formatted(
+          field(send("POST", "identity/entity", "{'name':'retired','disabled':true}"), "id"), field(send("GET", "sys/auth/approle", ""), "accessor")));
+      for (String path : List.of("auth/approle/role/old", "sys/policies/acl/old", "secret/metadata/old/db")) {
+        send("DELETE", path, "");
+      }
+      Spike.run(cluster.environment(), "secret", "put", "tenants/inventory/written-here", "v=1").orFail();
+
+      Spike.Result repeated = importInto(cluster, "inventory");
+      softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
+      softly.assertThat(repeated.out()).contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
+          "group sre", "its entity is disabled", "update on 'sops/decrypt/orders'", "update on 'secret/destroy/tmp/*'",
+          "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old", "secret old/db")
+          .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");
+      selected = importInto(cluster, "inventory", "--mount", "secret");
+      softly.assertThat(selected.out() + selected.err())
+          .contains("auth/userpass/users/ann", "group sre", "secret old/db").doesNotContain("signer", "sops");
+      softly.assertAll();
+    }
+  }
+
+  private static String field(String response, String name) {
+    return response.replaceFirst("(?s).*?\"" + name + "\":\"([^\"]+)\".*", "$1");
+  }
+
   private ExternalServer startVault(Path home, int port) throws Exception {
     address = "http://127.0.0.1:" + port;
     return ExternalServer.start(home, port, "vault", "server", "-dev", "-dev-no-store-token", "-dev-root-token-id=root",
@@ -195,9 +249,14 @@ class VaultServerImportIT {
 
   /** Single quotes in {@code json} are converted to double quotes. */
   private void write(String path, String json) throws Exception {
+    send("POST", path, json);
+  }
+
+  private String send(String method, String path, String json) throws Exception {
     HttpResponse<String> response = http.send(HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
-        .header("X-Vault-Token", "root").POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build(),
+        .header("X-Vault-Token", "root").method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build(),
         HttpResponse.BodyHandlers.ofString());
     assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+    return response.body();
   }
 }

@@ -13,11 +13,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -35,6 +38,8 @@ final class AppRoleImporter {
   private final String tenant;
   private final boolean dryRun;
   private final ImportReport report;
+  private final Set<String> disabledAliases = new HashSet<>();
+  private final Map<String, BooleanSupplier> deferred = new LinkedHashMap<>();
 
   AppRoleImporter(VaultApi source, SpikeClient target, String tenant, boolean dryRun, ImportReport report) {
     this.source = source;
@@ -44,8 +49,13 @@ final class AppRoleImporter {
     this.report = report;
   }
 
-  /** Returns the roles that this cluster now has, so that their policies can be imported. */
-  List<VaultRoles.Role> run() throws IOException, InterruptedException {
+  /**
+   * Returns the roles whose policies can be imported.
+   *
+   * @param disabled the aliases of disabled entities, as {@code auth/METHOD/ROLE_ID}
+   */
+  List<VaultRoles.Role> run(Set<String> disabled) throws IOException, InterruptedException {
+    disabledAliases.addAll(disabled);
     List<VaultRoles.Role> imported = new ArrayList<>();
     try {
       for (Map.Entry<String, RawJson> method : source.read("sys/auth").orElse(RawJson.NULL).members().entrySet()) {
@@ -53,8 +63,11 @@ final class AppRoleImporter {
             && VaultRoles.text(method.getValue().members(), "type").equals(Issuer.APP_ROLE)) {
           String issuer = method.getKey().replaceFirst("/$", "");
           String trustDomain = URI.create(target.whoAmI().spiffeId()).getAuthority();
-          for (String name : source.list("auth/" + VaultApi.encodePath(issuer) + "/role")) {
-            importRole(issuer, name, "spiffe://" + trustDomain + IssuerRole.defaultAppRoleId(tenant, issuer, name))
+          Map<String, RawJson> tuning = method.getValue().members().getOrDefault("config", RawJson.NULL).members();
+          List<String> names = source.list("auth/" + VaultApi.encodePath(issuer) + "/role");
+          reportRemoved(issuer, Set.copyOf(names));
+          for (String name : names) {
+            importRole(issuer, tuning, name, "spiffe://" + trustDomain + IssuerRole.defaultAppRoleId(tenant, issuer, name))
                 .ifPresent(imported::add);
           }
         }
@@ -65,7 +78,13 @@ final class AppRoleImporter {
     return imported;
   }
 
-  private Optional<VaultRoles.Role> importRole(String issuer, String name, String spiffeId)
+  private void reportRemoved(String issuer, Set<String> sourceRoles) {
+    findIssuer(issuer).filter(Issuer::isAppRole).stream().flatMap(found -> found.roles().stream()).filter(role -> !sourceRoles.contains(role.name()))
+        .forEach(role -> report.skip("AppRole role " + issuer + "/" + role.name(),
+            "it can log in here, but the source does not have it; if it was removed there, run 'spike auth role delete'"));
+  }
+
+  private Optional<VaultRoles.Role> importRole(String issuer, Map<String, RawJson> tuning, String name, String spiffeId)
       throws IOException, InterruptedException {
     String fullName = issuer + "/" + name;
     String path = "auth/" + VaultApi.encodePath(issuer + "/role/" + name);
@@ -80,7 +99,11 @@ final class AppRoleImporter {
         return Optional.empty();
       }
       String roleId = VaultRoles.text(source.read(path + "/role-id").orElse(RawJson.NULL).members(), "role_id");
-      if (!store(issuer, convert(name, spiffeId, roleId, fields))) {
+      if (disabledAliases.contains("auth/" + issuer + "/" + roleId)) {
+        report.skipAppRole(fullName, "its entity is disabled in the source; if an earlier import created the role, delete it");
+        return Optional.empty();
+      }
+      if (!storeOrDefer(issuer, convert(name, spiffeId, roleId, fields, tuning))) {
         return Optional.empty();
       }
       reportSecretIds(fullName, path);
@@ -89,13 +112,44 @@ final class AppRoleImporter {
     } catch (VaultApi.StatusException e) {
       report.skipAppRole(fullName, "the source " + e.getMessage());
     } catch (SpikeException e) {
-      switch (e.kind()) {
-        case INVALID, CONFLICT, NOT_FOUND, CLOSED ->
-          report.skipAppRole(fullName, "rejected by this cluster: " + e.getMessage());
-        case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
-      }
+      reportRejection(fullName, e);
     }
     return Optional.empty();
+  }
+
+  private void reportRejection(String fullName, SpikeException e) {
+    switch (e.kind()) {
+      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.skipAppRole(fullName, "rejected by this cluster: " + e.getMessage());
+      case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
+    }
+  }
+
+  /** A new tenant exists only once its first secret is imported. */
+  private boolean storeOrDefer(String issuer, IssuerRole role) {
+    try {
+      return store(issuer, role);
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.NOT_FOUND) {
+        throw e;
+      }
+      deferred.put(issuer + "/" + role.name(), () -> store(issuer, role));
+      return true;
+    }
+  }
+
+  /** Call it after the secrets. Returns the names of the roles from {@link #run} that this cluster lacks after all. */
+  Set<String> storeDeferred() {
+    Set<String> missing = new HashSet<>(deferred.keySet());
+    deferred.forEach((name, write) -> {
+      try {
+        if (write.getAsBoolean()) {
+          missing.remove(name);
+        }
+      } catch (SpikeException e) {
+        reportRejection(name, e);
+      }
+    });
+    return missing;
   }
 
   private void reportSecretIds(String fullName, String path) throws IOException, InterruptedException {
@@ -110,12 +164,14 @@ final class AppRoleImporter {
         "Vault does not return them; create new ones with 'spike auth secret-id create'");
   }
 
-  private static IssuerRole convert(String name, String spiffeId, String roleId, Map<String, RawJson> fields) {
+  private static IssuerRole convert(String name, String spiffeId, String roleId, Map<String, RawJson> fields, Map<String, RawJson> tuning) {
+    long methodMaxTtl = number(tuning, "max_lease_ttl");
     long period = Math.max(number(fields, "token_period"), number(fields, "period"));
     long maxTtl = LongStream
-        .of(number(fields, "token_explicit_max_ttl"), period == 0 ? number(fields, "token_max_ttl") : 0)
+        .of(number(fields, "token_explicit_max_ttl"), period == 0 ? number(fields, "token_max_ttl") : 0, period == 0 ? methodMaxTtl : 0)
         .filter(limit -> limit > 0).map(limit -> Math.min(limit, MAX_RENEWAL_SECONDS)).min().orElse(0);
-    long ttl = period == 0 ? number(fields, "token_ttl") : period;
+    long ttl = LongStream.of(period, number(fields, "token_ttl"), number(tuning, "default_lease_ttl")).filter(each -> each > 0)
+        .map(each -> methodMaxTtl == 0 ? each : Math.min(each, methodMaxTtl)).findFirst().orElse(0);
     String type = period != 0 ? "periodic" : VaultRoles.text(fields, "token_type").endsWith("batch") ? "batch" : "";
     return new IssuerRole(name, spiffeId, Map.of(), type, maxTtl == 0 ? ttl : Math.min(ttl, maxTtl), maxTtl, 0, "",
         new AppRoleSettings(roleId, number(fields, "secret_id_ttl"), number(fields, "secret_id_num_uses"),
@@ -138,11 +194,19 @@ final class AppRoleImporter {
         report.skipAppRole(fullName, "a different role with this name already exists in this cluster");
         return false;
       }
+      if (mayExceed(existing.get().ttlSeconds(), role.ttlSeconds()) || mayExceed(existing.get().maxTtlSeconds(), role.maxTtlSeconds())) {
+        report.skip("token lifetimes of role " + fullName, "they may be longer here than in the source; set them with 'spike auth role update'");
+      }
     } else {
       addWithinTtlLimit(issuer, role);
     }
     report.countAppRole(fullName, role.spiffeId(), existing.isEmpty());
     return true;
+  }
+
+  /** 0 stands for a default. */
+  private static boolean mayExceed(long seconds, long limit) {
+    return limit != 0 && (seconds == 0 || seconds > limit);
   }
 
   private Optional<Issuer> findIssuer(String name) {

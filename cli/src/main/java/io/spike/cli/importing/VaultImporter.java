@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,8 @@ final class VaultImporter {
       names = listSecretsByMount(mounts);
     }
     VaultPolicyImporter policies = new VaultPolicyImporter(source, target, tenant, dryRun, report);
-    policies.plan(mounts);
+    VaultScope scope = new VaultScope(mounts, requestedMounts.isEmpty());
+    policies.plan(scope);
     mounts.forEach(mount -> excessGrants.put(mount.path(),
         policies.findExcessGrants(mount, names.getOrDefault(mount.path(), List.of()))));
     long total = names.values().stream().mapToLong(List::size).sum();
@@ -107,11 +109,26 @@ final class VaultImporter {
         }
       }
     }
+    Predicate<String> isInScope = policies.pathsOf(scope);
+    policies.reportRemoved(isInScope);
+    reportRemovedSecrets(scope, isInScope);
     mountsByTargetPath.keySet().removeAll(occupiedPaths);
     policies.importPolicies(mounts, mountsByTargetPath);
     // Last, so that no client finds a mount whose secrets are still missing.
     mounts.forEach(this::createAlias);
     report.markComplete();
+  }
+
+  /** A secret does not record its source, and mounts of several sources may be collected in one tenant. */
+  private void reportRemovedSecrets(VaultScope scope, Predicate<String> isInScope) {
+    String reason = "an earlier import wrote it, but the source does not list it; if it was removed there, run 'spike secret delete --all'";
+    for (String path : new RemovedSecrets(target, tenant).find(isInScope.and(each -> !mountsByTargetPath.containsKey(each)))) {
+      if (scope.isWhole()) {
+        report.skipSecret(path, reason);
+      } else {
+        console.notice("warning: secret " + path + ": " + reason);
+      }
+    }
   }
 
   private void createAlias(VaultMount mount) {
@@ -159,6 +176,7 @@ final class VaultImporter {
    */
   private VaultMount withSettings(VaultMount mount) throws IOException, InterruptedException {
     if (!mount.versioned()) {
+      console.notice("warning: " + mount.path() + " is KV version 1, but is served as version 2 here; clients that assume version 1 will find no values");
       return mount;
     }
     String what = "settings of mount " + mount.path();
@@ -178,7 +196,7 @@ final class VaultImporter {
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differingSettings.isEmpty()) {
       report.skip(what,
-          differingSettings + ": in this cluster these are tenant settings; set them with 'vault write secret/config'");
+          differingSettings + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
     }
     return mount.withSettings(sourceSettings);
   }

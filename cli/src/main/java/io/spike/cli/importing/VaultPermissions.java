@@ -35,8 +35,8 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
    */
   record Grant(String path, boolean isPrefix, List<String> permissions) {
 
-    private boolean covers(VaultRule other, List<String> required) {
-      return isPrefix && other.path().startsWith(path) && required.stream()
+    boolean covers(VaultRule other, List<String> required) {
+      return new VaultRule(path, isPrefix, false, Set.of()).covers(other) && required.stream()
           .allMatch(permission -> permissions.contains(permission)
               || (permission.equals("put") && permissions.contains("write")));
     }

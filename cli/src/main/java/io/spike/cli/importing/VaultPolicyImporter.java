@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -40,7 +41,11 @@ final class VaultPolicyImporter {
   private final boolean dryRun;
   private final ImportReport report;
   private final PolicyImporter importer;
+  private final AppRoleImporter appRoles;
   private final List<Planned> planned = new ArrayList<>();
+
+  private final Set<String> reportedExcess = new HashSet<>();
+  private boolean hasPlan;
 
   private record Planned(String role, VaultMount mount, VaultGrant grant) {}
 
@@ -52,13 +57,15 @@ final class VaultPolicyImporter {
     this.tenantPrefix = tenant.isEmpty() ? "" : "tenants/" + tenant + "/";
     this.dryRun = dryRun;
     this.report = report;
+    this.appRoles = new AppRoleImporter(source, target, tenant, dryRun, report);
     this.importer = new PolicyImporter(target, dryRun, report);
   }
 
   /** Imports the AppRole roles, and finds what each role may do in these mounts. Call it first. */
-  void plan(List<VaultMount> mounts) throws IOException, InterruptedException {
+  void plan(VaultScope scope) throws IOException, InterruptedException {
+    List<VaultMount> mounts = scope.mounts();
     Map<String, List<VaultRule>> rules = new TreeMap<>();
-    List<VaultRoles.Role> roles = new ArrayList<>(new AppRoleImporter(source, target, tenant, dryRun, report).run());
+    List<VaultRoles.Role> roles = new ArrayList<>();
     try {
       for (String name : source.list("sys/policies/acl")) {
         if (!name.equals("root")) {
@@ -66,8 +73,15 @@ final class VaultPolicyImporter {
         }
       }
       roles.addAll(VaultRoles.readAll(source));
+      hasPlan = true;
     } catch (VaultApi.StatusException e) {
       report.skipPolicies("the source " + e.getMessage());
+    }
+    VaultInventory inventory = new VaultInventory(new VaultListing(source, report), scope, rules, report);
+    inventory.reportEngines();
+    inventory.reportLogins(roles.stream().map(VaultRoles.Role::name).collect(Collectors.toSet()));
+    roles.addAll(0, appRoles.run(inventory.reportEntities()));
+    if (!hasPlan) {
       return;
     }
     List<VaultRule> denials = rules.values().stream().flatMap(List::stream)
@@ -84,13 +98,23 @@ final class VaultPolicyImporter {
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
       Set<String> skipReasons = new TreeSet<>();
       for (VaultMount mount : mounts) {
-        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add)
+        List<VaultPermissions.Grant> grants = permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add);
+        Set<String> lost = UnconvertedRules.inMount(permissions.rules(), mount, grants);
+        if (!lost.isEmpty()) {
+          report.skip("access of role " + role.name(), "it does not get " + String.join("; ", lost));
+        }
+        grants
             .forEach(grant -> planned.add(new Planned(role.name(), mount,
                 VaultGrant.of(role, tenantPrefix + mount.targetPath(grant.path()), grant))));
       }
       skipReasons.forEach(reason -> report.skipPolicy("of role " + role.name(), reason));
     }
-    rules.keySet().stream().filter(name -> !assigned.contains(name)).forEach(name -> report.skipPolicy(name,
+    if (scope.isWhole()) {
+      roles.stream().flatMap(role -> role.policies().stream()).distinct().sorted()
+          .forEach(name -> UnconvertedRules.outside(name, rules.getOrDefault(name, List.of()), mounts)
+              .forEach(rule -> report.skip("rule of policy " + name, rule + ": only access to KV secrets is imported")));
+    }
+    rules.keySet().stream().filter(name -> !assigned.contains(name)).filter(name -> scope.includesPolicy(rules.getOrDefault(name, List.of()))).forEach(name -> report.skipPolicy(name,
         "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
             + "with 'spike policy create'"));
   }
@@ -131,7 +155,32 @@ final class VaultPolicyImporter {
         "an earlier import wrote it, and it grants access in mount "
             + mount.path()
             + " that this import did not find in the source; delete it and import again, or use --to-tenant"));
+    excess.forEach(old -> reportedExcess.add(old.policyName()));
     return excess;
+  }
+
+  /**
+   * Reports the other policies of earlier imports that the source no longer backs. Call it after {@link #findExcessGrants}.
+   */
+  void reportRemoved(Predicate<String> isInScope) {
+    Map<String, List<VaultGrant>> granted = planned.stream().map(Planned::grant).collect(Collectors.groupingBy(VaultGrant::spiffeIdPattern));
+    importer.existing().stream().flatMap(policy -> VaultGrant.of(policy).stream())
+        .filter(old -> hasPlan && !reportedExcess.contains(old.policyName()))
+        .filter(old -> tenant.isEmpty() ? !old.path().startsWith("tenants/") : old.path().startsWith(tenantPrefix))
+        .filter(old -> isInScope.test(old.path().substring(tenantPrefix.length())))
+        .filter(old -> granted.getOrDefault(old.spiffeIdPattern(), List.of()).stream().noneMatch(now -> now.includes(old)))
+        .map(VaultGrant::policyName).sorted().forEach(name -> report.skip("policy " + name,
+            "an earlier import wrote it, but this one did not find that access in the source; delete it with 'spike policy delete'"));
+  }
+
+  /** Tests whether a path inside the tenant belongs to the scope, and not to another mount that was imported earlier. */
+  Predicate<String> pathsOf(VaultScope scope) {
+    if (scope.isWhole()) {
+      return _ -> true;
+    }
+    Set<String> folders = mountFolders(scope.mounts());
+    Set<String> selected = scope.mounts().stream().map(mount -> mount.targetPath("")).collect(Collectors.toSet());
+    return path -> selected.contains(folders.stream().filter(path::startsWith).findFirst().orElse(""));
   }
 
   /**
@@ -140,6 +189,8 @@ final class VaultPolicyImporter {
    * @param mountsByTargetPath the source mounts of the secret at each path
    */
   void importPolicies(List<VaultMount> mounts, SortedMap<String, String> mountsByTargetPath) {
+    Set<String> missingRoles = appRoles.storeDeferred();
+    planned.removeIf(each -> missingRoles.contains(each.role));
     Set<String> mountFolders = planned.isEmpty() ? Set.of() : mountFolders(mounts);
     for (Planned each : planned) {
       VaultGrant grant = each.grant;

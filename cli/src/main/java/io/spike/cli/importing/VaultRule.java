@@ -32,6 +32,11 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
       Set.of("read", "list"), "write", Set.of("create", "read", "update", "delete", "list"), "sudo",
       Set.of("create", "read", "update", "delete", "list", "sudo"));
 
+  /** Matches a whole folder, and grants nothing. */
+  static VaultRule below(String folder) {
+    return new VaultRule(folder, true, false, Set.of());
+  }
+
   /** Parses an HCL or JSON policy. Unparsable text yields one rule that may deny everything. */
   static List<VaultRule> parse(String policy) {
     try {

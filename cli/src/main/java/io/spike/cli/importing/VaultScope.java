@@ -1,0 +1,16 @@
+package io.spike.cli.importing;
+
+import java.util.List;
+
+/**
+ * What an import must account for.
+ *
+ * @param mounts the KV mounts to import
+ * @param isWhole false if the user has selected them, which leaves out whatever gives no access to them
+ */
+record VaultScope(List<VaultMount> mounts, boolean isWhole) {
+
+  boolean includesPolicy(List<VaultRule> rules) {
+    return isWhole || rules.stream().anyMatch(rule -> mounts.stream().anyMatch(mount -> rule.overlaps(VaultRule.below(mount.path()))));
+  }
+}
