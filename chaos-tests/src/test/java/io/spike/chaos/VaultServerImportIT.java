@@ -151,8 +151,10 @@ class VaultServerImportIT {
       SoftAssertions softly = new SoftAssertions();
       Spike.Result first = importInto(cluster, "inventory");
       softly.assertThat(first.status()).as(first.out()).isZero();
-      softly.assertThat(Spike.run(cluster.environment(), "auth", "issuer", "get", "approle", "--tenant", "inventory", "-f", "json")
-          .orFail().out().replaceAll("\\s", "")).contains("\"ttlSeconds\":120", "\"maxTtlSeconds\":300");
+      softly.assertThat(
+          Spike.run(cluster.environment(), "auth", "issuer", "get", "approle", "--tenant", "inventory", "-f", "json")
+              .orFail().out().replaceAll("\\s", ""))
+          .contains("\"ttlSeconds\":120", "\"maxTtlSeconds\":300");
 
       write("sys/mounts/sops", "{'type':'transit'}");
       write("sops/keys/orders", "{}");
@@ -163,13 +165,15 @@ class VaultServerImportIT {
       Spike.Result selected = importInto(cluster, "inventory", "--mount", "secret");
       softly.assertThat(selected.status()).as(selected.out()).isZero();
 
-      policy("web", "path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
+      policy("web",
+          "path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
       write("auth/userpass/users/ann", "{'password':'unused','token_policies':'web'}");
       write("identity/group", "{'name':'sre','policies':['web']}");
       write("auth/approle/role/web", "{'token_ttl':'1m'}");
       write("auth/approle/role/retired", "{'role_id':'retired','token_policies':'web'}");
       write("identity/entity-alias", "{'name':'retired','canonical_id':'%s','mount_accessor':'%s'}".formatted(
-          field(send("POST", "identity/entity", "{'name':'retired','disabled':true}"), "id"), field(send("GET", "sys/auth/approle", ""), "accessor")));
+          field(send("POST", "identity/entity", "{'name':'retired','disabled':true}"), "id"),
+          field(send("GET", "sys/auth/approle", ""), "accessor")));
       for (String path : List.of("auth/approle/role/old", "sys/policies/acl/old", "secret/metadata/old/db")) {
         send("DELETE", path, "");
       }
@@ -177,9 +181,12 @@ class VaultServerImportIT {
 
       Spike.Result repeated = importInto(cluster, "inventory");
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
-      softly.assertThat(repeated.out()).contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
-          "group sre", "its entity is disabled", "update on 'sops/decrypt/orders'", "update on 'secret/destroy/tmp/*'",
-          "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old", "secret old/db")
+      softly.assertThat(repeated.out())
+          .contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
+              "group sre", "its entity is disabled", "update on 'sops/decrypt/orders'",
+              "update on 'secret/destroy/tmp/*'",
+              "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
+              "secret old/db")
           .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");
       selected = importInto(cluster, "inventory", "--mount", "secret");
       softly.assertThat(selected.out() + selected.err())
@@ -254,7 +261,8 @@ class VaultServerImportIT {
 
   private String send(String method, String path, String json) throws Exception {
     HttpResponse<String> response = http.send(HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
-        .header("X-Vault-Token", "root").method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build(),
+        .header("X-Vault-Token", "root").method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
+        .build(),
         HttpResponse.BodyHandlers.ofString());
     assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
     return response.body();

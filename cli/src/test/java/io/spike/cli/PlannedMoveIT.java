@@ -65,6 +65,27 @@ class PlannedMoveIT {
     }
   }
 
+  @Test
+  @Tag("nightly")
+  void copyOfTargetIsNoProofOfFreeze() throws Exception {
+    discarding.respond(Routes.BACKUP_RESTORE, 200, "{}");
+    try (RealNexus old = new RealNexus(directory.resolve("old"),
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(target()).toString(), "SPIKE_BACKUP_CONTINUOUS",
+            "true"),
+        true)) {
+      old.shell(ROLE + "recover").run("operator recover --dir " + directory.resolve("shards"));
+      String position = start(old);
+      RestoreFromTargetIT.copy(target(), directory.resolve("copy"));
+      old.run(CANCEL, "secret put db password=later");
+
+      assertThat(discarding.shell()
+          .run("operator backup restore --from " + directory.resolve("copy") + " --temp-dir " + directory + " --final "
+              + position)
+          .out())
+          .contains("has not confirmed").doesNotContain("No write is lost");
+    }
+  }
+
   private static void assertReadOnly(RealNexus frozen) throws Exception {
     for (String write : List.of("secret put db password=refused", "tenant create acme", "operator rotate root")) {
       assertFails(frozen.shell().run(write), ExitCode.NOT_READY, "spike operator move cancel");
@@ -93,6 +114,8 @@ class PlannedMoveIT {
     assertThat(restored.out()).as(restored.err()).contains("No write is lost");
     assertThat(restored.err()).contains("rotation resume").doesNotContain("undone");
 
+    InProcessCluster.await("the old cluster warns",
+        () -> old.run("status").out().contains("WARNING: a restore has taken over"));
     List<String> before = markers("");
     assertFails(old.shell().run(CANCEL), ExitCode.CONFLICT, "a restore has claimed");
     assertThat(markers("")).isEqualTo(before);

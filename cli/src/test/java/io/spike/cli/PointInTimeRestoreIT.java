@@ -268,6 +268,7 @@ class PointInTimeRestoreIT {
           "secret rotation set tenants/acme/rotated --key key --derive tenants/acme/derived#url=x{{key|raw}}");
       putTenantPolicy.accept(List.of("read", "write"));
       putPolicy(nexus, "back", "^tenants/acme/db$");
+      putPolicy(nexus, "reused", "^tenants/acme/db$");
       applyIssuer(nexus, "spike, other", "payer", "auditor");
       token = logIn(nexus, "auditor", "ann", "ann", "pay");
       awaitShipped(nexus);
@@ -279,6 +280,8 @@ class PointInTimeRestoreIT {
       applyIssuer(nexus, "spike, other", "payer");
       flags += " --except " + first.epoch() + "." + (first.sequence() + 1) + "-" + position(nexus);
       logIn(nexus, "default", "ann", "ann", "pay");
+      nexus.admin.deletePolicy("reused", OptionalLong.empty());
+      putPolicy(nexus, "reused", "^tenants/acme/other$");
       nexus.admin.deletePolicy("back", OptionalLong.empty());
       putPolicy(nexus, "back", "^tenants/acme/db$");
       applyIssuer(nexus, "spike", "payer");
@@ -313,6 +316,7 @@ class PointInTimeRestoreIT {
       softly.assertThat(result.err()).containsOnlyOnce("granted again").contains("tenant paused: suspended");
       softly.assertThat(nexus.admin.cluster().rehearsal()).as("is a rehearsal").isTrue();
       softly.assertThat(nexus.run("secret get " + DB).out()).contains("right");
+      softly.assertThat(canRead(nexus, "reused", DB)).as("the policy whose name was reused applies").isFalse();
       softly.assertThat(canRead(nexus, "back", DB)).as("the policy applies").isFalse();
       softly.assertThatThrownBy(() -> logIn(nexus, "default", "bob", "bob", "pay")).hasMessageContaining("blocked");
       softly.assertThat(nexus.sendVault("GET", "auth/token/lookup-self", "", token).statusCode()).isEqualTo(403);

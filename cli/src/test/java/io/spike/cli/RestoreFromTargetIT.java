@@ -79,7 +79,7 @@ class RestoreFromTargetIT {
     InProcessCluster.await("the write is safe", () -> nexus.run("status").out().contains("no later changes"));
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     FileTrees.delete(to);
     Files.createDirectories(to.resolve("increments"));
     for (String folder : List.of("", "increments")) {
@@ -174,6 +174,26 @@ class RestoreFromTargetIT {
     List<Path> increments = files(".increment");
     Files.copy(increments.getFirst(), increments.get(1), StandardCopyOption.REPLACE_EXISTING);
     assertRefused("", ExitCode.VERIFICATION_FAILED, increments.get(1).getFileName() + ": it has the content of");
+  }
+
+  @Test
+  void misplacedLastIncrementIsNamed() throws Exception {
+    Path last = files(".increment").getFirst();
+    Path renamed = Files.move(last, last.resolveSibling(last.getFileName() + ".bak"));
+    assertRefused("", ExitCode.VERIFICATION_FAILED, ".bak: it has the content of");
+
+    Files.move(renamed, directory.resolve("target").resolve(last.getFileName()));
+    assertRefused("", ExitCode.VERIFICATION_FAILED, "it has the content of increments/");
+  }
+
+  @Test
+  void successorIsMentioned() throws Exception {
+    String name = files(".backup").getFirst().getFileName().toString();
+    Files.createFile(
+        directory.resolve("target/" + name.substring(0, 9) + "0123456789abcdef-20990101T000000Z-2.99.backup"));
+
+    assertThat(shell.run(RESTORE + " --dry-run --history " + name.substring(9, 25)).err())
+        .contains("history 0123456789abcdef was restored later");
   }
 
   @Test

@@ -56,6 +56,7 @@ import io.spike.nexus.feature.NodeContext;
 import io.spike.nexus.feature.PolicyFeature;
 import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
+import io.spike.nexus.freeze.ClaimConfirmation;
 import io.spike.nexus.freeze.MoveCancellation;
 import io.spike.nexus.freeze.MoveStart;
 import io.spike.nexus.http.BoringSsl;
@@ -319,6 +320,8 @@ public final class NexusNode implements AutoCloseable {
         Math.max(settings.freeSpaceMin(), reserve.bytes()));
     BackupTask backupTask = components
         .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups"), continuous));
+
+    components.<AutoCloseable>add(ClaimConfirmation.start(store, raft, backupTask)::stop);
 
     // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);

@@ -92,7 +92,7 @@ final class EarlierRestore {
         .notice("token renewals, and secret IDs with limited uses or a TTL of at most a day, may not survive a restore "
             + "to an earlier position; log in or create them again");
     RollbackReview review = new RollbackReview(rollback, writer, point, job);
-    boolean undoesAny = review.run();
+    boolean undoesAny = review.run() || job.isIncomplete;
     if (job.parsed.has(BackupRestore.DRY_RUN)) {
       if (!undoesAny)
         console.notice(

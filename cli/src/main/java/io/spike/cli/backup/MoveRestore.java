@@ -1,6 +1,7 @@
 package io.spike.cli.backup;
 
 import io.spike.api.Position;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
@@ -12,17 +13,22 @@ import io.spike.store.backup.Backup;
 import io.spike.store.cluster.Cluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Completes a planned move: restores a log that ends frozen, unless the old cluster has accepted writes again. */
 final class MoveRestore {
 
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   private final RestoreJob job;
   private final MoveMarkers markers;
   private final FreezeCheck laterObjects;
   private final long frozenSequence;
-  private boolean isClaimed;
+  private Optional<String> ownClaim = Optional.empty();
 
   private MoveRestore(RestoreJob job, Increments increments, Backup backup) {
     this.job = job;
@@ -62,15 +68,33 @@ final class MoveRestore {
 
   int upload(SpikeClient client, Path file) throws CommandException {
     BackupUpload.send(client, file.toString(), job, this::claim);
-    job.console.out().println(isClaimed
+    job.console.out().println(awaitConfirmation()
         ? "No write is lost: the old cluster is frozen, and the restore has all its changes."
-        : "The restore has all changes up to the freeze. Stop the old cluster now, because its move can still be canceled.");
+        : "The restore has all changes up to the freeze, but the old cluster has not confirmed that it is still frozen. It may be "
+            + "stopped, or this target may be read-only or a copy. Check that the move was not canceled, and stop the old cluster.");
     job.console
         .notice("after unsealing, point the clients to this cluster, and stop the old one and its controllers. If you "
             + "have rotation rules, then run 'spike secret rotation resume'");
     job.console.notice("this cluster lacks the audit records of reads that the old one still serves; to keep them, run "
         + "'spike audit export' there before you stop it");
     return ExitCode.OK;
+  }
+
+  /** A copy of the target would not show a later cancellation. */
+  private boolean awaitConfirmation() {
+    Instant deadline = Instant.now().plus(CONFIRMATION_TIMEOUT);
+    try (Progress _ = Progress.start(job.console, "waiting for the old cluster")) {
+      while (ownClaim.isPresent() && Instant.now().isBefore(deadline)) {
+        if (markers.isConfirmed(ownClaim.get()))
+          return true;
+        Thread.sleep(POLL_INTERVAL);
+      }
+    } catch (IOException e) {
+      job.console.notice("warning: " + TargetHistories.describe(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
   }
 
   /** As late as possible, so that a failed upload does not stand in the way of a cancellation. */
@@ -84,7 +108,7 @@ final class MoveRestore {
         throw new CommandException(ExitCode.CONFLICT, "the restore was not completed: " + cancellation.get()
             + "; to move later, empty the new nodes' data directories and run 'spike operator move start' again.");
       }
-      isClaimed = claim.isPresent();
+      ownClaim = claim;
     } catch (IOException | InterruptedException e) {
       throw TargetHistories.failure(e);
     }

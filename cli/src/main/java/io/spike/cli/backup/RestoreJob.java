@@ -25,6 +25,8 @@ final class RestoreJob implements AutoCloseable {
   final List<RestoreRequest> shards = new ArrayList<>();
   /** Says what is lost, if the uploaded file ends with repeated changes, so that its time does not. */
   Optional<String> undoneNotice = Optional.empty();
+  /** Whether the target has later entries that could not be read. */
+  boolean isIncomplete;
   private final Path tempDirectory;
   private final Thread cleanup = new Thread(this::deleteFiles);
 

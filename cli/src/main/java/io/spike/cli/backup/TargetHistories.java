@@ -92,6 +92,14 @@ record TargetHistories(List<TargetHistory> all) {
         && history.increments().cluster().equals(newest.increments().cluster());
   }
 
+  void warnOfSuccessors(TargetHistory chosen, Console console) {
+    all.stream().filter(
+        other -> other.epoch() > chosen.epoch() && other.increments().cluster().equals(chosen.increments().cluster()))
+        .forEach(other -> console
+            .notice("warning: history " + other.id() + " was restored later, and written until " + other.newestTime()
+                + "; this restore has none of its changes, revocations or destructions"));
+  }
+
   private static String fullName(TargetHistory history) {
     return history.increments().cluster() + "." + history.id();
   }

@@ -50,6 +50,7 @@ final class TargetRestore {
           ? Optional
               .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
+      history.ifPresent(chosen -> histories.warnOfSuccessors(chosen, console));
       backup = join(history, other, file);
       move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
       if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
@@ -88,7 +89,7 @@ final class TargetRestore {
         log = survivor.orIfAhead(log);
       if (log == null)
         throw new CommandException(ExitCode.VERIFICATION_FAILED,
-            "nothing was restored: this history has no usable full backup; see 'spike operator backup list'.");
+            "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged.");
       if (log.state().sequence() < end)
         requireConsent(log.state(), history.orElseThrow());
       try (Progress progress = Progress.start(console, "preparing the upload");
@@ -109,6 +110,7 @@ final class TargetRestore {
     if (!parsed.has(TargetFlags.ALLOW_INCOMPLETE))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "nothing was restored: " + loss
           + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + ".");
+    job.isIncomplete = true;
     console.notice("warning: " + loss + "; later changes are lost, including revocations and destructions");
   }
 

@@ -67,7 +67,8 @@ final class AppRoleImporter {
           List<String> names = source.list("auth/" + VaultApi.encodePath(issuer) + "/role");
           reportRemoved(issuer, Set.copyOf(names));
           for (String name : names) {
-            importRole(issuer, tuning, name, "spiffe://" + trustDomain + IssuerRole.defaultAppRoleId(tenant, issuer, name))
+            importRole(issuer, tuning, name,
+                "spiffe://" + trustDomain + IssuerRole.defaultAppRoleId(tenant, issuer, name))
                 .ifPresent(imported::add);
           }
         }
@@ -79,7 +80,8 @@ final class AppRoleImporter {
   }
 
   private void reportRemoved(String issuer, Set<String> sourceRoles) {
-    findIssuer(issuer).filter(Issuer::isAppRole).stream().flatMap(found -> found.roles().stream()).filter(role -> !sourceRoles.contains(role.name()))
+    findIssuer(issuer).filter(Issuer::isAppRole).stream().flatMap(found -> found.roles().stream())
+        .filter(role -> !sourceRoles.contains(role.name()))
         .forEach(role -> report.skip("AppRole role " + issuer + "/" + role.name(),
             "it can log in here, but the source does not have it; if it was removed there, run 'spike auth role delete'"));
   }
@@ -100,7 +102,8 @@ final class AppRoleImporter {
       }
       String roleId = VaultRoles.text(source.read(path + "/role-id").orElse(RawJson.NULL).members(), "role_id");
       if (disabledAliases.contains("auth/" + issuer + "/" + roleId)) {
-        report.skipAppRole(fullName, "its entity is disabled in the source; if an earlier import created the role, delete it");
+        report.skipAppRole(fullName,
+            "its entity is disabled in the source; if an earlier import created the role, delete it");
         return Optional.empty();
       }
       if (!storeOrDefer(issuer, convert(name, spiffeId, roleId, fields, tuning))) {
@@ -119,7 +122,8 @@ final class AppRoleImporter {
 
   private void reportRejection(String fullName, SpikeException e) {
     switch (e.kind()) {
-      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.skipAppRole(fullName, "rejected by this cluster: " + e.getMessage());
+      case INVALID, CONFLICT, NOT_FOUND, CLOSED ->
+        report.skipAppRole(fullName, "rejected by this cluster: " + e.getMessage());
       case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
     }
   }
@@ -164,13 +168,16 @@ final class AppRoleImporter {
         "Vault does not return them; create new ones with 'spike auth secret-id create'");
   }
 
-  private static IssuerRole convert(String name, String spiffeId, String roleId, Map<String, RawJson> fields, Map<String, RawJson> tuning) {
+  private static IssuerRole convert(String name, String spiffeId, String roleId, Map<String, RawJson> fields,
+      Map<String, RawJson> tuning) {
     long methodMaxTtl = number(tuning, "max_lease_ttl");
     long period = Math.max(number(fields, "token_period"), number(fields, "period"));
     long maxTtl = LongStream
-        .of(number(fields, "token_explicit_max_ttl"), period == 0 ? number(fields, "token_max_ttl") : 0, period == 0 ? methodMaxTtl : 0)
+        .of(number(fields, "token_explicit_max_ttl"), period == 0 ? number(fields, "token_max_ttl") : 0,
+            period == 0 ? methodMaxTtl : 0)
         .filter(limit -> limit > 0).map(limit -> Math.min(limit, MAX_RENEWAL_SECONDS)).min().orElse(0);
-    long ttl = LongStream.of(period, number(fields, "token_ttl"), number(tuning, "default_lease_ttl")).filter(each -> each > 0)
+    long ttl = LongStream.of(period, number(fields, "token_ttl"), number(tuning, "default_lease_ttl"))
+        .filter(each -> each > 0)
         .map(each -> methodMaxTtl == 0 ? each : Math.min(each, methodMaxTtl)).findFirst().orElse(0);
     String type = period != 0 ? "periodic" : VaultRoles.text(fields, "token_type").endsWith("batch") ? "batch" : "";
     return new IssuerRole(name, spiffeId, Map.of(), type, maxTtl == 0 ? ttl : Math.min(ttl, maxTtl), maxTtl, 0, "",
@@ -194,8 +201,10 @@ final class AppRoleImporter {
         report.skipAppRole(fullName, "a different role with this name already exists in this cluster");
         return false;
       }
-      if (mayExceed(existing.get().ttlSeconds(), role.ttlSeconds()) || mayExceed(existing.get().maxTtlSeconds(), role.maxTtlSeconds())) {
-        report.skip("token lifetimes of role " + fullName, "they may be longer here than in the source; set them with 'spike auth role update'");
+      if (mayExceed(existing.get().ttlSeconds(), role.ttlSeconds())
+          || mayExceed(existing.get().maxTtlSeconds(), role.maxTtlSeconds())) {
+        report.skip("token lifetimes of role " + fullName,
+            "they may be longer here than in the source; set them with 'spike auth role update'");
       }
     } else {
       addWithinTtlLimit(issuer, role);

@@ -19,7 +19,8 @@ record RemovedSecrets(SpikeClient target, String tenant) {
     ListNamesRequest request = new ListNamesRequest(prefix, true, "", /* withDeleted= */ false, "", 0);
     do {
       ListNamesAnswer page = target.names(request);
-      page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> !tenant.isEmpty() || !path.startsWith("tenants/"))
+      page.names().stream().map(ListNamesAnswer.Name::path)
+          .filter(path -> !tenant.isEmpty() || !path.startsWith("tenants/"))
           .filter(path -> isGone.test(path.substring(prefix.length()))).forEach(candidates::add);
       request = request.next(page);
     } while (!request.after().isEmpty());

@@ -15,7 +15,8 @@ final class UnconvertedRules {
   /** By folder of a mount and capability, the permission that provides it. Other combinations do nothing in Vault. */
   private static final Map<String, Map<String, String>> VERSION_2 = Map.of(
       "data/", Map.of("read", "read", "create", "put", "update", "put", "patch", "put", "delete", "write"),
-      "metadata/", Map.of("read", "read", "list", "list", "create", "write", "update", "write", "patch", "write", "delete", "write"),
+      "metadata/",
+      Map.of("read", "read", "list", "list", "create", "write", "update", "write", "patch", "write", "delete", "write"),
       "subkeys/", Map.of("read", "read"), "delete/", Map.of("update", "write"), "undelete/", Map.of("update", "write"),
       "destroy/", Map.of("update", "write"));
   private static final Map<String, Map<String, String>> VERSION_1 = Map.of(
@@ -30,34 +31,39 @@ final class UnconvertedRules {
   /** One clause for each rule and folder. {@link VaultPermissions} reports the rules that have patterns or conditions. */
   static Set<String> inMount(List<VaultRule> rules, VaultMount mount, List<Grant> grants) {
     Set<String> lost = new TreeSet<>();
-    rules.stream().filter(rule -> isGranting(rule) && !rule.inexact()).forEach(rule ->
-      (mount.versioned() ? VERSION_2 : VERSION_1).forEach((name, permissions) -> {
-        String folder = mount.path() + name;
-        if (!rule.overlaps(VaultRule.below(folder)))
-          return;
-        String path = rule.path().substring(Math.min(folder.length(), rule.path().length()));
-        VaultRule secrets = new VaultRule(path, rule.isPrefix(), false, Set.of());
-        List<String> missing = permissions.entrySet().stream()
-            .filter(each -> rule.capabilities().contains(each.getKey()) && !isProvided(secrets, each.getValue(), grants))
-            .map(Map.Entry::getKey).toList();
-        if (!missing.isEmpty())
-          lost.add(describe(missing, folder + secrets));
-      }));
+    rules.stream().filter(rule -> isGranting(rule) && !rule.inexact())
+        .forEach(rule -> (mount.versioned() ? VERSION_2 : VERSION_1).forEach((name, permissions) -> {
+          String folder = mount.path() + name;
+          if (!rule.overlaps(VaultRule.below(folder)))
+            return;
+          String path = rule.path().substring(Math.min(folder.length(), rule.path().length()));
+          VaultRule secrets = new VaultRule(path, rule.isPrefix(), false, Set.of());
+          List<String> missing = permissions.entrySet().stream()
+              .filter(
+                  each -> rule.capabilities().contains(each.getKey()) && !isProvided(secrets, each.getValue(), grants))
+              .map(Map.Entry::getKey).toList();
+          if (!missing.isEmpty())
+            lost.add(describe(missing, folder + secrets));
+        }));
     return lost;
   }
 
   /** Vault's own rule for listing a folder has no wildcard, and may lack the slash. */
   private static boolean isProvided(VaultRule secrets, String permission, List<Grant> grants) {
-    VaultRule wanted = permission.equals("list") && !secrets.isPrefix() ? VaultRule.below(secrets.path().replaceFirst("(?<=[^/])$", "/")) : secrets;
+    VaultRule wanted = permission.equals("list") && !secrets.isPrefix()
+        ? VaultRule.below(secrets.path().replaceFirst("(?<=[^/])$", "/"))
+        : secrets;
     return grants.stream().anyMatch(grant -> grant.covers(wanted, List.of(permission)));
   }
 
   /** One clause for each rule that reaches more than the secrets of these mounts. */
   static Set<String> outside(String policy, List<VaultRule> rules, List<VaultMount> mounts) {
     return rules.stream().filter(UnconvertedRules::isGranting)
-        .filter(rule -> !(policy.equals("default") || rule.path().endsWith("-self")) || !SELF_SERVICE.matcher(rule.path()).matches())
+        .filter(rule -> !(policy.equals("default") || rule.path().endsWith("-self"))
+            || !SELF_SERVICE.matcher(rule.path()).matches())
         .filter(rule -> mounts.stream().noneMatch(
-            mount -> rule.path().startsWith(mount.path()) && !(mount.versioned() && rule.path().equals(mount.path() + "config"))))
+            mount -> rule.path().startsWith(mount.path())
+                && !(mount.versioned() && rule.path().equals(mount.path() + "config"))))
         .map(rule -> describe(rule.capabilities(), rule.inexact() ? rule.path() + "..." : rule.toString()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -122,7 +122,8 @@ final class VaultImporter {
   /** A secret does not record its source, and mounts of several sources may be collected in one tenant. */
   private void reportRemovedSecrets(VaultScope scope, Predicate<String> isInScope) {
     String reason = "an earlier import wrote it, but the source does not list it; if it was removed there, run 'spike secret delete --all'";
-    for (String path : new RemovedSecrets(target, tenant).find(isInScope.and(each -> !mountsByTargetPath.containsKey(each)))) {
+    for (String path : new RemovedSecrets(target, tenant)
+        .find(isInScope.and(each -> !mountsByTargetPath.containsKey(each)))) {
       if (scope.isWhole()) {
         report.skipSecret(path, reason);
       } else {
@@ -176,7 +177,8 @@ final class VaultImporter {
    */
   private VaultMount withSettings(VaultMount mount) throws IOException, InterruptedException {
     if (!mount.versioned()) {
-      console.notice("warning: " + mount.path() + " is KV version 1, but is served as version 2 here; clients that assume version 1 will find no values");
+      console.notice("warning: " + mount.path()
+          + " is KV version 1, but is served as version 2 here; clients that assume version 1 will find no values");
       return mount;
     }
     String what = "settings of mount " + mount.path();
@@ -196,7 +198,8 @@ final class VaultImporter {
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differingSettings.isEmpty()) {
       report.skip(what,
-          differingSettings + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
+          differingSettings
+              + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
     }
     return mount.withSettings(sourceSettings);
   }

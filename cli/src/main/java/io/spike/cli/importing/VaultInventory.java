@@ -14,7 +14,8 @@ import java.util.Set;
  *
  * @param policies the rules of each policy
  */
-record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<VaultRule>> policies, ImportReport report) {
+record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<VaultRule>> policies,
+    ImportReport report) {
 
   private static final Set<String> BUILT_IN_ENGINES = Set.of("system", "identity", "cubbyhole", "agent_registry");
   private static final String NEW_ISSUER = "create its equivalent with 'spike auth apply'";
@@ -27,7 +28,8 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
         report.skip("mount " + path, "transit engines are not imported; this cluster has its own at transit/");
         source.names(path + "keys").forEach(key -> report.skip("transit key " + path + key,
             "only Vault can decrypt its ciphertexts; encrypt the data again here before you switch Vault off"));
-      } else if (!BUILT_IN_ENGINES.contains(engine.getValue()) && scope.mounts().stream().noneMatch(mount -> mount.path().equals(path))) {
+      } else if (!BUILT_IN_ENGINES.contains(engine.getValue())
+          && scope.mounts().stream().noneMatch(mount -> mount.path().equals(path))) {
         report.skip("mount " + path, "SPIKE has no " + engine.getValue() + " engine; keep Vault for it");
       }
     }
@@ -44,7 +46,8 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
     for (String id : source.names("identity/group/id")) {
       Map<String, RawJson> group = source.fields("identity/group/id/" + id);
       if (includesAny(VaultRoles.strings(group, "policies")))
-        report.skip("group " + nameOf(group, id), "groups are not imported; grant its access with 'spike policy create'");
+        report.skip("group " + nameOf(group, id),
+            "groups are not imported; grant its access with 'spike policy create'");
     }
   }
 
@@ -63,7 +66,8 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
     for (String folder : folders) {
       for (String name : source.names("auth/" + path + folder)) {
         String role = "auth/" + path + folder + "/" + name;
-        if (!handled.contains(path + name) && (scope.isWhole() || type.equals("token") || includesAny(VaultRoles.policies(source.fields(role)))))
+        if (!handled.contains(path + name)
+            && (scope.isWhole() || type.equals("token") || includesAny(VaultRoles.policies(source.fields(role)))))
           report.skip(role, "only AppRole roles and roles that name SPIFFE IDs are imported; " + NEW_ISSUER);
       }
     }
@@ -78,10 +82,13 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
       RawJson aliases = entity.getOrDefault("aliases", RawJson.NULL);
       if (VaultRoles.text(entity, "disabled").equals("true") && aliases.isArray()) {
         aliases.elements().stream().map(RawJson::members)
-            .forEach(alias -> disabledAliases.add(VaultRoles.text(alias, "mount_path") + VaultRoles.text(alias, "name")));
-        report.skip("entity " + nameOf(entity, id), "it is disabled in the source; check that no imported policy names its SPIFFE ID");
+            .forEach(
+                alias -> disabledAliases.add(VaultRoles.text(alias, "mount_path") + VaultRoles.text(alias, "name")));
+        report.skip("entity " + nameOf(entity, id),
+            "it is disabled in the source; check that no imported policy names its SPIFFE ID");
       } else if (!assigned.isEmpty() && includesAny(assigned)) {
-        report.skip("entity " + nameOf(entity, id), "an entity's own policies are not imported: " + String.join(", ", assigned));
+        report.skip("entity " + nameOf(entity, id),
+            "an entity's own policies are not imported: " + String.join(", ", assigned));
       }
     }
     return disabledAliases;
@@ -92,6 +99,7 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
   }
 
   private boolean includesAny(Collection<String> policyNames) {
-    return scope.includesPolicy(policyNames.stream().flatMap(name -> policies.getOrDefault(name, List.of()).stream()).toList());
+    return scope
+        .includesPolicy(policyNames.stream().flatMap(name -> policies.getOrDefault(name, List.of()).stream()).toList());
   }
 }

@@ -112,11 +112,14 @@ final class VaultPolicyImporter {
     if (scope.isWhole()) {
       roles.stream().flatMap(role -> role.policies().stream()).distinct().sorted()
           .forEach(name -> UnconvertedRules.outside(name, rules.getOrDefault(name, List.of()), mounts)
-              .forEach(rule -> report.skip("rule of policy " + name, rule + ": only access to KV secrets is imported")));
+              .forEach(
+                  rule -> report.skip("rule of policy " + name, rule + ": only access to KV secrets is imported")));
     }
-    rules.keySet().stream().filter(name -> !assigned.contains(name)).filter(name -> scope.includesPolicy(rules.getOrDefault(name, List.of()))).forEach(name -> report.skipPolicy(name,
-        "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
-            + "with 'spike policy create'"));
+    rules.keySet().stream().filter(name -> !assigned.contains(name))
+        .filter(name -> scope.includesPolicy(rules.getOrDefault(name, List.of())))
+        .forEach(name -> report.skipPolicy(name,
+            "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
+                + "with 'spike policy create'"));
   }
 
   private List<VaultRule> readPolicyRules(String name) throws IOException, InterruptedException {
@@ -163,12 +166,14 @@ final class VaultPolicyImporter {
    * Reports the other policies of earlier imports that the source no longer backs. Call it after {@link #findExcessGrants}.
    */
   void reportRemoved(Predicate<String> isInScope) {
-    Map<String, List<VaultGrant>> granted = planned.stream().map(Planned::grant).collect(Collectors.groupingBy(VaultGrant::spiffeIdPattern));
+    Map<String, List<VaultGrant>> granted = planned.stream().map(Planned::grant)
+        .collect(Collectors.groupingBy(VaultGrant::spiffeIdPattern));
     importer.existing().stream().flatMap(policy -> VaultGrant.of(policy).stream())
         .filter(old -> hasPlan && !reportedExcess.contains(old.policyName()))
         .filter(old -> tenant.isEmpty() ? !old.path().startsWith("tenants/") : old.path().startsWith(tenantPrefix))
         .filter(old -> isInScope.test(old.path().substring(tenantPrefix.length())))
-        .filter(old -> granted.getOrDefault(old.spiffeIdPattern(), List.of()).stream().noneMatch(now -> now.includes(old)))
+        .filter(
+            old -> granted.getOrDefault(old.spiffeIdPattern(), List.of()).stream().noneMatch(now -> now.includes(old)))
         .map(VaultGrant::policyName).sorted().forEach(name -> report.skip("policy " + name,
             "an earlier import wrote it, but this one did not find that access in the source; delete it with 'spike policy delete'"));
   }

@@ -11,6 +11,7 @@ import java.util.List;
 record VaultScope(List<VaultMount> mounts, boolean isWhole) {
 
   boolean includesPolicy(List<VaultRule> rules) {
-    return isWhole || rules.stream().anyMatch(rule -> mounts.stream().anyMatch(mount -> rule.overlaps(VaultRule.below(mount.path()))));
+    return isWhole || rules.stream()
+        .anyMatch(rule -> mounts.stream().anyMatch(mount -> rule.overlaps(VaultRule.below(mount.path()))));
   }
 }

@@ -47,7 +47,8 @@ final class OperatorMoveStart extends ClusterVerb {
       StartMoveResponse move = client.call(OperatorEndpoints.START_MOVE, new StartMoveRequest(parsed.has(FORCE)));
       move.warnings().forEach(console::notice);
       new Renderer(console.out(), format).print(RawJson.of(Codecs.of(StartMoveResponse.class).encode(move)), () -> {
-        console.out().println("The cluster is frozen, and all its changes are at the backup target.");
+        console.out().println(
+            "The cluster is frozen, and has uploaded its changes. Keep it running until the restore has verified them.");
         console.out().println("Final position: " + move.finalPosition());
         console.out().println("Next, run this against the new, empty cluster:");
         console.out().println("  spike operator backup restore --from " + ShellWord.of(move.target()) + " --final "

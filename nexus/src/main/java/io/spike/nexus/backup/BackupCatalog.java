@@ -69,6 +69,10 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     return HexFormat.of().formatHex(cluster.clusterId(), 0, 4);
   }
 
+  public MoveMarkers moveMarkers() {
+    return new MoveMarkers(target, cluster, history);
+  }
+
   public Increments increments() {
     return new Increments(target, cluster, history);
   }

@@ -59,6 +59,7 @@ public final class BackupTask implements AutoCloseable {
   private volatile @Nullable Warnings warnings;
   private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
   private volatile boolean isRehearsal;
+  private volatile List<String> claims = List.of();
   private long nextListingNanos = System.nanoTime();
   private volatile String lastError = "";
 
@@ -106,7 +107,7 @@ public final class BackupTask implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(new BackupHealth(lastVerifiedTime(), last.missing.size(),
             last.others.stream().filter(other -> other.isConcurrent(last.start)).count(),
-            last.others.stream().anyMatch(other -> other.isSuccessorOf(epoch(), last.start)),
+            !claims.isEmpty() || last.others.stream().anyMatch(other -> other.isSuccessorOf(epoch(), last.start)),
             currentWarnings().size()));
   }
 
@@ -121,6 +122,9 @@ public final class BackupTask implements AutoCloseable {
           + ", newest " + last.missing.getFirst().file() + ")");
     }
     last.others.forEach(other -> clauses.add(other.describe(epoch(), last.start, interval())));
+    claims.stream().limit(1).forEach(claim -> clauses.add(
+        "WARNING: a restore has taken over from this cluster; stop this one or, if that copy is gone, delete " + claim
+            + " at the target"));
     currentWarnings().forEach(warning -> clauses.add("WARNING: " + warning));
     clauses.add(lastError);
     clauses.removeIf(String::isEmpty);
@@ -134,8 +138,9 @@ public final class BackupTask implements AutoCloseable {
   }
 
   /** Lists the target for status and metrics. */
-  synchronized void refresh(BackupCatalog catalog) throws IOException, InterruptedException {
+  public synchronized void refresh(BackupCatalog catalog) throws IOException, InterruptedException {
     BackupCatalog.Listing listing = catalog.list();
+    claims = shipping.isActive() ? catalog.moveMarkers().claims() : List.of();
     List<BackupName> missing = known.findMissing(catalog, listing.verified());
     missing.stream().filter(name -> !report.missing.contains(name))
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));

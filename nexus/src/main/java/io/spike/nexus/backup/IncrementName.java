@@ -50,8 +50,14 @@ public record IncrementName(String file, String cluster, String history, long fi
     }
   }
 
+  /** Also recognizes one that has lost its folder or got a suffix, so that a restore names it instead of ending before it. */
+  static Optional<IncrementName> parseLeniently(String file) {
+    return parse((file.startsWith(FOLDER) ? "" : FOLDER) + file.replaceFirst("\\.increment.+", SUFFIX))
+        .map(name -> new IncrementName(file, name.cluster, name.history, name.first, name.last, name.time));
+  }
+
   boolean isPartial() {
-    return !file.endsWith(SUFFIX);
+    return file.endsWith(".partial");
   }
 
   /** The last entry that follows {@code start} without a gap. */

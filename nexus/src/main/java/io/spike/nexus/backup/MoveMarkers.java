@@ -16,6 +16,7 @@ public record MoveMarkers(BackupTarget target, String cluster, String history) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String CLAIM = "claim";
   private static final String CANCEL = "cancel";
+  private static final String CONFIRMED = ".confirmed";
 
   /** Announces that a restore is about to complete. Returns the marker's name. */
   public String addClaim(long frozenSequence) throws IOException, InterruptedException {
@@ -35,6 +36,22 @@ public record MoveMarkers(BackupTarget target, String cluster, String history) {
   /** The cancellations of this freeze, and of those that replaced it. */
   public List<String> cancellations(long frozenSequence) throws IOException, InterruptedException {
     return list(CANCEL, frozenSequence);
+  }
+
+  /** Shows the restores of this freeze that they use the old cluster's target, and not a copy. Returns whether one is new. */
+  public boolean confirmClaims(long frozenSequence) throws IOException, InterruptedException {
+    boolean hasNew = false;
+    for (String claim : list(CLAIM, frozenSequence)) {
+      if (!isConfirmed(claim)) {
+        target.putBytes(claim + CONFIRMED, new byte[0], TIMEOUT);
+        hasNew = true;
+      }
+    }
+    return hasNew;
+  }
+
+  public boolean isConfirmed(String claim) throws IOException, InterruptedException {
+    return target.list(claim).contains(claim + CONFIRMED);
   }
 
   public void remove(String name) throws IOException, InterruptedException {

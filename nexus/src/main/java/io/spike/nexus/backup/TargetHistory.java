@@ -42,8 +42,10 @@ public record TargetHistory(Increments increments, List<BackupName> backups, Set
               .add(name),
           () -> onUnknown.accept(file));
     }
-    for (String file : target.list(IncrementName.FOLDER)) {
-      IncrementName.parse(file).ifPresentOrElse(
+    for (String file : Stream
+        .concat(target.list(IncrementName.FOLDER).stream(), files.stream().filter(name -> name.contains(".increment")))
+        .toList()) {
+      IncrementName.parseLeniently(file).ifPresentOrElse(
           name -> chains.computeIfAbsent(new Increments(target, name.cluster(), name.history()), _ -> new ArrayList<>())
               .add(name),
           () -> onUnknown.accept(file));

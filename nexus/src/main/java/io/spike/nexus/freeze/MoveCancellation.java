@@ -74,7 +74,7 @@ public record MoveCancellation(EventStore store, LogReader reader, LogWriter wri
   /** Returns why another cluster may have taken over; empty if no restore of this freeze can complete any more. */
   private Optional<String> excludeRestores(long freeze, boolean force) throws IOException, InterruptedException {
     BackupCatalog backups = catalog.get().orElseThrow(() -> new IOException("this node has no backup target"));
-    MoveMarkers markers = new MoveMarkers(backups.target(), backups.cluster(), backups.history());
+    MoveMarkers markers = backups.moveMarkers();
     String own = markers.addCancellation(freeze);
     boolean proceeds = force;
     try {

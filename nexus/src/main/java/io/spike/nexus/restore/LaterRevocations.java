@@ -132,9 +132,16 @@ public final class LaterRevocations {
     Function<Header, Optional<ActivePolicy>> policyAfter = entry -> entry.kind() == EntryKind.POLICY_DELETED
         ? Optional.empty()
         : latest.policies().version(tenant, name, entry.version(), entry.sequence());
+    ActivePolicy after = policyAfter.apply(last).orElse(null);
+    Optional<Header> deletion = changes.stream().filter(entry -> entry.kind() == EntryKind.POLICY_DELETED).findFirst();
+    // Another policy that reuses the name does not give the deleted access back.
+    if (deletion.isPresent() && after != null && !after.covers(before.text()) && !before.covers(after.text())) {
+      addDeletion("policy", earlier.log().policy(tenant, last.stream()).orElseThrow().lastSequence(), deletion.get(),
+          new PolicyCommand.DeletePolicy(OptionalLong.empty()));
+      return;
+    }
     Regrants.find(label + ": ", before, changes, policyAfter, (one, other) -> one.covers(other.text()))
         .ifPresent(found::add);
-    ActivePolicy after = policyAfter.apply(last).orElse(null);
     if (after != null && after.covers(before.text())) {
       return;
     }
