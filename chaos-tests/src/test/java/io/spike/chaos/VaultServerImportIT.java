@@ -145,7 +145,7 @@ class VaultServerImportIT {
       write("secret/data/old/db", "{'data':{'v':'1'}}");
       write("sys/auth/approle", "{'type':'approle','config':{'default_lease_ttl':'2m','max_lease_ttl':'5m'}}");
       for (String name : List.of("web", "old")) {
-        policy(name, "");
+        policy(name, "path 'secret/metadata/old/db' { capabilities = ['list'] }");
         write("auth/approle/role/" + name, "{'token_policies':'" + name + "'}");
       }
       SoftAssertions softly = new SoftAssertions();
@@ -166,7 +166,7 @@ class VaultServerImportIT {
       softly.assertThat(selected.status()).as(selected.out()).isZero();
 
       policy("web",
-          "path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
+          "path 'secret/metadata' { capabilities = ['list'] } path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
       write("auth/userpass/users/ann", "{'password':'unused','token_policies':'web'}");
       write("identity/group", "{'name':'sre','policies':['web']}");
       write("auth/approle/role/web", "{'token_ttl':'1m'}");
@@ -183,12 +183,14 @@ class VaultServerImportIT {
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
       softly.assertThat(repeated.out())
           .contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
-              "group sre", "its entity is disabled", "update on 'sops/decrypt/orders'",
+              "group sre", "its entity is disabled", "list on 'secret/metadata/'", "update on 'sops/decrypt/orders'",
               "update on 'secret/destroy/tmp/*'",
               "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
               "secret old/db")
           .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");
       selected = importInto(cluster, "inventory", "--mount", "secret");
+      send("DELETE", "sys/auth/approle", "");
+      softly.assertThat(importInto(cluster, "inventory").out()).contains("AppRole role approle/web");
       softly.assertThat(selected.out() + selected.err())
           .contains("auth/userpass/users/ann", "group sre", "secret old/db").doesNotContain("signer", "sops");
       softly.assertAll();

@@ -54,9 +54,10 @@ final class AppRoleImporter {
    *
    * @param disabled the aliases of disabled entities, as {@code auth/METHOD/ROLE_ID}
    */
-  List<VaultRoles.Role> run(Set<String> disabled) throws IOException, InterruptedException {
+  List<VaultRoles.Role> run(Set<String> disabled, boolean isWhole) throws IOException, InterruptedException {
     disabledAliases.addAll(disabled);
     List<VaultRoles.Role> imported = new ArrayList<>();
+    Set<String> sourceRoles = new HashSet<>();
     try {
       for (Map.Entry<String, RawJson> method : source.read("sys/auth").orElse(RawJson.NULL).members().entrySet()) {
         if (method.getValue().isObject()
@@ -65,7 +66,7 @@ final class AppRoleImporter {
           String trustDomain = URI.create(target.whoAmI().spiffeId()).getAuthority();
           Map<String, RawJson> tuning = method.getValue().members().getOrDefault("config", RawJson.NULL).members();
           List<String> names = source.list("auth/" + VaultApi.encodePath(issuer) + "/role");
-          reportRemoved(issuer, Set.copyOf(names));
+          names.forEach(name -> sourceRoles.add(issuer + "/" + name));
           for (String name : names) {
             importRole(issuer, tuning, name,
                 "spiffe://" + trustDomain + IssuerRole.defaultAppRoleId(tenant, issuer, name))
@@ -73,17 +74,27 @@ final class AppRoleImporter {
           }
         }
       }
+      if (isWhole || !sourceRoles.isEmpty()) {
+        reportRemoved(sourceRoles);
+      }
     } catch (VaultApi.StatusException e) {
       report.skip("AppRole roles", "the source " + e.getMessage());
     }
     return imported;
   }
 
-  private void reportRemoved(String issuer, Set<String> sourceRoles) {
-    findIssuer(issuer).filter(Issuer::isAppRole).stream().flatMap(found -> found.roles().stream())
-        .filter(role -> !sourceRoles.contains(role.name()))
-        .forEach(role -> report.skip("AppRole role " + issuer + "/" + role.name(),
-            "it can log in here, but the source does not have it; if it was removed there, run 'spike auth role delete'"));
+  private void reportRemoved(Set<String> sourceRoles) {
+    try {
+      target.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, "")).issuers().stream()
+          .filter(issuer -> issuer.isAppRole() && issuer.tenant().equals(tenant))
+          .flatMap(issuer -> issuer.roles().stream().map(role -> issuer.name() + "/" + role.name()))
+          .filter(role -> !sourceRoles.contains(role)).forEach(role -> report.skip("AppRole role " + role,
+              "it can log in here, but the source does not have it; if it was removed there, run 'spike auth role delete'"));
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   private Optional<VaultRoles.Role> importRole(String issuer, Map<String, RawJson> tuning, String name, String spiffeId)
@@ -201,10 +212,11 @@ final class AppRoleImporter {
         report.skipAppRole(fullName, "a different role with this name already exists in this cluster");
         return false;
       }
-      if (mayExceed(existing.get().ttlSeconds(), role.ttlSeconds())
+      if ((existing.get().tokenType().equals("periodic") && !role.tokenType().equals("periodic"))
+          || mayExceed(existing.get().ttlSeconds(), role.ttlSeconds())
           || mayExceed(existing.get().maxTtlSeconds(), role.maxTtlSeconds())) {
         report.skip("token lifetimes of role " + fullName,
-            "they may be longer here than in the source; set them with 'spike auth role update'");
+            "they differ from the source, and may be longer here; set them with 'spike auth role update'");
       }
     } else {
       addWithinTtlLimit(issuer, role);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,11 +17,13 @@ final class UnconvertedRules {
   private static final Map<String, Map<String, String>> VERSION_2 = Map.of(
       "data/", Map.of("read", "read", "create", "put", "update", "put", "patch", "put", "delete", "write"),
       "metadata/",
-      Map.of("read", "read", "list", "list", "create", "write", "update", "write", "patch", "write", "delete", "write"),
-      "subkeys/", Map.of("read", "read"), "delete/", Map.of("update", "write"), "undelete/", Map.of("update", "write"),
+      Map.of("read", "read", "list", "list", "scan", "list", "create", "write", "update", "write", "patch", "write",
+          "delete", "write"),
+      "detailed-metadata/", Map.of("list", "list", "scan", "list"), "subkeys/", Map.of("read", "read"), "delete/",
+      Map.of("update", "write"), "undelete/", Map.of("update", "write"),
       "destroy/", Map.of("update", "write"));
   private static final Map<String, Map<String, String>> VERSION_1 = Map.of(
-      "", Map.of("read", "read", "list", "list", "create", "put", "update", "put", "delete", "write"));
+      "", Map.of("read", "read", "list", "list", "scan", "list", "create", "put", "update", "put", "delete", "write"));
   /** The paths of Vault's own {@code default} policy, which concern only the caller's token and entity. */
   private static final Pattern SELF_SERVICE = Pattern.compile("auth/token/(lookup|renew|revoke)-self|cubbyhole/"
       + "|identity/(entity/(id|name)/|oidc/provider)|sys/(capabilities-self|internal/ui/resultant-acl|renew|leases/(renew|lookup)"
@@ -29,31 +32,32 @@ final class UnconvertedRules {
   private UnconvertedRules() {}
 
   /** One clause for each rule and folder. {@link VaultPermissions} reports the rules that have patterns or conditions. */
-  static Set<String> inMount(List<VaultRule> rules, VaultMount mount, List<Grant> grants) {
+  static Set<String> inMount(List<VaultRule> rules, VaultMount mount, List<Grant> grants, Predicate<String> hasFolder) {
     Set<String> lost = new TreeSet<>();
-    rules.stream().filter(rule -> isGranting(rule) && !rule.inexact())
-        .forEach(rule -> (mount.versioned() ? VERSION_2 : VERSION_1).forEach((name, permissions) -> {
-          String folder = mount.path() + name;
-          if (!rule.overlaps(VaultRule.below(folder)))
-            return;
-          String path = rule.path().substring(Math.min(folder.length(), rule.path().length()));
-          VaultRule secrets = new VaultRule(path, rule.isPrefix(), false, Set.of());
-          List<String> missing = permissions.entrySet().stream()
-              .filter(
-                  each -> rule.capabilities().contains(each.getKey()) && !isProvided(secrets, each.getValue(), grants))
-              .map(Map.Entry::getKey).toList();
-          if (!missing.isEmpty())
-            lost.add(describe(missing, folder + secrets));
-        }));
+    for (VaultRule rule : rules.stream().filter(each -> isGranting(each) && !each.inexact()).toList()) {
+      (mount.versioned() ? VERSION_2 : VERSION_1).forEach((name, permissions) -> {
+        String folder = mount.path() + name;
+        if (!rule.overlaps(VaultRule.below(folder)) && !folder.equals(rule.path() + "/"))
+          return;
+        String path = rule.path().substring(Math.min(folder.length(), rule.path().length()));
+        VaultRule secrets = new VaultRule(path, rule.isPrefix(), false, Set.of());
+        List<String> missing = permissions.entrySet().stream()
+            .filter(each -> rule.capabilities().contains(each.getKey())
+                && isLost(secrets, each.getValue(), grants, hasFolder))
+            .map(Map.Entry::getKey).toList();
+        if (!missing.isEmpty())
+          lost.add(describe(missing, folder + secrets));
+      });
+    }
     return lost;
   }
 
-  /** Vault's own rule for listing a folder has no wildcard, and may lack the slash. */
-  private static boolean isProvided(VaultRule secrets, String permission, List<Grant> grants) {
-    VaultRule wanted = permission.equals("list") && !secrets.isPrefix()
-        ? VaultRule.below(secrets.path().replaceFirst("(?<=[^/])$", "/"))
-        : secrets;
-    return grants.stream().anyMatch(grant -> grant.covers(wanted, List.of(permission)));
+  /** A rule for listing one folder may lack the slash. On a secret's name it does nothing. */
+  private static boolean isLost(VaultRule secrets, String permission, List<Grant> grants, Predicate<String> hasFolder) {
+    boolean listsFolder = permission.equals("list") && !secrets.isPrefix();
+    VaultRule wanted = listsFolder ? VaultRule.below(secrets.path().replaceFirst("(?<=[^/])$", "/")) : secrets;
+    return grants.stream().noneMatch(grant -> grant.covers(wanted, List.of(permission)))
+        && (!listsFolder || hasFolder.test(wanted.path()));
   }
 
   /** One clause for each rule that reaches more than the secrets of these mounts. */

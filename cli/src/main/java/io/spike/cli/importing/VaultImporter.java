@@ -84,7 +84,7 @@ final class VaultImporter {
       names = listSecretsByMount(mounts);
     }
     VaultPolicyImporter policies = new VaultPolicyImporter(source, target, tenant, dryRun, report);
-    VaultScope scope = new VaultScope(mounts, requestedMounts.isEmpty());
+    VaultScope scope = new VaultScope(mounts, names, requestedMounts.isEmpty());
     policies.plan(scope);
     mounts.forEach(mount -> excessGrants.put(mount.path(),
         policies.findExcessGrants(mount, names.getOrDefault(mount.path(), List.of()))));

@@ -66,8 +66,7 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
     for (String folder : folders) {
       for (String name : source.names("auth/" + path + folder)) {
         String role = "auth/" + path + folder + "/" + name;
-        if (!handled.contains(path + name)
-            && (scope.isWhole() || type.equals("token") || includesAny(VaultRoles.policies(source.fields(role)))))
+        if (!handled.contains(path + name) && (scope.isWhole() || mayReachScope(type, source.fields(role))))
           report.skip(role, "only AppRole roles and roles that name SPIFFE IDs are imported; " + NEW_ISSUER);
       }
     }
@@ -92,6 +91,12 @@ record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<Va
       }
     }
     return disabledAliases;
+  }
+
+  private boolean mayReachScope(String type, Map<String, RawJson> role) {
+    List<String> allowed = VaultRoles.strings(role, "allowed_policies");
+    return includesAny(VaultRoles.policies(role)) || (type.equals("token")
+        && (allowed.isEmpty() || includesAny(allowed) || !VaultRoles.strings(role, "allowed_policies_glob").isEmpty()));
   }
 
   private static String nameOf(Map<String, RawJson> fields, String id) {

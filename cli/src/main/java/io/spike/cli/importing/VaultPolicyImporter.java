@@ -80,7 +80,7 @@ final class VaultPolicyImporter {
     VaultInventory inventory = new VaultInventory(new VaultListing(source, report), scope, rules, report);
     inventory.reportEngines();
     inventory.reportLogins(roles.stream().map(VaultRoles.Role::name).collect(Collectors.toSet()));
-    roles.addAll(0, appRoles.run(inventory.reportEntities()));
+    roles.addAll(0, appRoles.run(inventory.reportEntities(), scope.isWhole()));
     if (!hasPlan) {
       return;
     }
@@ -99,7 +99,8 @@ final class VaultPolicyImporter {
       Set<String> skipReasons = new TreeSet<>();
       for (VaultMount mount : mounts) {
         List<VaultPermissions.Grant> grants = permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add);
-        Set<String> lost = UnconvertedRules.inMount(permissions.rules(), mount, grants);
+        Set<String> lost = UnconvertedRules.inMount(permissions.rules(), mount, grants,
+            folder -> scope.hasFolder(mount, folder));
         if (!lost.isEmpty()) {
           report.skip("access of role " + role.name(), "it does not get " + String.join("; ", lost));
         }
