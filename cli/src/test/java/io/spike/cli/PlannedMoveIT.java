@@ -78,11 +78,11 @@ class PlannedMoveIT {
       RestoreFromTargetIT.copy(target(), directory.resolve("copy"));
       old.run(CANCEL, "secret put db password=later");
 
-      assertThat(discarding.shell()
-          .run("operator backup restore --from " + directory.resolve("copy") + " --temp-dir " + directory + " --final "
-              + position)
-          .out())
-          .contains("has not confirmed").doesNotContain("No write is lost");
+      Shell.Result result = discarding.shell().run("operator backup restore --from " + directory.resolve("copy")
+          + " --temp-dir " + directory + " --final " + position);
+
+      assertThat(result.out()).contains("has not confirmed").doesNotContain("No write is lost");
+      assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
     }
   }
 

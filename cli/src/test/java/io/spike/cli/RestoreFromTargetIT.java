@@ -158,7 +158,7 @@ class RestoreFromTargetIT {
     assertThat(shell.run("operator backup list --from target").err()).contains("no full backup reaches");
     assertRefused("", ExitCode.VERIFICATION_FAILED, "are missing between",
         increments.getFirst().getFileName().toString());
-    assertThat(shell.run(RESTORE + " --allow-incomplete").err()).contains("later changes are lost");
+    assertThat(shell.run(RESTORE + " --allow-incomplete").err()).contains("later changes may be lost");
     assertThat(uploads).hasPositiveValue();
   }
 
@@ -167,6 +167,7 @@ class RestoreFromTargetIT {
     Path last = files(".increment").getFirst();
     damage(last);
     assertRefused("", ExitCode.VERIFICATION_FAILED, last.getFileName() + ": it is damaged, or from another cluster");
+    assertRefused(" " + original.resolve("ahead"), ExitCode.VERIFICATION_FAILED, "--allow-incomplete");
   }
 
   @Test
@@ -209,7 +210,7 @@ class RestoreFromTargetIT {
   @Test
   void wrongKeyOrLocationUploadsNothing() {
     assertRefused(" --log-key spike+00+AAAA", ExitCode.VERIFICATION_FAILED, "signed by another key");
-    assertRefused("/increments", ExitCode.NOT_FOUND, "has no backups");
+    assertRefused("/..", ExitCode.NOT_FOUND, "has no backups");
     assertRefused("/missing", ExitCode.UNAVAILABLE, "does not exist");
   }
 

@@ -68,7 +68,8 @@ final class MoveRestore {
 
   int upload(SpikeClient client, Path file) throws CommandException {
     BackupUpload.send(client, file.toString(), job, this::claim);
-    job.console.out().println(awaitConfirmation()
+    boolean isConfirmed = awaitConfirmation();
+    job.console.out().println(isConfirmed
         ? "No write is lost: the old cluster is frozen, and the restore has all its changes."
         : "The restore has all changes up to the freeze, but the old cluster has not confirmed that it is still frozen. It may be "
             + "stopped, or this target may be read-only or a copy. Check that the move was not canceled, and stop the old cluster.");
@@ -77,7 +78,7 @@ final class MoveRestore {
             + "have rotation rules, then run 'spike secret rotation resume'");
     job.console.notice("this cluster lacks the audit records of reads that the old one still serves; to keep them, run "
         + "'spike audit export' there before you stop it");
-    return ExitCode.OK;
+    return isConfirmed || !job.parsed.has(TargetFlags.FINAL) ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 
   /** A copy of the target would not show a later cancellation. */

@@ -90,8 +90,10 @@ final class TargetRestore {
       if (log == null)
         throw new CommandException(ExitCode.VERIFICATION_FAILED,
             "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged.");
-      if (log.state().sequence() < end)
-        requireConsent(log.state(), history.orElseThrow());
+      // A longer survivor is no substitute, because its last entries may never have been committed.
+      LogState verified = chain == null ? log.state() : chain.state();
+      if (verified.sequence() < end)
+        requireConsent(verified, history.orElseThrow());
       try (Progress progress = Progress.start(console, "preparing the upload");
           LogCopy copy = log.copy().orElseThrow();
           OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(file)))) {
@@ -105,13 +107,13 @@ final class TargetRestore {
 
   private void requireConsent(LogState reached, TargetHistory history) throws CommandException {
     String loss = "the target has entries up to " + history.end() + " (" + history.newestTime()
-        + "), but the restore reaches only "
+        + "), but can be restored only to "
         + reached.position() + " (" + Instant.ofEpochSecond(0, reached.logTime()) + ")";
     if (!parsed.has(TargetFlags.ALLOW_INCOMPLETE))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "nothing was restored: " + loss
           + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + ".");
     job.isIncomplete = true;
-    console.notice("warning: " + loss + "; later changes are lost, including revocations and destructions");
+    console.notice("warning: " + loss + "; later changes may be lost, including revocations and destructions");
   }
 
   private static void requireStopped(TargetHistory history) throws IOException, InterruptedException, CommandException {

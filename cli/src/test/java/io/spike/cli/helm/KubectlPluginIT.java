@@ -68,6 +68,7 @@ class KubectlPluginIT {
       --yes     | echo the target is down; exit 2 | 2
       --yes     | exit 0                          | 1
       --to=1.5  | echo Operation canceled.        | 1
+      --yes     | exit 9                          | 9
       --dry-run | exit 0                          | 0
       --dry-run | exit 10                         | 10
       """)
