@@ -50,6 +50,7 @@ final class TargetRestore {
           ? Optional
               .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
+      history.ifPresent(chosen -> histories.warnOfSuccessors(chosen, console));
       backup = join(history, other, file);
       move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
       if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
@@ -88,9 +89,11 @@ final class TargetRestore {
         log = survivor.orIfAhead(log);
       if (log == null)
         throw new CommandException(ExitCode.VERIFICATION_FAILED,
-            "nothing was restored: this history has no usable full backup; see 'spike operator backup list'.");
-      if (log.state().sequence() < end)
-        requireConsent(log.state(), history.orElseThrow());
+            "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged.");
+      // A longer survivor is no substitute, because its last entries may never have been committed.
+      LogState verified = chain == null ? log.state() : chain.state();
+      if (verified.sequence() < end)
+        requireConsent(verified, history.orElseThrow());
       try (Progress progress = Progress.start(console, "preparing the upload");
           LogCopy copy = log.copy().orElseThrow();
           OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(file)))) {
@@ -104,12 +107,13 @@ final class TargetRestore {
 
   private void requireConsent(LogState reached, TargetHistory history) throws CommandException {
     String loss = "the target has entries up to " + history.end() + " (" + history.newestTime()
-        + "), but the restore reaches only "
+        + "), but can be restored only to "
         + reached.position() + " (" + Instant.ofEpochSecond(0, reached.logTime()) + ")";
     if (!parsed.has(TargetFlags.ALLOW_INCOMPLETE))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "nothing was restored: " + loss
           + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + ".");
-    console.notice("warning: " + loss + "; later changes are lost, including revocations and destructions");
+    job.isIncomplete = true;
+    console.notice("warning: " + loss + "; later changes may be lost, including revocations and destructions");
   }
 
   private static void requireStopped(TargetHistory history) throws IOException, InterruptedException, CommandException {
