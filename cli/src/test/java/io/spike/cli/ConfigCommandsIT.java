@@ -167,7 +167,7 @@ class ConfigCommandsIT {
         .hasMessageContaining("closed to operators");
     assertThatThrownBy(() -> nexus.admin.call(PolicyEndpoints.DELETE_TENANT_POLICY, delete))
         .hasMessageContaining("closed to operators");
-    run(nexus.shell(PILOT + "shut"), 0, "apply", "{kind: Tenant, name: shut}");
+    run(nexus.shell(PILOT + "shut"), 0, "apply --yes", "{kind: Tenant, name: shut, closedToOperator: false}");
     run(0, "apply", tenant("next-door"));
     try (SpikeClient other = nexus.client(PILOT + "next-door")) {
       assertThatThrownBy(() -> other.call(PolicyEndpoints.PUT_TENANT_POLICY, put))
@@ -192,23 +192,23 @@ class ConfigCommandsIT {
     return run(nexus.shell(), exitCode, command, files);
   }
 
-  private static String run(Shell shell, int exitCode, String command, String files) {
+  static String run(Shell shell, int exitCode, String command, String files) {
     shell.input = files.getBytes(StandardCharsets.UTF_8);
     Shell.Result result = shell.run("config " + command + " -f -");
     assertThat(result.exitCode()).as("%s: %s%s", command, result.err(), result.out()).isEqualTo(exitCode);
     return result.out() + result.err();
   }
 
-  private static String tenant(String name) {
+  static String tenant(String name) {
     return "- {kind: Tenant, name: %s, class: gold, labels: {id: '007'}, limits: {secrets: 50}}\n".formatted(name);
   }
 
-  private static String policy(String tenant, String name, String permissions) {
+  static String policy(String tenant, String name, String permissions) {
     return "- {kind: Policy, tenant: %s, name: %s, spiffeidPattern: '^spiffe://a/b$', pathPattern: '^tenants/%s/.*$', permissions: [%s]}\n"
         .formatted(tenant, name, tenant, permissions);
   }
 
-  private static String appRole(String tenant, String name) {
+  static String appRole(String tenant, String name) {
     return """
         - {kind: Issuer, tenant: %1$s, name: %2$s, type: approle,
            roles: [{name: b, spiffeId: /tenant/%1$s/b}, {name: a, spiffeId: /tenant/%1$s/a}]}

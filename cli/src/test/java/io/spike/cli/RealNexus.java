@@ -46,7 +46,7 @@ final class RealNexus implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final HeldPorts ports = new HeldPorts();
-  private final AuditStream audit = new AuditStream(_ -> {}, true);
+  private final AuditStream audit;
   private final Map<String, SvidSource> identities = new HashMap<>();
   private final KeeperServer keeper;
   private final NexusNode node;
@@ -73,6 +73,11 @@ final class RealNexus implements AutoCloseable {
 
   /** @param bootstraps false for an empty cluster to restore into */
   RealNexus(Path data, Map<String, String> variables, boolean bootstraps) throws Exception {
+    this(data, variables, bootstraps, _ -> {});
+  }
+
+  RealNexus(Path data, Map<String, String> variables, boolean bootstraps, AuditStream.Sink auditSink) throws Exception {
+    audit = new AuditStream(auditSink, true);
     Roles roles = Roles.from(Map.of());
     URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
     address = URI.create("https://127.0.0.1:" + ports.next());

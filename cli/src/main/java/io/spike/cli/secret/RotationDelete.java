@@ -8,6 +8,8 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The {@code spike secret rotation delete} command. */
 public final class RotationDelete extends ClusterVerb {
@@ -29,12 +31,19 @@ public final class RotationDelete extends ClusterVerb {
       RotationRule rule = RotationGet.require(client, path).rule();
       client.rotations().set(new SetRotationRequest(path, null, parsed.has(RotationSet.FORCE)));
       console.out().println("OK");
-      if (!rule.target().isEmpty())
-        console.notice("warning: nothing was revoked at target " + rule.target()
-            + ", and rotation-debt no longer tracks this secret's credentials once they are replaced or deleted");
-      if (!rule.derivedKeys().isEmpty())
-        console.notice("its derived keys keep their values, and are no longer updated");
+      notices(rule).forEach(console::notice);
       return ExitCode.OK;
     };
+  }
+
+  /** What removing this rule leaves behind. */
+  public static List<String> notices(RotationRule rule) {
+    List<String> notices = new ArrayList<>();
+    if (!rule.target().isEmpty())
+      notices.add("warning: nothing was revoked at target " + rule.target()
+          + ", and rotation-debt no longer tracks this secret's credentials once they are replaced or deleted");
+    if (!rule.derivedKeys().isEmpty())
+      notices.add("its derived keys keep their values, and are no longer updated");
+    return notices;
   }
 }

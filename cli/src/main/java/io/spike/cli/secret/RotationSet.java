@@ -18,6 +18,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The {@code spike secret rotation set} command. Flags that are not given keep the values of an existing rule. */
 public final class RotationSet extends ClusterVerb {
@@ -92,9 +93,7 @@ public final class RotationSet extends ClusterVerb {
       }
       RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed))
           .orElseThrow().rule();
-      if (!stored.derivedKeys().containsAll(added) || (stored.window() == null && !parsed.value(WINDOW, "").isEmpty()))
-        throw new CommandException(ExitCode.UNAVAILABLE,
-            "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
+      requireStored(rule, stored);
       console.out().println("OK");
       if (rule.target().isEmpty()
           && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
@@ -120,6 +119,14 @@ public final class RotationSet extends ClusterVerb {
         console.notice("test the rule with 'spike secret rotate " + ShellWord.of(path) + "'");
       return ExitCode.OK;
     };
+  }
+
+  /** An older node ignores the fields that it does not know. */
+  public static void requireStored(RotationRule sent, RotationRule stored) throws CommandException {
+    if (!stored.derivedKeys().containsAll(sent.derivedKeys())
+        || (stored.window() == null && !Objects.toString(sent.window(), "").isEmpty()))
+      throw new CommandException(ExitCode.UNAVAILABLE,
+          "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
   }
 
   private static RotationRule withFlags(RotationRule base, ParsedArguments parsed, List<DerivedKey> added)

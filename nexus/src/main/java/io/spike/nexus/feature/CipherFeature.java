@@ -29,7 +29,9 @@ public final class CipherFeature {
         new TenantCipher(node.store(), node.tenants(), node.reader(), node.config().maxCipherBytes(),
             node.config().dataDirectory().resolve("spool"), rotations::countEncryption),
         new CipherKeyImport(node.store(), node.tenants(), node.reader(), node.writer())));
-    routes.addAll(TransitSettingsRoutes.of(transitKeys(node)));
+    if (!node.config().isLite()) {
+      routes.addAll(TransitSettingsRoutes.of(transitKeys(node)));
+    }
     return routes;
   }
 

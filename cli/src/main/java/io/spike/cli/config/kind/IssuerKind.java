@@ -145,12 +145,21 @@ final class IssuerKind implements ObjectKind {
     Issuer old = fetch(cluster, change);
     for (IssuerRole role : old.roles()) {
       Optional<IssuerRole> next = findRole(response.issuers().getFirst(), role.name());
-      if (next.isEmpty() || next.get().id() != role.id())
-        effects.add(new Step.Effect(next.isEmpty() || old.isAppRole() ? Step.Impact.REMOVAL : Step.Impact.NOTE,
-            "the tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of role '" + role.name()
-                + "' become invalid"));
+      if (next.isPresent() && next.get().id() == role.id())
+        continue;
+      boolean mayLogOut = isCallersIssuer(cluster.caller(), old) && mayBeCallersRole(cluster.caller(), role);
+      effects
+          .add(new Step.Effect(next.isEmpty() || old.isAppRole() || mayLogOut ? Step.Impact.REMOVAL : Step.Impact.NOTE,
+              "the " + credentials(old) + " of role '" + role.name() + "' become invalid"));
+      if (mayLogOut)
+        effects.add(new Step.Effect(Step.Impact.LOGOUT,
+            "you may have logged in with role '" + role.name() + "', so this change is made last"));
     }
     return effects;
+  }
+
+  private static String credentials(Issuer issuer) {
+    return issuer.isAppRole() ? "tokens and secret IDs" : "tokens";
   }
 
   private static Issuer fetch(Cluster cluster, ObjectChange change) {
@@ -159,12 +168,14 @@ final class IssuerKind implements ObjectKind {
   }
 
   @Override
-  public Step prepareRemoval(Cluster cluster, ObjectChange change) {
-    return Step.of(change, () -> {
+  public Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
+    Step.Effect revocation = new Step.Effect(Step.Impact.REMOVAL,
+        "all its " + credentials(IssuerFields.toIssuer(change.before())) + " become invalid");
+    return new Step(change, () -> {
       // Deletion has no check-and-set, and a login may have been blocked while the plan waited for confirmation.
       if (fetch(cluster, change).version() != change.version())
         throw new CommandException(ExitCode.CONFLICT, "someone changed the issuer after the plan was made.");
       cluster.client().call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(change.tenant(), change.name()));
-    }).wideningIf(false);
+    }, false, List.of(revocation));
   }
 }

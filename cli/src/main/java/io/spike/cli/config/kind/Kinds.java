@@ -10,7 +10,7 @@ public final class Kinds {
 
   public static final ObjectKind TENANT = new TenantKind();
   public static final ObjectKind AUDIT = new AuditKind();
-  /** In the order of writing. Issuers are last, because changing one can revoke the caller's token. */
+  /** In the order of writing. */
   public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), AUDIT,
       new NonSecretKeysKind(),
       new MountKind(),

@@ -11,6 +11,8 @@ import io.spike.cli.config.model.ObjectType;
 import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
+import io.spike.cli.line.CommandException;
+import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
 
@@ -47,8 +49,16 @@ final class MountKind implements ObjectKind {
   }
 
   @Override
-  public Step prepareWrite(Cluster cluster, ObjectChange change) {
-    cluster.check(change.tenant(), () -> put(cluster, change, true));
+  public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
+    try {
+      cluster.check(change.tenant(), () -> put(cluster, change, true));
+    } catch (SpikeException e) {
+      if (!String.valueOf(e.getMessage()).contains("overlaps the mount alias"))
+        throw e;
+      throw CommandException.usage(e.getMessage() + " with 'spike mount delete"
+          + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
+          + "', because --prune removes an alias only after all writes.");
+    }
     return Step.of(change, () -> put(cluster, change, false)).wideningIf(false);
   }
 

@@ -4,6 +4,7 @@ import io.spike.api.DerivedKey;
 import io.spike.api.ListRotationsResponse;
 import io.spike.api.RotationRule;
 import io.spike.api.SetRotationRequest;
+import io.spike.api.ShellWord;
 import io.spike.api.Validation;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.FieldType;
@@ -15,9 +16,13 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.RotationDelete;
 import io.spike.cli.secret.RotationSet;
 import io.spike.client.SpikeException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** A rotation rule, named by the path of its secret within the tenant. */
 final class RotationKind implements ObjectKind {
@@ -78,13 +83,56 @@ final class RotationKind implements ObjectKind {
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     cluster.requireOpenToCaller(change.tenant());
-    String path = root(change.tenant()) + change.name();
+    String path = path(change);
     RotationRule rule = rule(change.after());
-    List<DerivedKey> removed = rule(change.before()).derivedKeys().stream()
+    List<DerivedKey> stored = rule(change.before()).derivedKeys();
+    List<DerivedKey> removed = stored.stream()
         .filter(old -> rule.derivedKeys().stream().noneMatch(old::hasDestinationOf)).toList();
-    return Step.of(change, () -> cluster.client().rotations().set(new SetRotationRequest(path, rule, false, removed)))
-        .withEffectIf(!cluster.exists(change.tenant()) || !hasValue(cluster, path), Step.Impact.WAITING,
-            "the secret " + path + " does not exist; write it, and apply again");
+    // Sending a key makes the caller its author, which would resume delivery for an author who has lost access.
+    List<DerivedKey> changed = rule.derivedKeys().stream().filter(key -> !stored.contains(key)).toList();
+    RotationRule sent = new RotationRule(rule.target(), rule.keys(), rule.userKey(), rule.length(),
+        rule.everySeconds(), rule.maxWaitSeconds(), rule.window(), changed);
+    List<Step.Effect> missing = Stream.concat(Stream.of(path), changed.stream().map(key -> key.fullPath(path)))
+        .distinct().filter(secret -> !cluster.exists(change.tenant()) || !hasValue(cluster, secret))
+        .map(secret -> new Step.Effect(Step.Impact.WAITING,
+            "the secret " + secret + " does not exist; write it, and apply again"))
+        .toList();
+    SetRotationRequest request = new SetRotationRequest(path, sent, false, removed);
+    return new Step(change,
+        () -> RotationSet.requireStored(sent, cluster.client().rotations().set(request).orElseThrow().rule()), true,
+        missing);
+  }
+
+  /** The server gives a key to one rule at a time, so a rule must release it before another takes it. */
+  @Override
+  public void checkOrder(List<Step> steps) throws CommandException {
+    Map<String, String> owners = new HashMap<>();
+    for (Step step : steps) {
+      String path = path(step.change());
+      derivedKeys(path, rule(step.change().before())).forEach(key -> owners.put(key, path));
+    }
+    for (Step step : steps) {
+      if (step.has(Step.Impact.WAITING))
+        continue;
+      String path = path(step.change());
+      List<String> before = derivedKeys(path, rule(step.change().before()));
+      before.forEach(key -> owners.remove(key, path));
+      for (String key : derivedKeys(path, rule(step.change().after()))) {
+        String owner = owners.get(key);
+        if (owner != null && !before.contains(key))
+          throw new CommandException(ExitCode.CONFLICT,
+              path + " takes a derived key from another rule; first run: spike secret rotation set "
+                  + ShellWord.of(owner) + " --remove-derived " + ShellWord.of(key));
+      }
+    }
+  }
+
+  private static List<String> derivedKeys(String path, RotationRule rule) {
+    return rule.derivedKeys().stream().map(key -> key.fullPath(path) + "#" + key.key()).toList();
+  }
+
+  private static String path(ObjectChange change) {
+    return root(change.tenant()) + change.name();
   }
 
   private static boolean hasValue(Cluster cluster, String path) {
@@ -98,8 +146,10 @@ final class RotationKind implements ObjectKind {
   }
 
   @Override
-  public Step prepareRemoval(Cluster cluster, ObjectChange change) {
-    return Step.of(change, () -> cluster.client().rotations()
-        .set(new SetRotationRequest(root(change.tenant()) + change.name(), null, false)));
+  public Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
+    List<Step.Effect> notes = RotationDelete.notices(rule(change.before())).stream()
+        .map(text -> new Step.Effect(Step.Impact.NOTE, text)).toList();
+    return new Step(change, () -> cluster.client().rotations().set(new SetRotationRequest(path(change), null, false)),
+        true, notes);
   }
 }

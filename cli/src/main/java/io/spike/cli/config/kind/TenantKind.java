@@ -33,6 +33,22 @@ final class TenantKind implements ObjectKind {
         .optional(LimitFields.type(TenantLimit.values()), "limits").optional(FieldType.TOGGLE, CLOSED);
   }
 
+  /** Keeps an explicit {@code closedToOperator: false}, because only that opens a tenant. */
+  @Override
+  public Values normalize(Values values) throws CommandException {
+    Values normal = ObjectKind.super.normalize(values);
+    return values.map().containsKey(CLOSED) ? normal.with(CLOSED, normal.isTrue(CLOSED)) : normal;
+  }
+
+  @Override
+  public Values complete(Values desired, Values stored) {
+    return withClosed(desired, (desired.map().containsKey(CLOSED) ? desired : stored).isTrue(CLOSED));
+  }
+
+  private static Values withClosed(Values values, boolean isClosed) {
+    return isClosed ? values.with(CLOSED, true) : values.without(CLOSED);
+  }
+
   @Override
   public String tenantOf(Values values) {
     return values.text("name");
@@ -44,8 +60,9 @@ final class TenantKind implements ObjectKind {
     if (tenant == null)
       return List.of();
     Values values = new Values(Map.of("name", name, "class", tenant.tenantClass(), "labels", tenant.labels(), "limits",
-        tenant.limits(), CLOSED, tenant.closedToOperator()));
-    return List.of(new StoredObject(values, 0, "only 'spike tenant erase' removes a tenant",
+        tenant.limits()));
+    return List.of(new StoredObject(withClosed(values, tenant.closedToOperator()), 0,
+        "only 'spike tenant erase' removes a tenant",
         tenant.state().equals("suspended") ? "its suspension is not exported" : ""));
   }
 
@@ -73,6 +90,6 @@ final class TenantKind implements ObjectKind {
         tenants.open(change.name());
       else if (change.changes(CLOSED))
         tenants.close(change.name());
-    }).wideningIf(opens);
+    }).wideningIf(opens).withEffectIf(opens, Step.Impact.REMOVAL, "the tenant is no longer closed to operators");
   }
 }

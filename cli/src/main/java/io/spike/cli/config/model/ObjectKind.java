@@ -46,6 +46,9 @@ public interface ObjectKind {
   /** Checks a creation or update, and returns how to make it. Writes nothing. */
   Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException;
 
+  /** Throws if this kind's steps cannot succeed in this order. */
+  default void checkOrder(List<Step> steps) throws CommandException {}
+
   /** Called only for an object without a {@link StoredObject#keepReason}. */
   default Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
     throw new IllegalStateException(name() + " is never pruned");

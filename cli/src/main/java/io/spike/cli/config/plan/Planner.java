@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,8 @@ public final class Planner {
   /** @param prune whether to remove the selected objects that the configuration omits */
   public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune)
       throws CommandException {
+    if (prune)
+      requireMentioned(desired, selection);
     List<ConfigObject> selected = desired.objects().stream().filter(selection::includes).toList();
     if (selected.isEmpty() && !prune)
       throw CommandException.usage("no object is in the selected tenants and kinds; select others.");
@@ -58,10 +61,26 @@ public final class Planner {
     return planner.finish();
   }
 
+  /** The wrong files or the wrong name would otherwise empty a tenant. */
+  private static void requireMentioned(Configuration desired, Selection selection) throws CommandException {
+    for (String tenant : new TreeSet<>(selection.tenants())) {
+      if (desired.objects().stream().noneMatch(object -> object.tenant().equals(tenant)))
+        throw CommandException.usage("the files have no object of " + Problems.describe(tenant)
+            + ", so --prune would remove all of them; if you mean that, add "
+            + (tenant.isEmpty() ? "its 'kind: NonSecretKeys'." : "its 'kind: Tenant'."));
+    }
+  }
+
   /** Writes come before removals, so that renaming an object does not interrupt access. */
   private Plan finish() {
     writes.sort(Comparator.comparingInt(step -> Kinds.ALL.indexOf(step.change().object().kind())));
-    return new Plan(Stream.concat(writes.stream(), removals.stream()).toList(), kept, notices, problems);
+    List<Step> steps = Stream.concat(writes.stream(), removals.stream())
+        .sorted(Comparator.comparing(step -> step.has(Step.Impact.LOGOUT))).toList();
+    for (ObjectKind kind : Kinds.ALL) {
+      problems.attempt(kind.name(),
+          () -> kind.checkOrder(steps.stream().filter(step -> step.change().object().kind().equals(kind)).toList()));
+    }
+    return new Plan(steps, kept, notices, problems);
   }
 
   private void planTenant(String tenant, List<ConfigObject> objects) throws CommandException {

@@ -55,10 +55,10 @@ public final class PolicyRoutes {
             .auditedAs(request -> "tenants/" + request.tenant() + "/")
             .validatedBy(PolicyRoutes::validationError),
         rawRoute(PolicyEndpoints.PUT_TENANT_POLICY, routes::putInTenant).authorizedOn(ReservedPaths.ACL)
-            .auditedAs(request -> "tenants/" + request.tenant() + "/")
+            .auditedAs(request -> "tenants/" + request.tenant() + "/" + request.policy().name())
             .validatedBy(request -> validationError(request.tenant(), draft(request.policy()).validationError())),
         rawRoute(PolicyEndpoints.DELETE_TENANT_POLICY, routes::deleteInTenant).authorizedOn(ReservedPaths.ACL)
-            .auditedAs(request -> "tenants/" + request.tenant() + "/")
+            .auditedAs(request -> "tenants/" + request.tenant() + "/" + request.name())
             .validatedBy(request -> validationError(request.tenant(), Validation.policyName(request.name()))),
         route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)
             .auditedAs(PolicyHistoryRequest::name)
