@@ -141,8 +141,10 @@ class NodeStatusAndMetricsIT {
           .matcher(Files.readString(Path.of("../deploy/monitoring", file)));
       // These exist only with scheduled backups, secrets that have an expiration date (see TypedSecretsIT) or a server
       // certificate (see ServerCertificateIT). The controllers have their own (see SyncLifecycleIT and RotatorIT).
+      // Those of incidents and the rotation debt appear only after the leader's first scan, which starts after a minute.
       assertThat(names.results().map(MatchResult::group)
-          .filter(name -> !name.matches("spike_(backup|secrets?|server_certificate|sync|rotator)_.*"))
+          .filter(name -> !name
+              .matches("spike_(backup|secrets?|server_certificate|sync|rotator|incidents|rotation_debt)_.*"))
           .distinct())
           .as(file).isNotEmpty()
           .allMatch(name -> text.contains("\n" + name + " ") || text.contains("\n" + name + "{"));
