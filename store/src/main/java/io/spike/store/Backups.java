@@ -84,11 +84,10 @@ public final class Backups {
     }
   }
 
-  /** Signs batches that this store has applied, as the increment of this name. */
+  /** Signs batches that this store's published state includes, as the increment of this name. */
   public byte[] writeIncrement(String name, List<AppliedBatch> batches) {
     KeyRing keys = unsealed.get().keys();
-    // Listeners get a batch before its state is published.
-    Cluster cluster = log.withApplyPaused(log::state).requireCluster();
+    Cluster cluster = log.state().requireCluster();
     try (SecretBytes key = keys.logKey()) {
       return Increment.write(name, batches, cluster, keys.roots().of(cluster.rootEpoch()), key);
     } catch (DecryptionException e) {

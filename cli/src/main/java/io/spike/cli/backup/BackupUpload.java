@@ -7,8 +7,17 @@ import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.store.backup.Backup;
+import io.spike.store.backup.BackupFile;
+import io.spike.store.log.LogCopy;
+import io.spike.store.log.LogStore;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Uploads a backup file into an empty cluster, and prints the next steps. */
@@ -20,6 +29,15 @@ final class BackupUpload {
   @FunctionalInterface
   interface FinalCheck {
     void run() throws CommandException;
+  }
+
+  /** Writes a temporary store as an unsigned backup with this ID. */
+  static Backup prepare(LogStore log, byte[] id, Path file, Console console) throws IOException {
+    try (Progress progress = Progress.start(console, "preparing the upload");
+        LogCopy copy = log.copy().orElseThrow();
+        OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(file)))) {
+      return BackupFile.write(copy, id, Optional.empty(), out);
+    }
   }
 
   static Backup send(SpikeClient client, String name, RestoreJob job, FinalCheck check) throws CommandException {

@@ -4,6 +4,7 @@ import io.spike.api.RestoreRequest;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.ChainReplay;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
@@ -66,7 +67,7 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
     } catch (IOException e) {
       store.close();
       history.increments().requireReachable();
-      console.notice("warning: " + TargetHistories.describe(e));
+      console.notice("warning: " + BackupTarget.describe(e));
       FileTrees.delete(directory);
       // The store may hold part of a bad batch.
       return replay.sequence() == 0 || replay.sequence() >= upTo

@@ -16,16 +16,13 @@ import io.spike.store.backup.BackupFile;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
-import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.RestoreMode;
 import io.spike.store.restore.LocalWriter;
 import io.spike.store.restore.Rollback;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -130,11 +127,7 @@ final class EarlierRestore {
       byte[] id = planHash.clone();
       System.arraycopy(Crypto.random(PLAN_OFFSET), 0, id, 0, PLAN_OFFSET);
       Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      try (Progress progress = Progress.start(console, "preparing the upload");
-          LogCopy copy = log.copy().orElseThrow();
-          OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(draft)))) {
-        BackupFile.write(copy, id, Optional.empty(), out);
-      }
+      BackupUpload.prepare(log, id, draft, console);
       FileTrees.force(draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       FileTrees.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));

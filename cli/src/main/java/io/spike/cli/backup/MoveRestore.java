@@ -6,6 +6,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
+import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.FreezeCheck;
 import io.spike.nexus.backup.Increments;
 import io.spike.nexus.backup.MoveMarkers;
@@ -91,7 +92,7 @@ final class MoveRestore {
         Thread.sleep(POLL_INTERVAL);
       }
     } catch (IOException e) {
-      job.console.notice("warning: " + TargetHistories.describe(e));
+      job.console.notice("warning: " + BackupTarget.describe(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -5,7 +5,6 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The flags of the commands that read a backup target. Separate, so that help loads none of a node's classes. */
@@ -50,9 +49,6 @@ final class TargetFlags {
   }
 
   static void requireFrom(ParsedArguments parsed) throws CommandException {
-    for (String flag : List.of(HISTORY, LOG_KEY, ALLOW_INCOMPLETE, FINAL)) {
-      if (parsed.has(flag) && !parsed.has(FROM))
-        throw CommandException.usage(flag + " requires " + FROM + ".");
-    }
+    parsed.rejectDependentsWithout(FROM, HISTORY, LOG_KEY, ALLOW_INCOMPLETE, FINAL);
   }
 }

@@ -12,12 +12,10 @@ import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.TargetHistory;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,17 +43,11 @@ record TargetHistories(List<TargetHistory> all) {
     }
   }
 
-  static String describe(Exception cause) {
-    return cause instanceof FileSystemException
-        ? cause.toString()
-        : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-  }
-
   static CommandException failure(Exception cause) {
     if (cause instanceof InterruptedException)
       Thread.currentThread().interrupt();
     return new CommandException(ExitCode.UNAVAILABLE,
-        describe(cause)
+        BackupTarget.describe(cause)
             + "; correct that and run the command again.");
   }
 

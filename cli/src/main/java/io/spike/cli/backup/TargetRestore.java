@@ -2,7 +2,6 @@ package io.spike.cli.backup;
 
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
@@ -10,15 +9,10 @@ import io.spike.client.SpikeClient;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
-import io.spike.store.backup.BackupFile;
 import io.spike.store.files.FileTrees;
-import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -94,12 +88,8 @@ final class TargetRestore {
       LogState verified = chain == null ? log.state() : chain.state();
       if (verified.sequence() < end)
         requireConsent(verified, history.orElseThrow());
-      try (Progress progress = Progress.start(console, "preparing the upload");
-          LogCopy copy = log.copy().orElseThrow();
-          OutputStream out = new BufferedOutputStream(progress.counting(Files.newOutputStream(file)))) {
-        // The state root as the ID lets a second run resume the upload.
-        return BackupFile.write(copy, copy.state().root(), Optional.empty(), out);
-      }
+      // The state root as the ID lets a second run resume the upload.
+      return BackupUpload.prepare(log, log.state().root(), file, console);
     } finally {
       FileTrees.delete(directory);
     }

@@ -3,10 +3,12 @@ package io.spike.nexus.backup;
 import io.spike.nexus.config.NexusConfig;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -28,6 +30,13 @@ public interface BackupTarget {
    */
   static BackupTarget at(String location, UnaryOperator<String> environment) {
     return of(NexusConfig.Backups.at(location, environment)).orElseThrow();
+  }
+
+  /** A failure as a clause. The file system's exceptions often have only a path as their message. */
+  static String describe(Exception failure) {
+    return failure instanceof FileSystemException
+        ? failure.toString()
+        : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
   }
 
   /**

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes scheduled backups on one node, preferably a follower. Each backup is uploaded, read back and restored into a
  * temporary store; only then does a marker declare it valid to all nodes. A backup is due after the interval, and as
- * soon as a root key rotation completes or the chain of increments breaks. Failures are retried with backoff. Nothing else blocks on the target. Runs
+ * soon as a root key rotation completes or the chain of increments breaks. Failures are retried with backoff. Runs
  * from construction to {@link #close()}.
  */
 public final class BackupTask implements AutoCloseable {

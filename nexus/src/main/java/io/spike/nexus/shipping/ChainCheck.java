@@ -2,13 +2,13 @@ package io.spike.nexus.shipping;
 
 import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.IncrementName;
 import io.spike.nexus.backup.Increments;
 import io.spike.store.backup.Increment;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,11 +54,6 @@ final class ChainCheck {
     this.backupInterval = backupInterval;
   }
 
-  /** The file system's exceptions often have only a path as their message. */
-  static String describe(IOException e) {
-    return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
-  }
-
   void runIfDue(BackupCatalog catalog) throws InterruptedException {
     long term = leadingTerm.getAsLong();
     ChainState state = progress.state();
@@ -76,7 +71,7 @@ final class ChainCheck {
         check(catalog, newest, term);
       }
     } catch (IOException e) {
-      progress.setCheckError(describe(e));
+      progress.setCheckError(BackupTarget.describe(e));
     }
   }
 
@@ -135,7 +130,7 @@ final class ChainCheck {
       if (++failedReads < MAX_FAILED_READS) {
         throw e;
       }
-      damaged.add("an unreadable increment: " + describe(e));
+      damaged.add("an unreadable increment: " + BackupTarget.describe(e));
     }
     failedReads = 0;
     return damaged;

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's part in continuous backup. An entry is <em>safe</em> once a verified full backup and unbroken increments reach
@@ -52,6 +53,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
   private final RunningTask checking;
   private final Instant startTime = Instant.now();
   private final AtomicLong newestUsed = new AtomicLong();
+  private volatile @Nullable BackupCatalog catalog;
   /** The upload position at which a wait last timed out. While it stays, the target counts as down. */
   private volatile long stalledAt = Long.MIN_VALUE;
   /** The entry of that wait. Nothing is gained by making each later use of its key wait too. */
@@ -77,8 +79,14 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
         .onlyWhen(this::isActive).onPlatformThread().start();
   }
 
+  /** Cached, because finding the history searches the log, and an initialized store never gets another one. */
   private BackupCatalog catalog() {
-    return BackupCatalog.of(target.orElseThrow(), store.log(), settings.keep()).orElseThrow();
+    BackupCatalog known = catalog;
+    if (known == null) {
+      known = BackupCatalog.of(target.orElseThrow(), store.log(), settings.keep()).orElseThrow();
+      catalog = known;
+    }
+    return known;
   }
 
   private boolean isOn() {

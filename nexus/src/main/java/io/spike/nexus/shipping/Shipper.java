@@ -1,5 +1,6 @@
 package io.spike.nexus.shipping;
 
+import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.Increments;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
@@ -95,7 +96,7 @@ final class Shipper {
       target.upload(name, object);
       progress.onUploaded(after, last.getLast());
     } catch (IOException e) {
-      String error = ChainCheck.describe(e).replace(name, "an increment");
+      String error = BackupTarget.describe(e).replace(name, "an increment");
       if (progress.state().uploadError().isEmpty()) {
         LOG.warn("continuous backup is failing: {}", error);
       }
