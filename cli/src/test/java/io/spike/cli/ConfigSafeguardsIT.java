@@ -39,10 +39,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.Signature;
-import java.security.interfaces.RSAPublicKey;
-import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -190,10 +186,11 @@ class ConfigSafeguardsIT {
     String issuer = """
         - {kind: Issuer, name: ci, issuer: 'https://127.0.0.1', audiences: [a], keys: '%s',
            roles: [{name: ci, spiffeId: /spike/pilot/role/superuser, boundClaims: {sub: [me]}}]}
-        """.formatted(jwks(key));
+        """.formatted(TestJwts.keySet(key));
     try (RealNexus own = new RealNexus(data)) {
       run(own.shell(), 0, "apply", tenant("logout") + issuer + policy("logout", "stray", "read"));
-      String login = own.sendVault("POST", "auth/ci/login", "{'role':'ci','jwt':'" + jwt(key) + "'}", "").body();
+      String jwt = TestJwts.sign(key, Map.of("iss", "https://127.0.0.1", "aud", "a", "sub", "me"));
+      String login = own.sendVault("POST", "auth/ci/login", "{'role':'ci','jwt':'" + jwt + "'}", "").body();
       Shell caller = own.shellWithToken(login.replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1"));
       String changed = issuer.replace("[me]", "[you]") + appRole("logout", "later");
       assertThat(run(caller, 1, "apply", changed)).contains("--yes");
@@ -205,7 +202,7 @@ class ConfigSafeguardsIT {
   @Test
   @Tag("nightly")
   void writesAndKeepsAClientSecretFromAFile(@TempDir Path directory) throws Exception {
-    String keys = jwks(KeyPairGenerator.getInstance("RSA").generateKeyPair());
+    String keys = TestJwts.keySet(KeyPairGenerator.getInstance("RSA").generateKeyPair());
     HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/", exchange -> {
@@ -239,25 +236,5 @@ class ConfigSafeguardsIT {
   private static String rule(String tenant, String name) {
     return "- {kind: Rotation, tenant: %s, name: %s, derivedKeys: [{path: app, key: url, template: '{{password|url}}'}]}\n"
         .formatted(tenant, name);
-  }
-
-  private static String jwks(KeyPair key) {
-    return "{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"k\",\"e\":\"AQAB\",\"n\":\"%s\"}]}"
-        .formatted(base64(((RSAPublicKey) key.getPublic()).getModulus().toByteArray()));
-  }
-
-  private static String jwt(KeyPair key) throws Exception {
-    long now = Instant.now().getEpochSecond();
-    String claims = "{\"iss\":\"https://127.0.0.1\",\"aud\":\"a\",\"sub\":\"me\",\"iat\":%d,\"exp\":%d}".formatted(now,
-        now + 600);
-    String signed = base64("{\"alg\":\"RS256\",\"kid\":\"k\"}".getBytes(UTF_8)) + "." + base64(claims.getBytes(UTF_8));
-    Signature signature = Signature.getInstance("SHA256withRSA");
-    signature.initSign(key.getPrivate());
-    signature.update(signed.getBytes(UTF_8));
-    return signed + "." + base64(signature.sign());
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }

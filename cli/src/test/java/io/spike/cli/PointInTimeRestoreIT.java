@@ -8,10 +8,8 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.LoginRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.RecoverAnswer;
 import io.spike.api.RotateRequest;
 import io.spike.api.Routes;
-import io.spike.api.wire.RecoveryText;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.nexus.restore.LaterRevocations;
@@ -26,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.Signature;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -74,7 +71,7 @@ class PointInTimeRestoreIT {
     Path target = Files.createDirectory(directory.resolve("target"));
     try (RealNexus nexus = new RealNexus(directory.resolve("original"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
-      exportShard(nexus, "old");
+      nexus.exportShard(directory.resolve("old"));
       grantAccess(nexus);
       awaitShipped(nexus);
       point = Instant.now();
@@ -87,7 +84,7 @@ class PointInTimeRestoreIT {
       nexus.run("operator backup save " + directory.resolve("reversible.backup"));
       nexus.admin.tenants().erase("gone");
       nexus.admin.rotate(RotateRequest.root(false));
-      exportShard(nexus, "new");
+      nexus.exportShard(directory.resolve("new"));
       InProcessCluster.await("keys are rewrapped", () -> !nexus.admin.log(0, 0, "KeysRewrapped").entries().isEmpty());
       awaitShipped(nexus);
       nexus.run("operator backup save " + directory.resolve("irreversible.backup"));
@@ -260,7 +257,7 @@ class PointInTimeRestoreIT {
     try (RealNexus nexus = new RealNexus(temp.resolve("original"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true);
         SpikeClient pilot = nexus.client("spike/pilot/scope/tenants/acme")) {
-      exportShard(nexus, "rehearsal");
+      nexus.exportShard(directory.resolve("rehearsal"));
       Consumer<List<String>> putTenantPolicy = permissions -> pilot.putPolicy(new PutPolicyRequest("own",
           "^spiffe://spike\\.ist/tenant/acme/web$", "^tenants/acme/db$", permissions, OptionalLong.empty()));
       nexus.run("secret put " + DB + " password=right", "secret put tenants/acme/rotated key=a",
@@ -367,14 +364,6 @@ class PointInTimeRestoreIT {
     InProcessCluster.await("it serves", () -> nexus.shell().run("secret get " + DB).exitCode() == 0);
   }
 
-  private static void exportShard(RealNexus nexus, String file) throws IOException {
-    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover");
-        RecoverAnswer recovery = recoverer.recover()) {
-      Files.write(directory.resolve(file),
-          RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
-    }
-  }
-
   private static Position position(RealNexus nexus) {
     nexus.admin.audit().storage();
     return Objects.requireNonNull(nexus.admin.position());
@@ -411,17 +400,8 @@ class PointInTimeRestoreIT {
 
   private static String logIn(RealNexus nexus, String role, String account, String name, String group)
       throws Exception {
-    Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
-    long now = Instant.now().getEpochSecond();
-    String text = Stream
-        .of("{'alg':'RS256'}", "{'iss':'https://sso.invalid','aud':'spike','sub':'" + account + "','email':'" + name
-            + "@example.org','email_verified':true,'groups':['" + group + "'],'iat':" + now + ",'exp':" + (now + 3600)
-            + "}")
-        .map(json -> base64.encodeToString(json.replace('\'', '"').getBytes(UTF_8))).collect(Collectors.joining("."));
-    Signature signature = Signature.getInstance("SHA256withRSA");
-    signature.initSign(providerKey.getPrivate());
-    signature.update(text.getBytes(UTF_8));
-    return nexus.admin.login(new LoginRequest("", "sso", role, text + "." + base64.encodeToString(signature.sign())))
-        .token();
+    String jwt = TestJwts.sign(providerKey, Map.of("iss", "https://sso.invalid", "aud", "spike", "sub", account,
+        "email", name + "@example.org", "email_verified", true, "groups", List.of(group)));
+    return nexus.admin.login(new LoginRequest("", "sso", role, jwt)).token();
   }
 }

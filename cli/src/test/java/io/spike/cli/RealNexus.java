@@ -2,6 +2,11 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Objects;
+import io.spike.api.wire.RecoveryText;
+import io.spike.api.RecoverAnswer;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.wire.AuditStream;
 import io.spike.client.ClientSettings;
@@ -143,6 +148,12 @@ final class RealNexus implements AutoCloseable {
     Shell shell = new Shell((_, _) -> client(identity));
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
     return shell;
+  }
+
+  void exportShard(Path file) throws IOException {
+    try (SpikeClient recoverer = client("spike/pilot/role/recover"); RecoverAnswer recovery = recoverer.recover()) {
+      Files.write(file, RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
+    }
   }
 
   Shell shellWithToken(String token) {

@@ -2,11 +2,8 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.RecoverAnswer;
 import io.spike.api.Routes;
-import io.spike.api.wire.RecoveryText;
 import io.spike.cli.line.ExitCode;
-import io.spike.client.SpikeClient;
 import io.spike.store.files.FileTrees;
 import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
@@ -50,7 +47,7 @@ class RestoreFromTargetIT {
     Path target = Files.createDirectory(original.resolve("rotated"));
     try (RealNexus nexus = new RealNexus(original.resolve("cluster"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
-      exportShard(nexus, "old-shard");
+      nexus.exportShard(original.resolve("old-shard"));
       writeSafely(nexus, "first");
       nexus.run("operator backup save " + original.resolve("behind"));
       writeSafely(nexus, "second");
@@ -60,17 +57,9 @@ class RestoreFromTargetIT {
       copy(target, original.resolve("target"));
       nexus.run("secret put db password=unshipped", "operator backup save " + original.resolve("ahead"),
           "operator rotate root");
-      exportShard(nexus, "new-shard");
+      nexus.exportShard(original.resolve("new-shard"));
       writeSafely(nexus, "rotated");
       InProcessCluster.await("a second backup is verified", () -> nexus.run("status").out().contains("1 older backup"));
-    }
-  }
-
-  private static void exportShard(RealNexus nexus, String file) throws IOException {
-    try (SpikeClient recoverer = nexus.client("spike/pilot/role/recover");
-        RecoverAnswer recovery = recoverer.recover()) {
-      Files.write(original.resolve(file),
-          RecoveryText.print(1, Objects.requireNonNull(recovery.shards()).values().iterator().next()));
     }
   }
 
