@@ -76,7 +76,10 @@ components:
         requests: { type: integer, format: int64, description: Requests per second on each node }
 # Keywords that are added to generated fields whose Java type does not say what they contain.
 x-refinements:
-  PutPolicyRequest.permissions: { items: { type: string, enum: [read, write, list, execute, super, put, metadata] } }
+  PutPolicyRequest.permissions:
+    items:
+      type: string
+      enum: [read, write, list, execute, super, put, metadata, get, delete, undelete, has-exclusions]
   TenantRequest.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.use: { $ref: '#/components/schemas/TenantLimits' }

@@ -39,6 +39,8 @@ export function AccessPage({ route }: { route: Route }) {
               metadata: "metadata",
               list: "list",
               put: "put",
+              delete: "delete",
+              undelete: "undelete",
               write: "write",
               execute: "execute",
               super: "super",

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Filters, Input } from "../components/forms";
 import { Facts, Heading, Panel } from "../components/layout";
+import { GRANT_COLUMNS } from "../components/policy-columns";
 import { Empty, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { RowButton, wrappable } from "../components/values";
@@ -148,8 +149,7 @@ function Groups({ issuer, policies }: { issuer: Issuer; policies: Policies }) {
             empty="No policy that is listed here grants to a group of this issuer."
             columns={{
               Group: (policy) => <code>{policy.spiffiedPattern.slice(prefix.length)}</code>,
-              Paths: (policy) => <code>{policy.pathPattern}</code>,
-              Permissions: (policy) => policy.permissions?.join(", "),
+              ...GRANT_COLUMNS,
               Policy: (policy) => policy.name,
             }}
           />

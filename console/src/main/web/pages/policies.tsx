@@ -1,6 +1,7 @@
 import { AsOfBanner, AsOfPicker } from "../components/as-of";
 import { Filters, Input } from "../components/forms";
 import { Heading, Panel } from "../components/layout";
+import { GRANT_COLUMNS } from "../components/policy-columns";
 import { Loaded } from "../components/states";
 import { Table } from "../components/tables";
 import { Time } from "../components/values";
@@ -61,8 +62,7 @@ export function PoliciesPage({ route }: { route: Route }) {
                     </a>
                   ),
                 Identities: (policy) => <code>{policy.spiffiedPattern}</code>,
-                Paths: (policy) => <code>{policy.pathPattern}</code>,
-                Permissions: (policy) => policy.permissions?.join(", "),
+                ...GRANT_COLUMNS,
                 "Updated (UTC)": (policy) => <Time value={policy.updatedAt} />,
               }}
             />

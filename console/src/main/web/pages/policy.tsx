@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Checkbox, Form, Input } from "../components/forms";
+import { Checkbox, Form, Input, TextArea } from "../components/forms";
 import { Badge, Heading, Panel } from "../components/layout";
 import { Loaded } from "../components/states";
 import { CursorTable } from "../components/tables";
@@ -7,10 +7,22 @@ import { Identity, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
+import { EXCLUSION_MARKER } from "../lib/policies";
 import type { Route } from "../lib/route";
 import { type Change, type Draft, Review } from "./policy-review";
 
-const PERMISSIONS: Draft["permissions"] = ["read", "metadata", "list", "put", "write", "execute", "super"];
+const PERMISSIONS: Draft["permissions"] = [
+  "read",
+  "get",
+  "metadata",
+  "list",
+  "put",
+  "delete",
+  "undelete",
+  "write",
+  "execute",
+  "super",
+];
 
 export function PolicyPage({ route }: { route: Route }) {
   const { name } = route.params;
@@ -47,6 +59,13 @@ function ExistingPolicy({ name }: { name: string }) {
   );
 }
 
+function withExclusions(draft: Draft, lines: string): Draft {
+  const excludePatterns = lines.split("\n").filter((line) => line !== "");
+  return excludePatterns.length > 0
+    ? { ...draft, excludePatterns, permissions: [...draft.permissions, EXCLUSION_MARKER] }
+    : { ...draft, removeExclusions: true };
+}
+
 function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
   const [draft, setDraft] = useState<Draft>({
     name: stored?.name ?? "",
@@ -54,6 +73,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
     pathPattern: stored?.pathPattern ?? "",
     permissions: PERMISSIONS.filter((permission) => stored?.permissions?.includes(permission)),
   });
+  const [exclusions, setExclusions] = useState(stored?.excludePatterns?.join("\n") ?? "");
   const { may } = useCaller();
   const [change, setChange] = useState<Change>();
   const edit = (fields: Partial<Draft>) => {
@@ -72,7 +92,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
   return (
     <>
       <Panel title="Rule">
-        <Form class="stack" onSubmit={() => setChange({ put: draft })}>
+        <Form class="stack" onSubmit={() => setChange({ put: withExclusions(draft, exclusions) })}>
           {!stored && <Input label="Name" {...field("name")} />}
           <Input
             label="Identities (RE2 pattern)"
@@ -80,6 +100,16 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
             {...field("spiffeidPattern")}
           />
           <Input label="Paths (RE2 pattern)" placeholder="^shop/.*$" {...field("pathPattern")} />
+          <TextArea
+            label="Exclusions (one RE2 pattern per line)"
+            placeholder="^shop/admin/.*$"
+            rows={3}
+            value={exclusions}
+            onInput={(event) => {
+              setExclusions(event.currentTarget.value);
+              setChange(undefined);
+            }}
+          />
           <fieldset>
             <legend>Permissions</legend>
             {PERMISSIONS.map((each) => (

@@ -10,7 +10,7 @@ package io.spike.api;
 @Json
 public record ExplainRequest(@JsonField(name = "spiffeid") String spiffeId, String path,
     @JsonField(oneOf = {
-        "read", "write", "list", "execute", "super", "put", "metadata"}) String action) {
+        "read", "write", "list", "execute", "super", "put", "metadata", "get", "delete", "undelete"}) String action) {
 
   /** Without the path. */
   @Override

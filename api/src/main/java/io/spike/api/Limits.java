@@ -17,6 +17,8 @@ public final class Limits {
   public static final int MAX_NAME_BYTES = 250;
   /** The maximum length of a policy's path pattern in bytes, as in Go SPIKE. */
   public static final int MAX_PATH_PATTERN_BYTES = 500;
+  /** Exclusions of one policy. */
+  public static final int MAX_EXCLUDE_PATTERNS = 128;
   /** The maximum length of a policy's SPIFFE ID pattern in bytes; Go SPIKE has no limit. */
   public static final int MAX_ID_PATTERN_BYTES = 1000;
   /** The maximum length of a request ID in characters. */

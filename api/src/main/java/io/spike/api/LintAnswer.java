@@ -17,13 +17,13 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
    * One finding.
    *
    * @param policy the policy's name
-   * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused} or
-   *     {@code operator-written}
+   * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused},
+   *     {@code operator-written}, {@code unknown-issuer} or {@code ineffective-exclusion}
    * @param text one sentence without a final period
    */
   @Json
   public record Finding(String policy,
       @JsonField(oneOf = {"unanchored", "unescaped-dot", "crosses-tenants", "shadowed", "unused",
-          "operator-written"}) String rule,
+          "operator-written", "unknown-issuer", "ineffective-exclusion"}) String rule,
       String text) {}
 }

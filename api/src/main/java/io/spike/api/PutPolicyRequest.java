@@ -7,10 +7,26 @@ import java.util.OptionalLong;
  * Creates or replaces a policy; the fields are as in {@link PolicyDetails}.
  *
  * @param cas the expected active version (extension), 0 for none; empty for no check
+ * @param removeExclusions whether a policy without exclusions may replace one that has some
  */
-@Json
-public record PutPolicyRequest(String name, @JsonField(name = "spiffeidPattern") String spiffeIdPattern,
-    String pathPattern, List<String> permissions, @OmitEmpty OptionalLong cas) {
+public record PutPolicyRequest(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+    OptionalLong cas, List<String> excludePatterns, boolean removeExclusions) {
+
+  public PutPolicyRequest(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+      OptionalLong cas, List<String> excludePatterns) {
+    this(name, spiffeIdPattern, pathPattern, permissions, cas, excludePatterns, false);
+  }
+
+  /** A policy without exclusions. */
+  public PutPolicyRequest(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+      OptionalLong cas) {
+    this(name, spiffeIdPattern, pathPattern, permissions, cas, List.of());
+  }
+
+  public PutPolicyRequest withCas(long version) {
+    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, permissions, OptionalLong.of(version),
+        excludePatterns, removeExclusions);
+  }
 
   /** Omits the patterns, which reveal who has access. */
   @Override

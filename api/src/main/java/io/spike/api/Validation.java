@@ -2,6 +2,7 @@ package io.spike.api;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,19 @@ public final class Validation {
   /** A policy's path pattern: 1 to 500 bytes of text. Does not check that it compiles. */
   public static @Nullable String pathPattern(String pattern) {
     return checkText("pathPattern", pattern, Limits.MAX_PATH_PATTERN_BYTES);
+  }
+
+  /** A policy's exclusions: at most 128, each like a {@linkplain #pathPattern path pattern}. */
+  public static @Nullable String excludePatterns(List<String> patterns) {
+    if (patterns.size() > Limits.MAX_EXCLUDE_PATTERNS)
+      return "excludePatterns must have at most " + Limits.MAX_EXCLUDE_PATTERNS + " patterns, not " + patterns.size()
+          + "; combine some with |";
+    for (int i = 0; i < patterns.size(); i++) {
+      String error = checkText("excludePatterns[" + i + "]", patterns.get(i), Limits.MAX_PATH_PATTERN_BYTES);
+      if (error != null)
+        return error;
+    }
+    return null;
   }
 
   /** A policy's SPIFFE ID pattern: 1 to 1000 bytes of text. Does not check that it compiles. */

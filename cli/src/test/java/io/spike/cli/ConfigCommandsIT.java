@@ -41,6 +41,8 @@ class ConfigCommandsIT {
     String files = "\ufeff"
         + (tenant("code") + policy("code", "web", "read, list") + appRole("code", "apps") + jwtIssuer("code")
             + """
+                - {kind: Policy, tenant: code, name: narrow, group: 'sso:dev', pathPattern: '^.*$',
+                   excludePatterns: ['^prod/.*$', '^a/[^/]+/b\\.é$'], permissions: [get, delete, undelete]}
                 - {kind: Scope, tenant: code, name: team, limits: {secrets: 5, bytes: 0}}
                 - {kind: Mount, tenant: code, name: kv, folder: /}
                 - {kind: TransitKey, tenant: code, name: sops, derived: true, autoRotateSeconds: 7200}
@@ -50,12 +52,13 @@ class ConfigCommandsIT {
                 - {kind: Rotation, tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
                 """)
             .replace("\n", "\r\n");
-    assertThat(run(4, "apply", files)).contains("Made 9 of 10", "tenants/code/db does not exist");
+    assertThat(run(4, "apply", files)).contains("Made 10 of 11", "tenants/code/db does not exist");
     nexus.run("secret put tenants/code/db password=hunter2");
     run(0, "apply", files);
     assertThat(run(0, "plan --prune --tenant code", files)).isEqualTo("No changes.\n");
     assertThat(run(1, "apply --yes", "{kind: Audit, tenant: code, accessDays: 7}")).contains("--allow-data-loss");
     String export = nexus.run("config export --tenant code").out();
+    assertThat(export).contains("excludePatterns", "^prod/.*$", "undelete").doesNotContain("has-exclusions");
     Shell pilot = nexus.shell(PILOT + "code");
     run(pilot, 0, "plan --prune --all", pilot.run("config export").out());
     assertThat(run(pilot, 3, "plan", export)).contains("Audit in tenant code: only a superuser");
@@ -95,6 +98,16 @@ class ConfigCommandsIT {
     assertThat(run(10, "plan", policy("drift", "web", "read"))).contains("+ permissions: [\"read\"]", "0 may widen");
     assertThat(run(10, "plan", policy("drift", "web", "write") + jwtIssuer("drift").replace("main", "dev")))
         .contains("+ keys:", "+ roles[ci].boundClaims.ref:", "tokens of role 'ci'", "2 may widen");
+  }
+
+  @Test
+  void marksARemovedExclusionAsWidening() {
+    String files = tenant("except") + policy("except", "web", "get").replace("}", ", excludePatterns: [%s]}");
+    run(0, "apply", files.formatted("/a$"));
+    assertThat(run(0, "apply", files.formatted("/b$, /a$"))).contains("1 to update", "0 may widen");
+    assertThat(run(0, "apply", files.formatted("/b$, ^c$"))).contains("1 may widen", "^c$ matches no path");
+    assertThat(run(0, "apply", files.formatted(""))).contains("1 may widen");
+    run(0, "plan", files.formatted(""));
   }
 
   @Test

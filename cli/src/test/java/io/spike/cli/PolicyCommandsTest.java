@@ -99,7 +99,7 @@ class PolicyCommandsTest {
         + "  --spiffeid-pattern is missing\n  --path-pattern is missing\n  --permissions is missing\n");
     String rest = " --spiffeid-pattern ^spiffe://a$ --path-pattern ^db$ --permissions ";
     assertThat(shell.run("policy create --name p1" + rest + "read,x").err()).isEqualTo(
-        "Error: [access_invalid_permission] invalid permission: 'x'. valid permissions: 'read, write, list, execute, super, put, metadata'\n");
+        "Error: [access_invalid_permission] invalid permission: 'x'. valid permissions: 'read, write, list, execute, super, put, metadata, get, delete, undelete'\n");
     assertThat(shell.run("policy create --name " + "p".repeat(251) + rest + "read").err())
         .isEqualTo("Error: name must be at most 250 bytes long, not 251.\n");
     assertThat(shell.run("policy get").err()).isEqualTo("Error: Invalid input provided: a policy name is required.\n");
@@ -340,8 +340,8 @@ class PolicyCommandsTest {
         }
         """);
     assertThat(shell.run("policy explain --path db --action read").err()).isEqualTo("Error: --spiffeid is required.\n");
-    assertThat(shell.run("policy explain --spiffeid a --path db --action get").err())
-        .startsWith("Error: [access_invalid_permission] invalid permission: 'get'");
+    assertThat(shell.run("policy explain --spiffeid a --path db --action fetch").err())
+        .startsWith("Error: [access_invalid_permission] invalid permission: 'fetch'");
   }
 
   @Test

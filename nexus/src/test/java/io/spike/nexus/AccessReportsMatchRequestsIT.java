@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AccessReportsMatchRequestsIT {
 
-  private static final List<String> ACTIONS = List.of("read", "metadata", "list", "put", "write");
+  private static final List<String> ACTIONS = List.of("read", "metadata", "list", "put", "write", "get", "delete", "undelete");
 
   /** In rising order of access. */
   private enum Outcome {
@@ -118,14 +118,16 @@ class AccessReportsMatchRequestsIT {
   private static Outcome request(AuditCaller client, String path, String action) throws Exception {
     String secret = "{'path':'" + path + "'";
     RawHttps.Response response = switch (action) {
-      case "read" -> client.post(SecretEndpoints.GET_SECRET.target(), secret + "}");
+      case "read", "get" -> client.post(SecretEndpoints.GET_SECRET.target(), secret + "}");
       case "metadata" -> client.post(SecretEndpoints.METADATA.target(), secret + "}");
       case "list" -> client.post(SecretEndpoints.SECRET_NAMES.target(), "{'prefix':'" + path + "','deep':true}");
       case "put" -> client.post(Routes.SECRETS, secret + ",'values':{'key':'value'}}");
+      case "write" -> client.post(SecretEndpoints.DESTROY_SECRET.target(), secret + ",'versions':[999999]}");
+      case "delete" -> client.post(SecretEndpoints.DELETE_SECRET.target(), secret + ",'versions':[999999]}");
       default -> client.post(SecretEndpoints.UNDELETE_SECRET.target(), secret + ",'versions':[0]}");
     };
     // There is nothing to undelete, which only an authorized caller learns.
-    if (response.status() == 200 || (response.status() == 404 && action.equals("write"))) {
+    if (response.status() == 200 || (response.status() == 404 && action.equals("undelete"))) {
       return !action.equals("list") || response.body().contains(path) ? Outcome.SUCCEEDED : Outcome.DENIED;
     }
     if (response.status() == 401) {
@@ -138,7 +140,11 @@ class AccessReportsMatchRequestsIT {
   private void check(RandomAccessSetup setup, Observation real, String where, String... headers) throws Exception {
     String question = "'path':'" + real.path + "','action':'" + real.action + "'}";
     WhoCanAnswer whoCan = report(AuditEndpoints.AUDIT_WHO_CAN, "{" + question, headers);
-    Set<String> listed = whoCan.identities().stream().map(WhoCanAnswer.Able::actor).collect(Collectors.toSet());
+    Set<String> listed = whoCan.identities().stream().filter(able -> !able.policy().contains("(only ")).map(WhoCanAnswer.Able::actor).collect(Collectors.toSet());
+    if (real.action.endsWith("delete")) {
+      assertThat(report(AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + real.path + "','action':'write'}", headers)
+          .identities()).as("who-can write, %s", where).extracting(WhoCanAnswer.Able::actor).containsAll(listed);
+    }
     for (Map.Entry<String, Outcome> each : real.outcomes.entrySet()) {
       String id = each.getKey();
       String description = where + ": " + id + " " + real.action + " " + real.path + " " + each.getValue();

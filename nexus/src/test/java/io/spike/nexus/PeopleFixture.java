@@ -58,6 +58,10 @@ final class PeopleFixture {
         pathPattern, permission);
   }
 
+  static String excluding(String policy, String pattern) {
+    return "{'excludePatterns':['" + pattern + "']," + policy.substring(1);
+  }
+
   /** Gives each group of the system issuer all permissions on the folder of its name. */
   void grant(String... groups) throws Exception {
     for (String group : groups) {

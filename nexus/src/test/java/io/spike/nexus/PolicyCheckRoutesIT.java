@@ -80,7 +80,7 @@ class PolicyCheckRoutesIT {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
-      "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put, metadata",
+      "spiffe://a/b;db;destroy;action must be one of read, write, list, execute, super, put, metadata, get, delete, undelete",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
   void invalidExplainRequestErrorNamesField(String id, String path, String action, String message) throws Exception {
     Response response = pilot.post(EXPLAIN, explainRequest(id, path, action));

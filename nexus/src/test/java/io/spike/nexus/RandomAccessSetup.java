@@ -26,7 +26,7 @@ final class RandomAccessSetup {
   private static final List<String> SECRETS = List.of("pay/db", "web/db", "ann/key", "pay/bound", "web/expired");
   private static final List<String> GROUPS = List.of("pay", "web");
   private static final List<String> PERMISSIONS = List.of("read", "read", "read", "write", "put", "list", "metadata",
-      "super");
+      "super", "get", "get", "delete", "undelete");
 
   final AuditCaller admin;
   final List<Caller> callers = new ArrayList<>();
@@ -117,7 +117,7 @@ final class RandomAccessSetup {
       // Makes each credential known, whether the request is allowed or not.
       caller.client.post(SecretEndpoints.GET_SECRET.target(), "{'path':'tenants/" + a + "/pay/db'}");
     }
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 12; i++) {
       write(randomPolicy(pick(List.of("", a, b))));
     }
   }
@@ -200,8 +200,11 @@ final class RandomAccessSetup {
         : pick(List.of(ids + "a/.*$", ids + "[ab]/staff/[^/]+$", ids + "a/(people/ann|apps/pay)$", ids + "b/.*$",
             "group:" + qualifiedIssuer("") + ":" + pick(GROUPS),
             "group:" + qualifiedIssuer(pick(tenants)) + ":" + pick(GROUPS)));
-    return new Policy(tenant, policyName, PeopleFixture.policy(policyName, grantee,
-        root + (isOwnFolder ? "{{who}}/.*$" : pick(List.of(".*$", ".*$", "pay/.*$", "web/.*$"))), pick(PERMISSIONS)));
+    String json = PeopleFixture.policy(policyName, grantee,
+        root + (isOwnFolder ? "{{who}}/.*$" : pick(List.of(".*$", ".*$", "pay/.*$", "web/.*$"))), pick(PERMISSIONS));
+    return new Policy(tenant, policyName, random.nextBoolean()
+        ? PeopleFixture.excluding(json, root + pick(List.of("pay/.*$", "[^/]+/db$", "(ann|web)/")))
+        : "{'removeExclusions':true," + json.substring(1));
   }
 
   Policy current(String tenant, String policyName) {

@@ -514,7 +514,7 @@ class TenantMoveIT {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
-    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"));
+    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"), List.of(), false);
     byte[] withPolicy = crafted(source, "back-door",
         List.of(new MovedPolicy("planted", everything.toPolicyText("back-door"))),
         TenantSettings.NONE);

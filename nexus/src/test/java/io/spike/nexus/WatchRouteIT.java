@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.TenantKeyRequest;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.keeper.Shamir;
-import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.RawHttps.Lines;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.tenant.Tenant;
@@ -133,6 +133,24 @@ class WatchRouteIT {
         "{\"actor\":\"" + id + "\",\"outcome\":\"denied\"}");
     assertThat(denials.body()).contains("\"operation\":\"watch\"", "\"path\":\"revoked/a\"",
         "no policy allows read any more since entry 1.");
+  }
+
+  @Test
+  void exclusionHidesChangesAndEndsWatchOfExcludedFolder(TestCluster cluster) throws Exception {
+    String id = TestCluster.OUTSIDER + "/excluded";
+    allow(cluster, "excluded", id, "excluded/.*");
+    RawHttps client = cluster.client(cluster.follower(), id);
+    try (Lines ended = client.lines(WATCH + "?path=excluded/a/b");
+        Lines surviving = client.lines(WATCH + "?path=excluded")) {
+      ended.next();
+      surviving.next();
+      new AuditCaller(cluster, TestCluster.SUPERUSER).ok("/v1/acl/policy", PeopleFixture
+          .excluding(PeopleFixture.policy("excluded", "^" + id + "$", "^excluded/.*$", "read"), "^[^/]+/a/.*$"));
+      put(cluster, "excluded/a/b/x");
+      put(cluster, "excluded/c");
+      assertThat(nextChange(ended)).contains("access_unauthorized");
+      assertThat(nextChange(surviving)).contains("\"path\":\"excluded/c\"");
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.spike.api.wire;
 
 import io.spike.api.Change;
 import io.spike.api.ErrorCode;
+import io.spike.api.ExclusionMarker;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.Json;
 import io.spike.api.JsonField;
@@ -9,12 +10,14 @@ import io.spike.api.OmitEmpty;
 import io.spike.api.PolicyAnswer;
 import io.spike.api.PolicyDetails;
 import io.spike.api.Position;
+import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretMetadata;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The messages whose JSON does not have the shape of their Java type. */
@@ -41,25 +44,52 @@ final class IrregularCodecs {
    * @param name unique name of the policy
    * @param spiffiedPattern RE2 pattern that can match anywhere in a SPIFFE ID; the misspelled name is part of SPIKE's format
    * @param pathPattern RE2 pattern that can match anywhere in a path
-   * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super} and {@code put}
+   * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put},
+   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}; also {@code has-exclusions} if it has any
    * @param createdAt when the policy took effect
    * @param updatedAt when this version was written
    * @param version version number for check-and-set, starting at 1
+   * @param excludePatterns RE2 patterns for the paths that this policy does not grant
    */
   @Json(replaces = PolicyDetails.class)
   record Policy(String id, String name, @JsonField(alias = "spiffeidPattern") String spiffiedPattern,
       String pathPattern, @Nullable List<String> permissions, Instant createdAt, Instant updatedAt,
-      @OmitEmpty long version) {
+      @OmitEmpty long version, @OmitEmpty List<String> excludePatterns) {
 
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.equals(NO_POLICY) ? null : policy.permissions(), policy.createdAt(), policy.updatedAt(),
-          policy.version());
+          policy.equals(NO_POLICY) ? null : ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()),
+ policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
     }
 
     PolicyDetails toMessage() {
-      return new PolicyDetails(name, spiffiedPattern, pathPattern, Objects.requireNonNullElse(permissions, List.of()),
-          createdAt, updatedAt, version);
+      return new PolicyDetails(name, spiffiedPattern, pathPattern, 
+          ExclusionMarker.removeFrom(Objects.requireNonNullElse(permissions, List.of()), excludePatterns), createdAt,
+          updatedAt, version, excludePatterns);
+    }
+  }
+
+  /**
+   * Creates or replaces a policy.
+   *
+   * @param cas the expected active version (extension), 0 for none; empty for no check
+   * @param excludePatterns RE2 patterns for the paths that this policy does not grant (extension). Also add
+   *     {@code has-exclusions} to the permissions, so that a server without this field rejects the policy
+   * @param removeExclusions whether a policy without exclusions may replace one that has some (extension)
+   */
+  @Json(replaces = PutPolicyRequest.class)
+  record PutPolicy(String name, String spiffeidPattern, String pathPattern, List<String> permissions,
+      @OmitEmpty OptionalLong cas, @OmitEmpty List<String> excludePatterns, @OmitEmpty boolean removeExclusions) {
+
+    static PutPolicy of(PutPolicyRequest policy) {
+      return new PutPolicy(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
+          ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()), policy.cas(), policy.excludePatterns(),
+          policy.removeExclusions());
+    }
+
+    PutPolicyRequest toMessage() {
+      return new PutPolicyRequest(name, spiffeidPattern, pathPattern,
+          ExclusionMarker.removeFrom(permissions, excludePatterns), cas, excludePatterns, removeExclusions);
     }
   }
 

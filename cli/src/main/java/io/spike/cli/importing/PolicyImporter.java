@@ -50,7 +50,8 @@ final class PolicyImporter {
 
   private static boolean isSame(PolicyDetails a, PutPolicyRequest b) {
     return a.spiffeIdPattern().equals(b.spiffeIdPattern()) && a.pathPattern().equals(b.pathPattern())
-        && Set.copyOf(a.permissions()).equals(Set.copyOf(b.permissions()));
+        && Set.copyOf(a.permissions()).equals(Set.copyOf(b.permissions()))
+        && Set.copyOf(a.excludePatterns()).equals(Set.copyOf(b.excludePatterns()));
   }
 
   private void put(PutPolicyRequest policy) {

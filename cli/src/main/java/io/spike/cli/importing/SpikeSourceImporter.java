@@ -2,7 +2,6 @@ package io.spike.cli.importing;
 
 import io.spike.api.ImportSecretRequest;
 import io.spike.api.PolicyDetails;
-import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
@@ -11,7 +10,6 @@ import io.spike.client.SpikeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -140,9 +138,7 @@ final class SpikeSourceImporter {
       report.skipPolicy(listed.name(), sourceSkipReason(e));
       return;
     }
-    importer.importPolicy(
-        new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions(),
-            OptionalLong.of(0)));
+    importer.importPolicy(policy.toRequest().withCas(0));
   }
 
   // ---- error handling

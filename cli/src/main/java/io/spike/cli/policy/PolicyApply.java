@@ -41,7 +41,8 @@ public final class PolicyApply extends ClusterVerb {
 
     private boolean isUnchanged() {
       return before != null && after != null && before.spiffeIdPattern().equals(after.spiffeIdPattern())
-          && before.pathPattern().equals(after.pathPattern()) && before.permissions().equals(after.permissions());
+          && before.pathPattern().equals(after.pathPattern()) && before.permissions().equals(after.permissions())
+ && before.excludePatterns().equals(after.excludePatterns());
     }
 
     private OptionalLong expectedVersion() {
@@ -175,7 +176,7 @@ public final class PolicyApply extends ClusterVerb {
     }
     if (!difference.isUnchanged()) {
       client.putPolicy(new PutPolicyRequest(after.name(), after.spiffeIdPattern(), after.pathPattern(),
-          after.permissions(), difference.expectedVersion()));
+          after.permissions(), difference.expectedVersion(), after.excludePatterns()));
     }
     out.println("Policy '" + difference.name + "' applied successfully");
   }

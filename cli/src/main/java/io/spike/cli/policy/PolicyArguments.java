@@ -1,5 +1,6 @@
 package io.spike.cli.policy;
 
+import io.spike.api.ExclusionMarker;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.cli.line.Command;
@@ -10,7 +11,6 @@ import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The flags that define a policy, and client-side validation. */
@@ -22,11 +22,12 @@ final class PolicyArguments {
   /** Marks a group in the field for the SPIFFE ID pattern. */
   static final String GROUP_PREFIX = "group:";
   static final String PATH_PATTERN = "--path-pattern";
+  static final String EXCLUDE_PATTERN = "--exclude-pattern";
   static final String PERMISSIONS = "--permissions";
 
   private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
   private static final List<String> VALID_PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put",
-      "metadata");
+      "metadata", "get", "delete", "undelete");
 
   private PolicyArguments() {}
 
@@ -36,9 +37,11 @@ final class PolicyArguments {
             SPIFFE_ID_PATTERN))
         .with(Flag.value("ISSUER:NAME", "grant to this group, in place of " + SPIFFE_ID_PATTERN, GROUP))
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
+        .with(Flag.value("RE", "RE2 pattern for paths that this policy does not grant; repeatable", EXCLUDE_PATTERN)
+            .repeatable())
         .with(Flag
             .value("LIST", "comma-separated permissions: read, write, list, put (write without delete), "
-                + "metadata (read without values), "
+                + "metadata (read without values), get (read only values), delete (soft-delete only), undelete, "
                 + "execute (encrypt and decrypt with 'spike cipher'), super (all permissions)",
                 PERMISSIONS)
             .commaSeparated());
@@ -46,7 +49,7 @@ final class PolicyArguments {
 
   /** Whether any of the flags was given. */
   static boolean hasAny(ParsedArguments parsed) {
-    return parsed.has(GROUP) || ALL_FLAGS.stream().anyMatch(parsed::has);
+    return parsed.has(GROUP) || parsed.has(EXCLUDE_PATTERN) || ALL_FLAGS.stream().anyMatch(parsed::has);
   }
 
   /** The SPIFFE ID pattern or the group that the flags give. */
@@ -64,7 +67,7 @@ final class PolicyArguments {
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
     return validatePolicy(parsed.value(NAME, ""), grantee(parsed, ""), parsed.value(PATH_PATTERN, ""),
-        List.of(parsed.value(PERMISSIONS, "").split(",", -1)), "");
+        List.of(parsed.value(PERMISSIONS, "").split(",", -1)), parsed.values(EXCLUDE_PATTERN), "");
   }
 
   /**
@@ -73,24 +76,21 @@ final class PolicyArguments {
    * @param errorPrefix an error prefix naming the source, ending in a colon; empty for the command line
    */
   static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern,
-      List<String> permissions,
-      String errorPrefix) throws CommandException {
+      List<String> markedPermissions, List<String> excludePatterns, String errorPrefix) throws CommandException {
+    List<String> permissions = ExclusionMarker.removeFrom(markedPermissions, excludePatterns);
+    requireValid(ExclusionMarker.validationError(permissions), errorPrefix);
     List<String> distinctPermissions = new ArrayList<>();
     for (String permission : permissions) {
       String word = requirePermission(permission.strip(), errorPrefix);
       if (!distinctPermissions.contains(word))
         distinctPermissions.add(word);
     }
-    @Nullable
-    String error = Stream
-        .of(ValidationMessage.of(Validation.policyName(name)),
-            ValidationMessage.of(Validation.spiffeIdPattern(spiffeIdPattern)),
-            ValidationMessage.of(Validation.pathPattern(pathPattern)))
-        .map(ValidationMessage::text).filter(text -> !text.isEmpty()).findFirst()
-        .orElse(null);
-    if (error != null)
-      throw CommandException.usage(errorPrefix + error + ".");
-    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, distinctPermissions, OptionalLong.empty());
+    requireValid(Validation.policyName(name), errorPrefix);
+    requireValid(Validation.spiffeIdPattern(spiffeIdPattern), errorPrefix);
+    requireValid(Validation.pathPattern(pathPattern), errorPrefix);
+    requireValid(Validation.excludePatterns(excludePatterns), errorPrefix);
+    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, distinctPermissions, OptionalLong.empty(),
+        excludePatterns.stream().distinct().toList());
   }
 
   /** Returns the word; throws with Go SPIKE's message if it is not a permission. */
@@ -102,10 +102,9 @@ final class PolicyArguments {
     return word;
   }
 
-  private record ValidationMessage(String text) {
-    private static ValidationMessage of(@Nullable String text) {
-      return new ValidationMessage(text == null ? "" : text);
-    }
+  private static void requireValid(@Nullable String error, String errorPrefix) throws CommandException {
+    if (error != null)
+      throw CommandException.usage(errorPrefix + error + ".");
   }
 
   /** The one name given, as an argument or by {@code --name}. */

@@ -12,7 +12,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** The {@code spike policy create} command: creates an access policy from flags or a template. */
 public final class PolicyCreate extends ClusterVerb {
@@ -49,8 +48,7 @@ public final class PolicyCreate extends ClusterVerb {
     PutPolicyRequest policy = parsed.has(TEMPLATE) ? fromTemplate(parsed, console) : PolicyArguments.policy(parsed);
     return client -> {
       try {
-        client.putPolicy(new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-            policy.permissions(), OptionalLong.of(0)));
+        client.putPolicy(policy.withCas(0));
       } catch (SpikeException e) {
         if (e.kind() == SpikeException.Kind.CONFLICT)
           throw new CommandException(ExitCode.CONFLICT, "Policy '" + policy.name() + "' already exists.");
@@ -72,6 +70,7 @@ public final class PolicyCreate extends ClusterVerb {
         PolicyArguments.grantee(parsed,
             template.spiffeIdPattern(ClusterTrustDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),
-        List.of(parsed.value(PolicyArguments.PERMISSIONS, template.permission()).split(",", -1)), "");
+        List.of(parsed.value(PolicyArguments.PERMISSIONS, template.permission()).split(",", -1)),
+        parsed.values(PolicyArguments.EXCLUDE_PATTERN), "");
   }
 }

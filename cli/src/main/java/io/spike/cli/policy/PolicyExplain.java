@@ -42,7 +42,8 @@ public final class PolicyExplain extends ClusterVerb {
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
             PATH))
-        .with(Flag.value("WORD", "permission to check: read, metadata, list, put (add versions), write (also delete), "
+        .with(Flag.value("WORD", "permission to check: read or get (values), metadata, list, put (add versions), delete, undelete, "
+ + "write (also destroy), "
             + "execute (encrypt and decrypt) or super (all); required", ACTION))));
   }
 

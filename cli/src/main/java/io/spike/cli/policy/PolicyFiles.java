@@ -32,7 +32,7 @@ public final class PolicyFiles {
   /** By lowercase spelling: Go SPIKE prints lowercase names in YAML, and misspells one in JSON. */
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
       "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions", "group",
-      "group");
+      "group", "excludepatterns", "excludePatterns");
   /** Server-set or descriptive fields, which do not affect what a policy allows. */
   private static final Set<String> IGNORED_FIELDS = Set.of("id", "createdat", "updatedat", "version", "idregex",
       "pathregex", "description");
@@ -101,12 +101,12 @@ public final class PolicyFiles {
       String field = FIELDS.get(spelling);
       if (field == null)
         throw CommandException.usage(file + ": unknown field '" + entry.getKey()
-            + "'; a policy has name, spiffeidPattern, pathPattern and permissions.");
+            + "'; a policy has name, spiffeidPattern, pathPattern and permissions. It can also have excludePatterns.");
       if (fields.put(field, entry.getValue()) != null)
         throw CommandException.usage(file + ": " + field + " is given twice, in different spellings; keep only one.");
     }
     return PolicyArguments.validatePolicy(text(file, fields, "name"), grantee(file, fields),
-        text(file, fields, "pathPattern"), permissions(file, fields), file + ": ");
+        text(file, fields, "pathPattern"), permissions(file, fields), exclusions(file, fields), file + ": ");
   }
 
   private static String grantee(String file, Map<?, ?> fields) throws CommandException {
@@ -130,5 +130,13 @@ public final class PolicyFiles {
       return words;
     }
     throw CommandException.usage(file + ": permissions must be a non-empty list.");
+  }
+
+  private static List<String> exclusions(String file, Map<?, ?> fields) throws CommandException {
+    if (!fields.containsKey("excludePatterns"))
+      return List.of();
+    if (fields.get("excludePatterns") instanceof List<?> list && list.stream().allMatch(String.class::isInstance))
+      return list.stream().map(String.class::cast).toList();
+    throw CommandException.usage(file + ": excludePatterns must be a list of strings.");
   }
 }

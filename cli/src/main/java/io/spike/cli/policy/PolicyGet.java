@@ -55,6 +55,7 @@ public final class PolicyGet extends ClusterVerb {
     new Renderer(out, format, Renderer.Style.GO).print(json, yaml(policy), () -> {
       out.print("POLICY DETAILS\n=============\n\nName: " + policy.name() + "\n");
       out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
+      policy.excludePatterns().forEach(pattern -> out.print("Exclude Pattern: " + pattern + "\n"));
       out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
       out.print(
           "Created At: " + formatTime(policy.createdAt()) + "\nUpdated At: " + formatTime(policy.updatedAt()) + "\n\n");
@@ -67,10 +68,11 @@ public final class PolicyGet extends ClusterVerb {
 
   /** Go's YAML package lowercases field names and prints two that are always empty. */
   static Fields yaml(PolicyDetails policy) {
-    return new Fields().add("id", policy.name()).add("name", policy.name())
+    Fields fields = new Fields().add("id", policy.name()).add("name", policy.name())
         .add("spiffeidpattern", policy.spiffeIdPattern())
         .add("pathpattern", policy.pathPattern()).add("permissions", policy.permissions())
         .add("createdat", policy.createdAt())
         .add("updatedat", policy.updatedAt()).add("idregex", null).add("pathregex", null);
+    return policy.excludePatterns().isEmpty() ? fields : fields.add("excludepatterns", policy.excludePatterns());
   }
 }

@@ -35,6 +35,7 @@ public final class PolicyLint extends ClusterVerb {
             + "\n  shadowed          another policy already grants the same access"
             + "\n  unused            the path pattern matches no secret"
             + "\n  unknown-issuer    the group's issuer does not exist or has no groups claim",
+        "  ineffective-exclusion  an exclusion matches none of the policy's paths",
         "  operator-written  an operator wrote the policy in a tenant that is closed to operators")
         .with(Flag.value("NAME", "check this tenant's policies (default: those shown by 'policy list')", TENANT)));
   }

@@ -54,7 +54,9 @@ enum StoreIsolationCheck {
           store.describeAllowedAccess(idPath, paths, "read")
               .or(() -> store.describeAllowedAccess(idPath, paths, "metadata")).ifPresent(violations::add);
           store.describeAllowedAccess(idPath, paths, "write")
-              .or(() -> store.describeAllowedAccess(idPath, paths, "put")).ifPresent(violations::add);
+              .or(() -> store.describeAllowedAccess(idPath, paths, "put"))
+.or(() -> store.describeAllowedAccess(idPath, paths, "delete"))
+.or(() -> store.describeAllowedAccess(idPath, paths, "undelete")).ifPresent(violations::add);
         }
       }
       return violations;
@@ -103,7 +105,7 @@ enum StoreIsolationCheck {
     }
   };
 
-  /** Secrets sampled per tenant; each takes up to eight calls. */
+  /** Secrets sampled per tenant; each takes up to twelve calls. */
   private static final int MAX_SECRETS = 10;
   private static final String ACTIVE = "active";
 
@@ -169,7 +171,7 @@ enum StoreIsolationCheck {
             .isGrantedToAnyCredential();
       } catch (SpikeException e) {
         // While a node does not know this permission, no policy can grant it.
-        if ((action.equals("put") || action.equals("metadata")) && e.kind() == SpikeException.Kind.INVALID)
+        if (!action.equals("read") && !action.equals("write") && e.kind() == SpikeException.Kind.INVALID)
           return false;
         throw e;
       }

@@ -10,7 +10,8 @@ final class PolicySummary {
   private static final int POLICY_ENCODING = 2;
   private static final int TENANT_RELATIVE = 2;
   private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put",
-      "metadata");
+      "metadata", "get", "delete", "undelete");
+  private static final int EXCLUSION_MARKER = 127;
 
   private PolicySummary() {}
 
@@ -21,14 +22,19 @@ final class PolicySummary {
     if (outer.numbers().getOrDefault(1L, 0L) != POLICY_ENCODING || permissions.length == 0) {
       throw new UnprovenException("a policy's text is malformed");
     }
+    List<String> exclusions = text.texts(5);
     StringBuilder permissionNames = new StringBuilder();
     for (byte code : permissions) {
+      if (code == EXCLUSION_MARKER && !exclusions.isEmpty()) {
+        continue;
+      }
       if (code < 1 || code > PERMISSIONS.size()) {
         throw new UnprovenException("a policy has a permission that this verifier does not support");
       }
       permissionNames.append(permissionNames.isEmpty() ? "" : ", ").append(PERMISSIONS.get(code - 1));
     }
     return "lets " + text.text(1) + " " + permissionNames + " at " + text.text(2)
+        + (exclusions.isEmpty() ? "" : " except " + String.join(" and ", exclusions))
         + (text.numbers().getOrDefault(4L, 0L) == TENANT_RELATIVE ? " inside the tenant" : "");
   }
 }

@@ -5,16 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * A protobuf message indexed by field number. If a field repeats, the last value wins.
+ * A protobuf message indexed by field number. If a field repeats, the last value wins, except in {@link #texts}.
  *
  * @param numbers varint and fixed64 fields
  * @param contents strings, bytes, messages and packed numbers, not copied
  */
-record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
+record ProtobufFields(Map<Long, Long> numbers, Map<Long, List<byte[]>> contents) {
 
   private static final int VARINT = 0;
   private static final int FIXED_64 = 1;
@@ -32,7 +34,7 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
           case VARINT -> fields.numbers.put(field, readVarint(in));
           case FIXED_64 -> fields.numbers.put(field, Long.reverseBytes(in.getLong()));
           case FIXED_32 -> in.getInt();
-          case LENGTH_DELIMITED -> fields.contents.put(field, readLengthDelimited(in));
+          case LENGTH_DELIMITED -> fields.contents.computeIfAbsent(field, unused -> new ArrayList<>()).add(readLengthDelimited(in));
           default -> throw malformed();
         }
       }
@@ -44,8 +46,21 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
 
   /** A string field; empty if absent. */
   String text(long field) throws UnprovenException {
+    return decode(content(field));
+  }
+
+  /** A repeated string field. */
+  List<String> texts(long field) throws UnprovenException {
+    List<String> texts = new ArrayList<>();
+    for (byte[] content : contents.getOrDefault(field, List.of())) {
+      texts.add(decode(content));
+    }
+    return texts;
+  }
+
+  private static String decode(byte[] content) throws UnprovenException {
     try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(content(field))).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
     } catch (CharacterCodingException ignored) {
       throw malformed();
     }
@@ -53,7 +68,7 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
 
   /** A bytes field; empty if absent. */
   byte[] content(long field) {
-    return contents.getOrDefault(field, new byte[0]);
+    return contents.getOrDefault(field, List.of(new byte[0])).getLast();
   }
 
   private static byte[] readLengthDelimited(ByteBuffer in) throws UnprovenException {

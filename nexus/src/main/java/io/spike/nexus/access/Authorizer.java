@@ -82,6 +82,11 @@ public final class Authorizer {
     return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER_REASON);
   }
 
+  /** Whether a recorded request passed its operation's check, and was then denied for a role that no policy replaces. */
+  public static boolean isDueToRole(String rule) {
+    return !rule.startsWith("policy ") && rule.contains("only a superuser");
+  }
+
   /** See {@link TenantLookup#isClosedToOperators}. */
   public boolean isClosedToOperators(String path) {
     return tenants.isClosedToOperators(path);
@@ -261,7 +266,9 @@ public final class Authorizer {
         return new AuthorizationDecision.Allowed(policy.get().toString());
       }
     }
-    return new AuthorizationDecision.Denied("no policy allows " + permission.wireName(), false);
+    // Audit filters match this text, and reports call the action "read".
+    Permission named = permission == Permission.GET ? Permission.READ : permission;
+    return new AuthorizationDecision.Denied("no policy allows " + named.wireName(), false);
   }
 
   private static AuthorizationDecision allowedByRole(Role role) {

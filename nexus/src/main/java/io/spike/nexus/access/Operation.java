@@ -30,13 +30,13 @@ public enum Operation {
   /** Write a new version of a secret. */
   SECRET_PUT("secret put", policy(Permission.PUT), PILOT, ONE_SECRET),
   /** Read the values of a version. */
-  SECRET_GET("secret get", policy(Permission.READ), PILOT, ONE_SECRET, AS_OF),
+  SECRET_GET("secret get", policy(Permission.GET), PILOT, ONE_SECRET, AS_OF),
   /** Read the key names of a version, without their values. */
   SECRET_SUBKEYS("secret subkeys", policy(Permission.METADATA), PILOT, ONE_SECRET),
   /** Soft-delete versions. */
-  SECRET_DELETE("secret delete", policy(Permission.WRITE), PILOT, ONE_SECRET),
+  SECRET_DELETE("secret delete", policy(Permission.DELETE), PILOT, ONE_SECRET),
   /** Restore deleted versions. */
-  SECRET_UNDELETE("secret undelete", policy(Permission.WRITE), PILOT, ONE_SECRET),
+  SECRET_UNDELETE("secret undelete", policy(Permission.UNDELETE), PILOT, ONE_SECRET),
   /** Permanently remove the values of versions. */
   SECRET_DESTROY("secret destroy", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** List all paths. */
@@ -349,8 +349,7 @@ public enum Operation {
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE
-        && requiredPermissions.permission() != Permission.PUT && this != ROTATION_REPORT && this != TRANSIT_KEY_CHANGE;
+    return usesFairQueue() && permission().filter(Permission.WRITE::includes).isEmpty() && this != ROTATION_REPORT && this != TRANSIT_KEY_CHANGE;
   }
 
   boolean targetsOneSecret() {

@@ -85,7 +85,8 @@ record GrantStatus(ScanContext scan) {
     }
     boolean stillGrants = item.finding.entries().stream()
         .map(each -> scan.store().policies().version(tenant, policy, scan.names().header(each).version(), each))
-        .anyMatch(then -> then.isEmpty() || current.covers(then.get().text())
+        .anyMatch(then -> then.isEmpty() 
+            || current.covers(then.get().text().withExcludePatterns(current.text().excludePatterns()))
             || current.text().spiffeIdPattern().equals(then.get().text().spiffeIdPattern()));
     if (!stillGrants) {
       return Status.of(State.REPLACED, name, detail + "; someone has since given it to other identities", List.of());

@@ -92,7 +92,8 @@ public final class MountResolver {
     }
     String prefix = new TenantPath(tenant, folder).fullPath();
     if (caller.isAuthorizedByPolicies()) {
-      return Stream.of(Permission.METADATA, Permission.PUT, Permission.LIST)
+      return Stream.of(Permission.METADATA, Permission.PUT, Permission.LIST, Permission.GET, Permission.DELETE,
+          Permission.UNDELETE)
           .anyMatch(permission -> caller.grantees().stream()
               .anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, prefix, permission)));
     }

@@ -31,19 +31,12 @@ record PolicyImport(ChunkImport run) {
       active(name).ifPresent(_ -> run.addUnrevoked("policy " + name));
     }
     for (MovedPolicy policy : run.chunk.policies()) {
-      Predicate<ActivePolicy> mayGrantMore = local -> !isCovered(local.text(), policy.text());
+      Predicate<ActivePolicy> mayGrantMore = local -> !local.text().isRestrictionOf(policy.text());
       if (!run.isPreparing() || active(policy.name()).filter(mayGrantMore).isPresent()) {
         importPolicy(policy);
       }
       active(policy.name()).filter(mayGrantMore).ifPresent(_ -> run.addUnrevoked("policy " + policy.name()));
     }
-  }
-
-  /** Whether the source has at most added permissions. */
-  private static boolean isCovered(PolicyText local, PolicyText exported) {
-    return local.form() == exported.form() && local.spiffeIdPattern().equals(exported.spiffeIdPattern())
-        && local.pathPattern().equals(exported.pathPattern())
-        && exported.permissions().containsAll(local.permissions());
   }
 
   private Optional<ActivePolicy> active(String name) {
@@ -68,7 +61,7 @@ record PolicyImport(ChunkImport run) {
       return;
     }
     PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
-        policy.text().permissions().stream().map(Permission::wireName).toList());
+        policy.text().permissions().stream().map(Permission::wireName).toList(), policy.text().excludePatterns(), true);
     String error = run.tenant.filter(tenant -> OperatorLockout.isClosedToOperators(run.store.state(), tenant))
         .isPresent()
             ? OperatorLockout.POLICY_WRITE_DENIED
@@ -84,8 +77,7 @@ record PolicyImport(ChunkImport run) {
     ChunkImport.Write write = () -> run
         .write(Mutation.of(policy.name(), new PolicyCommand.WritePolicy(OptionalLong.of(version)), text.encode()));
     if (version != 0) {
-      run.change(what, "make it grant " + String.join(",", draft.permissions()) + " on " + text.pathPattern() + " to "
-          + text.spiffeIdPattern(), write);
+      run.change(what, "make it grant " + text.describe(), write);
     } else if (run.add(what, write)) {
       run.policies.imported++;
     }

@@ -28,7 +28,6 @@ import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /**
  * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
@@ -76,7 +75,7 @@ public final class Policies {
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
             + "another name"),
-        existing -> existing.filter(policy -> policy.covers(text)).isPresent());
+        replacement(draft, text));
   }
 
   /**
@@ -99,6 +98,7 @@ public final class Policies {
           if (OperatorLockout.isClosedToOperators(view, number)) {
             throw Failure.badRequest(OperatorLockout.POLICY_WRITE_DENIED);
           }
+          draft.requireMayReplace(store.policies().activePolicies(number).policy(draft.name()));
           return new LogWriter.Authorized(number, caller);
         });
     return new LogPosition(written.clusterEpoch(), written.sequence());
@@ -111,7 +111,7 @@ public final class Policies {
     awaitRequiredFeatureLevel(call, text);
     return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         policyNotFound(),
-        existing -> existing.filter(policy -> policy.covers(text)).isPresent());
+        replacement(draft, text));
   }
 
   /** Like {@link #delete}, for a superuser in a tenant that is open to operators. */
@@ -141,12 +141,21 @@ public final class Policies {
         policyNotFound(), _ -> true);
   }
 
-  /**
-  * @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's
-  * @param onlyRevokes tests the current policy of that name
-  */
+  /** Checks a change against the current policy of that name. */
+  private interface ChangeCheck {
+    boolean onlyRevokes(Optional<ActivePolicy> existing) throws Failure;
+  }
+
+  private static ChangeCheck replacement(PolicyDraft draft, PolicyText text) {
+    return existing -> {
+      draft.requireMayReplace(existing);
+      return existing.filter(policy -> policy.covers(text)).isPresent();
+    };
+  }
+
+  /** @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's */
   private LogPosition write(Call call, int tenant, Mutation mutation, Failure failureIfNotOwned,
-      Predicate<Optional<ActivePolicy>> onlyRevokes) throws Exception {
+      ChangeCheck check) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
@@ -157,7 +166,7 @@ public final class Policies {
       if (existing.isPresent() && !ScopedPolicyFilter.isOwnedByCaller(call, existing.get().text())) {
         throw failureIfNotOwned;
       }
-      return new LogWriter.Authorized(tenant, caller, onlyRevokes.test(existing));
+      return new LogWriter.Authorized(tenant, caller, check.onlyRevokes(existing));
     });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }

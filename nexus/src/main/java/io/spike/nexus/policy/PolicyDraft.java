@@ -1,10 +1,14 @@
 package io.spike.nexus.policy;
 
+import io.spike.api.ExclusionMarker;
 import io.spike.api.Limits;
 import io.spike.api.Validation;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.IssuerNames;
+import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.CallerSegments;
+import io.spike.store.policy.Exclusions;
 import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
@@ -19,8 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An access policy as submitted, not yet validated. */
-public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions) {
+/**
+ * An access policy as submitted, not yet validated.
+ *
+ * @param removeExclusions whether it may replace a policy with exclusions although it has none
+ */
+public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+    List<String> excludePatterns, boolean removeExclusions) {
 
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::wireName)
       .collect(Collectors.joining(", "));
@@ -32,13 +41,15 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), this::permissionError,
+        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions), this::permissionError,
+        () -> Validation.excludePatterns(excludePatterns),
+        () -> Exclusions.validationError(excludePatterns, Limits.MAX_PATH_PATTERN_BYTES),
         this::granteeError,
         () -> PolicyPattern.validationError("pathPattern", CallerSegments.widen(spiffeIdPattern, pathPattern),
             Limits.MAX_PATH_PATTERN_BYTES),
         () -> CallerSegments.isUsedBy(spiffeIdPattern, pathPattern)
             ? CallerSegments.validationError(spiffeIdPattern, pathPattern)
-            : ReservedPaths.validationError(spiffeIdPattern, pathPattern))
+            : excludePatterns.isEmpty() ? ReservedPaths.validationError(spiffeIdPattern, pathPattern) : null)
         .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
   }
 
@@ -69,10 +80,20 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
         : "each permission must be one of " + PERMISSIONS;
   }
 
-  /** The text of a valid draft, without duplicate permissions; {@code tenant} is "" for the system tenant. */
+  /** The text of a valid draft, without duplicates; {@code tenant} is "" for the system tenant. */
   public PolicyText toPolicyText(String tenant) {
     return new PolicyText(spiffeIdPattern, pathPattern,
         permissions.stream().distinct().map(word -> Permission.ofWireName(word).orElseThrow()).toList(),
-        PatternForm.of(tenant, CallerSegments.widen(spiffeIdPattern, pathPattern)));
+        PatternForm.of(tenant, CallerSegments.widen(spiffeIdPattern, pathPattern)),
+        excludePatterns.stream().distinct().toList());
+  }
+
+  /** Throws if its author may not know of the exclusions that it would remove. */
+  void requireMayReplace(Optional<ActivePolicy> existing) throws Failure {
+    if (excludePatterns.isEmpty() && !removeExclusions
+        && existing.filter(policy -> policy.text().hasExclusions()).isPresent()) {
+      throw Failure.badRequest("the stored policy has excludePatterns, which this request would remove; use a current"
+          + " client, and send them again or set removeExclusions");
+    }
   }
 }

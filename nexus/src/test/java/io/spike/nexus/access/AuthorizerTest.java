@@ -43,11 +43,14 @@ class AuthorizerTest {
       case SECRET_ID_CREATE -> Permission.PUT;
       case SECRET_ID_LIST -> Permission.READ;
       case SECRET_ID_REVOKE -> Permission.WRITE;
-      case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
+      case SECRET_GET -> Permission.GET;
+      case SECRET_DELETE -> Permission.DELETE;
+      case SECRET_UNDELETE -> Permission.UNDELETE;
+      case SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
       case SECRET_SUBKEYS, SECRET_METADATA -> Permission.METADATA;
-      case SECRET_GET, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
+      case POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
       case SECRET_LIST, POLICY_LIST -> Permission.LIST;
       case ROTATION_REPORT, ROTATION_HOLDERS -> Permission.EXECUTE;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> Permission.EXECUTE;
@@ -200,8 +203,8 @@ class AuthorizerTest {
     }
     Permission required = requiredPermission(operation);
     boolean permits = required != null && (policy.permission == required || policy.permission == Permission.SUPER
-        || (policy.permission == Permission.WRITE && required == Permission.PUT)
-        || (policy.permission == Permission.READ && required == Permission.METADATA));
+        || (policy.permission == Permission.WRITE && EnumSet.of(Permission.PUT, Permission.DELETE, Permission.UNDELETE).contains(required))
+        || (policy.permission == Permission.READ && EnumSet.of(Permission.METADATA, Permission.GET).contains(required)));
     boolean reaches = policy.tenant.isEmpty() || targetsOneSecret(operation) && policy.tenant.equals(tenant);
     return permits && reaches && role != Role.LITE;
   }
@@ -237,7 +240,7 @@ class AuthorizerTest {
         }
       }
     }
-    assertThat(cells).isEqualTo(22 * (9 + 4) * Operation.values().length * 3);
+    assertThat(cells).isEqualTo(31 * (9 + 4) * Operation.values().length * 3);
     assertThat(allowed).isBetween(cells / 10, cells / 2);
     System.out
         .println("truth table of authorization: " + cells + " cells, " + allowed + " of them allowed, none wrong");

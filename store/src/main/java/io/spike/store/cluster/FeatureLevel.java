@@ -22,6 +22,10 @@ public final class FeatureLevel {
   public static final int PUT_PERMISSION = 4;
   /** From this level on, a policy can grant {@code metadata}. */
   public static final int METADATA_PERMISSION = 5;
+  /** From this level on, a policy can grant {@code get}, {@code delete} and {@code undelete}. */
+  public static final int GET_AND_DELETE_PERMISSIONS = 6;
+  /** From this level on, a policy can exclude paths. */
+  public static final int POLICY_EXCLUSIONS = 6;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */

@@ -23,6 +23,7 @@ public final class ActivePolicy {
   private final Set<Permission> permissions;
   private final PolicyPattern spiffeId;
   private final PolicyPattern path;
+  private final Exclusions exclusions;
   private final @Nullable CallerSegments callerSegments;
   private final ReservedPaths.Grants reserved;
 
@@ -48,6 +49,7 @@ public final class ActivePolicy {
         ? PolicyPattern.literal(text.spiffeIdPattern())
         : PolicyPattern.of(text.spiffeIdPattern());
     this.path = PolicyPattern.of(text.widestPathPattern());
+    this.exclusions = new Exclusions(text.excludePatterns());
     this.callerSegments = CallerSegments.of(text.spiffeIdPattern(), text.pathPattern());
     this.reserved = new ReservedPaths.Grants(text, path);
   }
@@ -62,6 +64,7 @@ public final class ActivePolicy {
     this.permissions = original.permissions;
     this.spiffeId = original.spiffeId;
     this.path = original.path;
+    this.exclusions = original.exclusions;
     this.callerSegments = original.callerSegments;
     this.reserved = original.reserved;
   }
@@ -112,7 +115,7 @@ public final class ActivePolicy {
    */
   boolean matches(String caller, String fullPath, String relativePath, Permission permission) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
-    return matchesCaller(caller) && path.matches(matched) && hasSegmentsOf(caller, matched)
+    return matchesCaller(caller) && matchesPath(matched) && hasSegmentsOf(caller, matched)
         && reserved.findMismatch(fullPath, matched, permission) == null;
   }
 
@@ -125,7 +128,13 @@ public final class ActivePolicy {
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {
     String prefix = text.form() == PatternForm.FULL ? fullPath : relativePath;
     return matchesCaller(caller) && path.matchesAnyWithPrefix(prefix)
-        && (callerSegments == null || callerSegments.matchesPrefix(caller, prefix));
+        && (callerSegments == null || callerSegments.matchesPrefix(caller, prefix))
+        && !excludesAll(prefix, ".+");
+  }
+
+  /** Whether it provably excludes all its paths that consist of this prefix and a match of the pattern. */
+  boolean excludesAll(String prefix, String suffixPattern) {
+    return exclusions.containsAll(path, prefix, suffixPattern);
   }
 
   private boolean hasSegmentsOf(String caller, String matched) {
@@ -148,7 +157,7 @@ public final class ActivePolicy {
   */
   public boolean appliesTo(String fullPath, Permission permission) {
     String matched = matchedPart(fullPath);
-    return path.matches(matched) && reserved.findMismatch(fullPath, matched, permission) == null;
+    return matchesPath(matched) && reserved.findMismatch(fullPath, matched, permission) == null;
   }
 
   private String matchedPart(String fullPath) {
@@ -179,6 +188,8 @@ public final class ActivePolicy {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
       mismatches.add(Explanation.Mismatch.PATH);
+    } else if (exclusions.contains(matched)) {
+      mismatches.add(Explanation.Mismatch.EXCLUDED);
     } else {
       Optional.ofNullable(reserved.findMismatch(fullPath, matched, permission)).ifPresent(mismatches::add);
     }
@@ -187,26 +198,23 @@ public final class ActivePolicy {
 
   /** Whether a replacement with this valid text provably allows nothing that it does not. */
   public boolean covers(PolicyText next) {
-    boolean hasSamePatterns = text
-        .equals(new PolicyText(next.spiffeIdPattern(), next.pathPattern(), text.permissions(), next.form()));
-    return hasSamePatterns
-        ? next.permissions().stream().allMatch(this::permits)
-        : covers(new ActivePolicy(name, version, sequence, created, updated, next));
+    return next.isRestrictionOf(text) || covers(new ActivePolicy(name, version, sequence, created, updated, next));
   }
 
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
-        && reserved.covers(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
+        && reserved.covers(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path)
+        && other.exclusions.containsAll(exclusions);
   }
 
   /**
    * Whether its path pattern matches a secret path (full or tenant-relative, according to its form) or a reserved path,
-   * for any caller.
+   * for any caller, and no exclusion does.
    */
   public boolean matchesPath(String matched) {
-    return path.matches(matched);
+    return path.matches(matched) && !exclusions.contains(matched);
   }
 
   /** Whether its SPIFFE ID pattern matches {@code caller}. */

@@ -24,6 +24,8 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
   public enum Mismatch {
     /** It does not grant the permission. */
     PERMISSION("does not grant this permission"),
+    /** One of its exclusions matches the path. */
+    EXCLUDED("excludes this path"),
     /** It does not match the path. */
     PATH("does not match this path"),
     /** It is for a group that the caller is not known to be in. */
@@ -32,6 +34,8 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
     PRECISION("has patterns that are too broad for a reserved path"),
+    /** The path stands for an operation that would also reach the excluded paths. */
+    RESERVED("has exclusions, so it does not grant this reserved path"),
     /** The alternative that matches does not spell out the transit paths. */
     TRANSIT("does not grant transit access, because the matching alternative of its path pattern does not contain "
         + TransitAction.PREFIX);

@@ -194,6 +194,11 @@ final class PatternAutomaton {
     return false;
   }
 
+  /** Whether these states, after at least one character, cannot lead to a match. */
+  boolean isDeadEnd(BitSet states) {
+    return states.stream().mapToObj(i -> nfaStates.get(i).op).allMatch(op -> op == Op.BEGIN || op == Op.SPLIT);
+  }
+
   /** Whether the pattern matches any text that begins with {@code text}, whose characters must be distinguished. */
   boolean matchesAnyWithPrefix(String text) {
     BitSet states = initialStates();

@@ -1,12 +1,12 @@
 package io.spike.store.policy;
 
+import io.spike.store.cluster.FeatureLevel;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a policy can grant: the five permissions of Go SPIKE, {@link #PUT} and {@link #METADATA}.
- * Codes are part of the storage format and
- * never reused.
+ * What a policy can grant: the five permissions of Go SPIKE, and parts of {@link #READ} and {@link #WRITE}. Codes are
+ * part of the storage format and never reused.
  */
 public enum Permission {
   /** Get a secret and its metadata. */
@@ -25,7 +25,13 @@ public enum Permission {
    */
   PUT(6, "put"),
   /** Get a secret's metadata and key names: {@link #READ} without the values. */
-  METADATA(7, "metadata");
+  METADATA(7, "metadata"),
+  /** Get a secret's values: {@link #READ} without {@link #METADATA}. */
+  GET(8, "get"),
+  /** Soft-delete versions. */
+  DELETE(9, "delete"),
+  /** Restore deleted and expired versions. */
+  UNDELETE(10, "undelete");
 
   private final int code;
   private final String wireName;
@@ -47,7 +53,25 @@ public enum Permission {
 
   /** Whether a policy that grants this permission also grants {@code other}. */
   public boolean includes(Permission other) {
-    return this == other || this == SUPER || (this == WRITE && other == PUT) || (this == READ && other == METADATA);
+    return this == other || this == SUPER || this == other.parent();
+  }
+
+  /** The permission of Go SPIKE that this one is, or is a part of. */
+  public Permission parent() {
+    return switch (this) {
+      case METADATA, GET -> READ;
+      case PUT, DELETE, UNDELETE -> WRITE;
+      case READ, WRITE, LIST, EXECUTE, SUPER -> this;
+    };
+  }
+
+  int minFeatureLevel() {
+    return switch (this) {
+      case READ, WRITE, LIST, EXECUTE, SUPER -> FeatureLevel.FIRST;
+      case PUT -> FeatureLevel.PUT_PERMISSION;
+      case METADATA -> FeatureLevel.METADATA_PERMISSION;
+      case GET, DELETE, UNDELETE -> FeatureLevel.GET_AND_DELETE_PERMISSIONS;
+    };
   }
 
   /** The permission of a stored code; throws {@link IllegalArgumentException} for an unknown one. */

@@ -26,6 +26,8 @@ public final class PolicyLint {
     SHADOWED("shadowed"),
     /** No secret's path matches. */
     UNUSED("unused"),
+    /** An exclusion matches none of the policy's paths. */
+    INEFFECTIVE_EXCLUSION("ineffective-exclusion"),
     /** No issuer provides the policy's group. Found from the issuers, not by this class. */
     UNKNOWN_ISSUER("unknown-issuer"),
     /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
@@ -72,7 +74,11 @@ public final class PolicyLint {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }
-      if (all.isSystem() && crossesTenants(policy.pathPrefix())) {
+      for (String exclusion : policy.text().excludePatterns()) {
+        checkExclusion(all.tenant(), policy.text(), exclusion).ifPresent(text -> findings
+            .add(new Finding(policy.name(), Rule.INEFFECTIVE_EXCLUSION, "the exclusion " + exclusion + " " + text)));
+      }
+      if (all.isSystem() && crossesTenants(policy.pathPrefix()) && !policy.excludesAll(TENANTS, "[a-z0-9][a-z0-9-]*/.+")) {
         findings.add(new Finding(policy.name(), Rule.CROSSES_TENANTS,
             "pathPattern can match more than one tenant; start it with ^" + TENANTS
                 + "<name>/ or another fixed prefix"));
@@ -92,6 +98,17 @@ public final class PolicyLint {
     return findings;
   }
 
+  private static Optional<String> checkExclusion(String tenant, PolicyText text, String exclusion) {
+    if (!PathSearch.exists(List.of(text.widestPathPattern(), exclusion), List.of())) {
+      return Optional.of("matches no path that pathPattern does; both are matched against the "
+          + (text.form() == PatternForm.FULL ? "full path" : "path relative to the tenant"));
+    }
+    return text.form() == PatternForm.INNER && PatternForm.of(tenant, exclusion) == PatternForm.FULL
+        ? Optional.of("is matched against the path relative to the tenant, like pathPattern; leave out " + TENANTS
+            + tenant + "/")
+        : Optional.empty();
+  }
+
   private static String describeUnused(PolicyText text) {
     if (text.grantsTransit()) {
       return "pathPattern does not match an action on any existing transit key, such as " + TransitAction.PREFIX
@@ -99,7 +116,7 @@ public final class PolicyLint {
     }
     return ReservedPaths.namesTransit(text.pathPattern())
         ? "pathPattern names transit paths, on which only execute has an effect; grant execute"
-        : "pathPattern does not match any existing secret";
+        : "pathPattern does not match any existing secret" + (text.hasExclusions() ? " that is not excluded" : "");
   }
 
   private static Optional<String> checkAnchors(String field, String pattern) {

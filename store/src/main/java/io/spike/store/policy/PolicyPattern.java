@@ -127,9 +127,11 @@ public final class PolicyPattern {
    * prefix.
    */
   boolean covers(PolicyPattern other) {
-    if (text.equals(other.text)) {
-      return true;
-    }
+    return text.equals(other.text) || matchesAllWithPrefix(other.prefix());
+  }
+
+  /** Whether it evidently matches every line that begins with {@code prefix}. */
+  boolean matchesAllWithPrefix(String prefix) {
     String start = text.endsWith(".*$")
         ? text.substring(0, text.length() - 3)
         : text.endsWith(".*") ? text.substring(0, text.length() - 2) : text;
@@ -137,11 +139,15 @@ public final class PolicyPattern {
       return true;
     }
     PatternShape before = PatternShape.of(start + "$");
-    return before.exact() && other.shape.prefix().startsWith(before.prefix());
+    return before.exact() && prefix.startsWith(before.prefix());
   }
 
   /** A prefix of every text that it matches; may be empty. */
   String prefix() {
     return shape.prefix();
+  }
+
+  String text() {
+    return text;
   }
 }

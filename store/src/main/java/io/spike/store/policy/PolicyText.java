@@ -5,14 +5,44 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A policy's content: callers that match one pattern get these permissions on paths that match the other. Both are RE2
  * and, as in Go SPIKE, unanchored unless they contain anchors.
  *
  * @param permissions as written, at least one
+ * @param excludePatterns the paths that it does not grant, in the same form as {@code pathPattern}
  */
-public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
+public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form,
+    List<String> excludePatterns) {
+
+  /** Stored among the permissions. Older nodes and verifiers reject it, whereas they would ignore the exclusions. */
+  private static final int EXCLUSION_MARKER = 127;
+
+  public PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
+    this(spiffeIdPattern, pathPattern, permissions, form, List.of());
+  }
+
+  public PolicyText withExcludePatterns(List<String> patterns) {
+    return new PolicyText(spiffeIdPattern, pathPattern, permissions, form, patterns);
+  }
+
+  public boolean hasExclusions() {
+    return !excludePatterns.isEmpty();
+  }
+
+  /** Whether it differs from the other at most by fewer permissions and more exclusions. */
+  public boolean isRestrictionOf(PolicyText other) {
+    return form == other.form && spiffeIdPattern.equals(other.spiffeIdPattern) && pathPattern.equals(other.pathPattern)
+        && permissions.stream().allMatch(other::permits) && excludePatterns.containsAll(other.excludePatterns);
+  }
+
+  /** What it grants to whom, for a caller who may read it. */
+  public String describe() {
+    return permissions.stream().map(Permission::wireName).collect(Collectors.joining(",")) + " on " + pathPattern
+        + (hasExclusions() ? " except " + String.join(" and ", excludePatterns) : "") + " to " + spiffeIdPattern;
+  }
 
   /** Whether it grants this permission, ignoring caller and path. */
   public boolean permits(Permission requested) {
@@ -32,16 +62,18 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
     return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
-        permissions.contains(Permission.METADATA)
-            ? FeatureLevel.METADATA_PERMISSION
-            : permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
+        permissions.stream().mapToInt(Permission::minFeatureLevel)
+            .reduce(hasExclusions() ? FeatureLevel.POLICY_EXCLUSIONS : FeatureLevel.FIRST, Math::max));
   }
 
   /** The content of the value payload: deterministic protobuf. */
   public byte[] encode() {
     var out = io.spike.store.proto.PolicyText.newBuilder().setSpiffeIdPattern(spiffeIdPattern)
-        .setPathPattern(pathPattern).setForm(form.code());
+        .setPathPattern(pathPattern).setForm(form.code()).addAllExcludePatterns(excludePatterns);
     permissions.forEach(permission -> out.addPermissions(permission.code()));
+    if (hasExclusions()) {
+      out.addPermissions(EXCLUSION_MARKER);
+    }
     return out.build().toByteArray();
   }
 
@@ -49,7 +81,10 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     try {
       var in = io.spike.store.proto.PolicyText.parseFrom(content);
       return new PolicyText(in.getSpiffeIdPattern(), in.getPathPattern(),
-          in.getPermissionsList().stream().map(Permission::of).toList(), PatternForm.of(in.getForm()));
+          in.getPermissionsList().stream().filter(code -> code != EXCLUSION_MARKER || in.getExcludePatternsCount() == 0)
+.map(Permission::of).toList(), 
+          PatternForm.of(in.getForm()),
+          List.copyOf(in.getExcludePatternsList()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       throw new DecryptionException("malformed policy text: " + e.getMessage());
     }
@@ -71,6 +106,6 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
    * alternative with the transit prefix let all others match transit paths. The path pattern must compile.
    */
   public boolean losesReservedAccess() {
-    return grantsTransit() && ReservedPaths.matchesWithheldTransitPath(this);
+    return grantsTransit() && !hasExclusions() && ReservedPaths.matchesWithheldTransitPath(this);
   }
 }

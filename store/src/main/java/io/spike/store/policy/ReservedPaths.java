@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The last two allow {@code {{name}}}, because captured text cannot supply their prefixes.
+ *
+ * <p>A policy with exclusions grants neither Go SPIKE's paths nor a tenant's settings: listing all secrets, writing a
+ * policy or setting a lifetime would reach what it excludes.
  */
 public final class ReservedPaths {
 
@@ -40,6 +43,7 @@ public final class ReservedPaths {
   public static final String SECRET_IDS = "secret-id:";
 
   private static final List<String> ALL = List.of(ACL, SECRETS, CIPHER);
+  private static final Set<Permission> ONLY_FOR_SECRETS = Set.of(Permission.GET, Permission.DELETE, Permission.UNDELETE);
   private static final Set<String> WILDCARD_PATTERNS = Set.of(".*", "^.*", ".*$");
 
   private ReservedPaths() {}
@@ -55,9 +59,14 @@ public final class ReservedPaths {
     return ALL.contains(path);
   }
 
+  private static boolean isTenantSettings(String fullPath) {
+    return fullPath.endsWith(SECRETS) && TenantPath.find(fullPath).filter(at -> at.path().equals(SECRETS)).isPresent();
+  }
+
   /** The rules, applied to one policy. Immutable. */
   static final class Grants {
 
+    private final PolicyText text;
     private final String pathPattern;
     private final Set<String> operations;
     private final boolean hasSecretIds;
@@ -66,8 +75,9 @@ public final class ReservedPaths {
     private final @Nullable Pattern transitAlternatives;
 
     Grants(PolicyText text, PolicyPattern path) {
+      this.text = text;
       pathPattern = text.widestPathPattern();
-      operations = CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())
+      operations = text.hasExclusions() || CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())
           ? Set.of()
           : ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
               && isAnchoredOrWildcard(text.spiffeIdPattern())).collect(Collectors.toUnmodifiableSet());
@@ -84,6 +94,13 @@ public final class ReservedPaths {
      * @param matched the path in the form of the policy's pattern
      */
     Explanation.@Nullable Mismatch findMismatch(String fullPath, String matched, Permission permission) {
+      if (text.hasExclusions() && (ALL.contains(fullPath) || isTenantSettings(fullPath))) {
+        return Explanation.Mismatch.RESERVED;
+      }
+      if (ONLY_FOR_SECRETS.contains(permission) && (ALL.contains(fullPath) || isSecretIds(fullPath))
+          && !text.permits(permission.parent())) {
+        return Explanation.Mismatch.PERMISSION;
+      }
       if (isSecretIds(fullPath) ? !hasSecretIds : ALL.contains(fullPath) && !operations.contains(fullPath)) {
         return Explanation.Mismatch.PRECISION;
       }

@@ -96,7 +96,7 @@ class PolicyLintTest {
     List<String> callers = List.of("spiffe://spike.ist/alice", "spiffe://spike.ist/bob", "spiffe://spikeXist/alice");
     List<String> secretPaths = List.of("db/a", "db/ab", "db/.", "x/y", "db", ReservedPaths.ACL, "tenants/t/db/a");
     int shadowed = 0;
-    for (int round = 0; round < 3000; round++) {
+    for (int round = 0; round < 5000; round++) {
       ActivePolicy one = policy("a", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),
           Permission.values()[random.nextInt(Permission.values().length)]);
       ActivePolicy other = policy("b", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),

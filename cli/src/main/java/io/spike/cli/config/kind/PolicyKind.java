@@ -27,6 +27,7 @@ final class PolicyKind implements ObjectKind {
 
   private static final String GRANTEE = "spiffeidPattern";
   private static final String PATH = "pathPattern";
+  private static final String EXCLUSIONS = "excludePatterns";
   private static final String PERMISSIONS = "permissions";
 
   @Override
@@ -37,20 +38,20 @@ final class PolicyKind implements ObjectKind {
   @Override
   public ObjectType type() {
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, GRANTEE, "group")
-        .required(FieldType.TEXT, PATH)
+        .required(FieldType.TEXT, PATH).optional(FieldType.TEXT_SET, EXCLUSIONS)
         .required(FieldType.TEXT_SET, PERMISSIONS);
   }
 
   @Override
   public Values validate(Values desired) throws CommandException {
     PutPolicyRequest policy = PolicyFiles.parsePolicy("invalid policy", desired.without("tenant").map());
-    return values(tenantOf(desired), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-        policy.permissions());
+    return values(tenantOf(desired), policy);
   }
 
-  private static Values values(String tenant, String name, String grantee, String path, List<String> permissions) {
-    return new Values(Map.of("tenant", tenant, "name", name, GRANTEE, grantee, PATH, path, PERMISSIONS,
-        permissions.stream().distinct().toList()));
+  private static Values values(String tenant, PutPolicyRequest policy) {
+    return new Values(Map.of("tenant", tenant, "name", policy.name(), GRANTEE, policy.spiffeIdPattern(), PATH,
+        policy.pathPattern(), EXCLUSIONS, policy.excludePatterns(), PERMISSIONS,
+        policy.permissions().stream().distinct().toList()));
   }
 
   @Override
@@ -59,7 +60,7 @@ final class PolicyKind implements ObjectKind {
         ? cluster.client().policies("", "")
         : cluster.client().call(PolicyEndpoints.LIST_TENANT_POLICIES, new TenantPoliciesRequest(tenant)).policies();
     return Objects.requireNonNull(policies).stream().map(policy -> StoredObject.prunable(
-        values(tenant, policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions()),
+        values(tenant, policy.toRequest()),
         policy.version())).toList();
   }
 
@@ -67,12 +68,14 @@ final class PolicyKind implements ObjectKind {
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     cluster.requireOpenToCaller(change.tenant());
     PutPolicyRequest policy = change.after().without("tenant").with("cas", change.version())
+        .with("removeExclusions", !change.before().texts(EXCLUSIONS).isEmpty())
         .toMessage(PutPolicyRequest.class);
     List<Step.Effect> findings = new ArrayList<>();
     cluster.check(change.tenant(), () -> cluster.client().lint(change.tenant(), List.of(policy)).findings()
         .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.text()))));
     boolean mayWiden = change.changes(GRANTEE, PATH)
-        || !change.before().texts(PERMISSIONS).containsAll(policy.permissions());
+        || !change.before().texts(PERMISSIONS).containsAll(policy.permissions())
+        || !policy.excludePatterns().containsAll(change.before().texts(EXCLUSIONS));
     return new Step(change, () -> {
       if (isInCallersTenant(cluster, change))
         cluster.client().putPolicy(policy);

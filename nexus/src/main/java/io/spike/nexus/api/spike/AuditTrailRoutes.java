@@ -28,7 +28,6 @@ import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
-      Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST,
-          "metadata", Permission.METADATA, "execute", Permission.EXECUTE));
+      Arrays.stream(Permission.values()).filter(permission -> permission != Permission.SUPER)
+          .collect(Collectors.toMap(Permission::wireName, permission -> permission)));
 
   private static final SortedMap<String, RecordingMode> MODES = new TreeMap<>(
       Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::apiName, mode -> mode)));

@@ -66,7 +66,8 @@ public final class PolicyRoutes {
   }
 
   static PolicyDraft draft(PutPolicyRequest request) {
-    return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions());
+    return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions(),
+        request.excludePatterns(), request.removeExclusions());
   }
 
   private static @Nullable String validationError(PolicyIdRequest request) {
@@ -129,7 +130,7 @@ public final class PolicyRoutes {
   private static PolicyDetails details(ActivePolicy policy) {
     return new PolicyDetails(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
         policy.text().permissions().stream().map(Permission::wireName).toList(), Clocks.instant(policy.created()),
-        Clocks.instant(policy.updated()), policy.version());
+        Clocks.instant(policy.updated()), policy.version(), policy.text().excludePatterns());
   }
 
   private Result<PolicyHistoryAnswer> history(Call call, PolicyHistoryRequest request) throws Exception {

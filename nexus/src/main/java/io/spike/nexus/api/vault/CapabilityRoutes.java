@@ -88,7 +88,12 @@ final class CapabilityRoutes {
           default -> Operation.SECRET_GET;
         }, secret, state);
     boolean canPut = call.permissions().allows(Operation.SECRET_PUT, secret, state);
-    boolean canDelete = call.permissions().allows(Operation.SECRET_DELETE, secret, state);
+    boolean canDelete = call.permissions().allows(
+        switch (parts[0]) {
+          case "metadata", "destroy" -> Operation.SECRET_DESTROY;
+          case "undelete" -> Operation.SECRET_UNDELETE;
+          default -> Operation.SECRET_DELETE;
+        }, secret, state);
     List<String> capabilities = new ArrayList<>();
     switch (parts[0]) {
       case "data" -> {

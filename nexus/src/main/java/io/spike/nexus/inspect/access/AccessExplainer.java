@@ -46,9 +46,10 @@ public final class AccessExplainer {
   }
 
   /** {@code path} must be in the caller's scope. */
-  public Result<ExplainAnswer> explain(Call call, SpiffeId id, String path, Permission permission) throws Exception {
+  public Result<ExplainAnswer> explain(Call call, SpiffeId id, String path, Permission action) throws Exception {
     call.permissions().requireWithinScope(path);
-    List<AccessRequest> requests = AccessRequest.exercising(permission, path);
+    List<AccessRequest> requests = AccessRequest.exercising(action, path);
+    Permission permission = requests.getFirst().permission();
     return trail.runAsOf(call, (indexReader, view) -> {
       AccessEvaluator evaluator = rules.evaluator(call, view);
       List<Option> options = rules.identities(call, view, indexReader).optionsOf(id);

@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.access;
 
+import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.policy.Permission;
@@ -28,7 +29,7 @@ public record AccessRequest(Operation operation, String path, Permission permiss
 
   /** The recorded request; empty if no policy can allow it. */
   static Optional<AccessRequest> of(AccessRecord access) {
-    return Operation.findByAuditName(access.operation()).filter(operation -> operation.permission().isPresent())
+    return Operation.findByAuditName(access.operation()).filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
         .map(operation -> of(operation, AllowingPolicyFinder.authorizedPath(access)));
   }
 
@@ -39,10 +40,12 @@ public record AccessRequest(Operation operation, String path, Permission permiss
       return List.of(of(onReservedPath, path));
     }
     return switch (permission) {
-      case READ -> List.of(read(path));
+      case READ, GET -> List.of(read(path));
       case METADATA -> List.of(of(Operation.SECRET_METADATA, path));
       case PUT -> List.of(of(Operation.SECRET_PUT, path));
-      case WRITE -> List.of(of(Operation.SECRET_DELETE, path));
+      case WRITE -> List.of(of(Operation.SECRET_DESTROY, path));
+      case DELETE -> List.of(of(Operation.SECRET_DELETE, path));
+      case UNDELETE -> List.of(of(Operation.SECRET_UNDELETE, path));
       // A listing shows a name if any of these is allowed.
       case LIST -> List.of(of(Operation.SECRET_LIST, path), of(Operation.SECRET_METADATA, path),
           of(Operation.SECRET_LIST, ReservedPaths.SECRETS));

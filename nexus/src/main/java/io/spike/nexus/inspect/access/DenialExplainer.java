@@ -6,7 +6,6 @@ import io.spike.api.Reason;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -83,7 +82,7 @@ public final class DenialExplainer {
   private WhyAnswer explain(Call call, ReadView view, IndexedRecord denial) {
     var access = denial.access();
     long sequence = denial.position().sequence();
-    Optional<Permission> permission = Operation.permission(access.operation());
+    Optional<Permission> permission = AccessRequest.of(access).map(AccessRequest::permission);
     List<WhyAnswer.Near> nearMisses = new ArrayList<>();
     WhyAnswer.@Nullable Lost lostPermission = null;
     boolean allowedNow = false;

@@ -18,10 +18,13 @@ import io.spike.store.policy.IdShape;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists who may access a secret. A caller confined to a tenant sees only that tenant. Thread-safe. */
 public final class WhoCanReport {
@@ -39,7 +42,8 @@ public final class WhoCanReport {
   /** At the call's point in time: the identities seen so far, and the patterns and login roles that admit others. */
   public Result<WhoCanAnswer> find(Call call, String path, Permission permission) throws Exception {
     call.permissions().requireWithinScope(path);
-    List<AccessRequest> requests = AccessRequest.exercising(permission, path);
+    List<AccessRequest> requests = Stream.concat(Stream.of(permission), reportedParts(permission))
+        .flatMap(each -> AccessRequest.exercising(each, path).stream()).toList();
     return trail.runAsOf(call, (indexReader, view) -> {
       AuditFilter secret = AuditFilter.SUCCESSFUL.inTenant(trail.visibleTenant(call, null)).onPath(path)
           .withOperation("secret");
@@ -48,8 +52,9 @@ public final class WhoCanReport {
       List<WhoCanAnswer.Able> identities = new ArrayList<>();
       for (KnownIdentities.Identity identity : rules.identities(call, view, indexReader).all()) {
         identity.principals().stream().map(principal -> evaluator.decide(principal, requests))
-            .filter(Verdict::isGranted).findFirst()
-            .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(), verdict.rule(),
+            .filter(Verdict::isGranted).min(Comparator.comparing(verdict -> !limitation(permission, verdict).isEmpty()))
+            .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(),
+ verdict.rule() + limitation(permission, verdict),
                 verdict.policy().map(policy -> new Position(epoch, policy.sequence())).orElse(NO_POSITION),
                 identity.lastSeen())));
       }
@@ -62,13 +67,14 @@ public final class WhoCanReport {
         for (PolicySet set : evaluator.policySetsFor(request.path())) {
           for (ActivePolicy policy : set.all()) {
             if (policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission())) {
-              pattern(set, policy, request, evaluator.boundId(request), epoch).ifPresent(patterns::add);
+              String limitation = limitation(permission, policy);
+              pattern(set, policy, limitation, request, evaluator.boundId(request), epoch).ifPresent(patterns::add);
               // A token that is confined to the tenant can use the permission to list all secrets only there.
               roles.forEach(role -> finder.findByPolicy(role, policy, evaluator,
                   request.operation() == Operation.SECRET_LIST && !role.role().issuer().tenant().isEmpty()
                       ? requests.getFirst()
                       : request,
-                  true).ifPresent(grants::add));
+                  true).map(grant -> withLimitation(grant, limitation)).ifPresent(grants::add));
             }
           }
         }
@@ -87,13 +93,35 @@ public final class WhoCanReport {
     });
   }
 
-  private static Optional<WhoCanAnswer.Admitting> pattern(PolicySet set, ActivePolicy policy, AccessRequest request,
+  /** The question who can write has always found everyone who can delete or undelete. */
+  private static Stream<Permission> reportedParts(Permission action) {
+    return action == Permission.WRITE ? Stream.of(Permission.DELETE, Permission.UNDELETE) : Stream.empty();
+  }
+
+  private static String limitation(Permission action, Verdict verdict) {
+    return verdict.policy().map(policy -> limitation(action, policy)).orElse("");
+  }
+
+  /** What follows the name of a policy that grants only a part of the action. */
+  private static String limitation(Permission action, ActivePolicy policy) {
+    return action != Permission.WRITE || policy.text().permits(action)
+        ? ""
+        : policy.text().permissions().stream().filter(action::includes).map(Permission::wireName)
+            .collect(Collectors.joining(", ", " (only ", ")"));
+  }
+
+  private static RoleGrant withLimitation(RoleGrant grant, String limitation) {
+    return new RoleGrant(grant.issuer(), grant.role(), grant.spiffeId(), grant.boundClaims(), grant.group(),
+        grant.policy() + limitation);
+  }
+
+  private static Optional<WhoCanAnswer.Admitting> pattern(PolicySet set, ActivePolicy policy, String limitation, AccessRequest request,
       String boundId, long epoch) {
     boolean isNarrowed = !boundId.isEmpty() && !policy.text().isForGroup();
     if (isNarrowed && !policy.matchesAnyCaller(new IdShape(boundId, List.of()), request.path())) {
       return Optional.empty();
     }
-    return Optional.of(new WhoCanAnswer.Admitting(set.tenant(), policy.name() + " version " + policy.version(),
+    return Optional.of(new WhoCanAnswer.Admitting(set.tenant(), policy.name() + " version " + policy.version() + limitation,
         isNarrowed ? "^" + boundId.replace(".", "\\.") + "$" : policy.text().spiffeIdPattern(),
         new Position(epoch, policy.sequence()),
         boundId.isEmpty() ? policy.callerCondition(request.path()) : isNarrowed ? "" : "id=" + boundId));

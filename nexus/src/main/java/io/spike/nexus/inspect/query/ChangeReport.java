@@ -28,7 +28,6 @@ import io.spike.store.index.IndexReader;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -276,8 +275,6 @@ public final class ChangeReport {
   }
 
   private static String describe(ActivePolicy policy) {
-    return "version " + policy.version() + ": "
-        + policy.text().permissions().stream().map(Permission::wireName).collect(Collectors.joining(",")) + " on "
-        + policy.text().pathPattern() + " to " + policy.text().spiffeIdPattern();
+    return "version " + policy.version() + ": " + policy.text().describe();
   }
 }
