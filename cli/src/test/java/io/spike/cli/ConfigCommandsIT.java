@@ -123,13 +123,17 @@ class ConfigCommandsIT {
   }
 
   @Test
-  void readsAClientSecretWithoutPrintingIt() {
+  void readsAClientSecretOnlyToApplyItFromAnAllowedSource() {
     String files = "{kind: Issuer, name: code-sso, issuer: 'https://127.0.0.1', discoveryUrl: 'https://127.0.0.1', audiences: [a], clientId: a, %s}";
     assertThat(run(1, "plan", files.formatted("clientSecret: (stored)"))).contains("clientSecretFile");
-    assertThat(run(1, "plan", files.formatted("clientSecretEnv: SSO"))).contains("SSO is empty");
     Shell shell = nexus.shell();
     shell.environment.put("SSO", "hunter2");
-    assertThat(run(shell, 10, "plan", files.formatted("clientSecretEnv: SSO"))).doesNotContain("hunter2");
+    for (String source : List.of("clientSecretEnv: UNSET", "clientSecretEnv: SSO", "clientSecretFile: missing")) {
+      assertThat(run(shell, 10, "plan", files.formatted(source))).doesNotContain("hunter2");
+      assertThat(run(shell, 1, "apply --allow-secret-file SSO --allow-secret-env missing", files.formatted(source)))
+          .contains("Nothing was changed", "add --allow-secret-");
+    }
+    assertThat(run(1, "apply --allow-secret-env SSO", files.formatted("clientSecretEnv: SSO"))).contains("SSO is empty");
   }
 
   @Test

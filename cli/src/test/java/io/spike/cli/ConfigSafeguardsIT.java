@@ -218,7 +218,7 @@ class ConfigSafeguardsIT {
       Path file = Files.writeString(directory.resolve("secret"), "hunter2\n");
       for (String field : List.of("clientSecretFile: '" + file + "'", "scopes: [openid, email]")) {
         // Only a public client secret can be read back.
-        assertThat(run(own.shell(), 0, "apply", """
+        assertThat(run(own.shell(), 0, "apply --allow-secret-file " + file, """
             {kind: Issuer, name: sso, issuer: '%1$s', discoveryUrl: '%1$s/', audiences: [a], clientId: a,
              clientSecretPublic: true, %2$s}""".formatted(url, field))).doesNotContain("hunter2", "No changes");
         assertThat(own.admin.call(AuthEndpoints.LOGIN_OPTIONS, new IssuerRequest("", "sso")).clientSecret())

@@ -4,6 +4,7 @@ import io.spike.api.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.file.LocalSecrets;
 import io.spike.cli.config.plan.Applier;
 import io.spike.cli.config.plan.Plan;
 import io.spike.cli.line.Command;
@@ -23,21 +24,21 @@ final class ConfigApply extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Confirmation
-        .addTo(PlanInput.addTo(Command.named("apply", "", "Make the cluster match configuration files.", """
+    Command command = PlanInput.addTo(Command.named("apply", "", "Make the cluster match configuration files.", """
             Prints the plan first, and asks before it removes anything. After a failure, run it again to continue.
 
             Example:
               spike config apply -f config/ --prune --tenant acme"""))
             .with(Flag.toggle("confirm audit settings that delete records or cannot be undone; --yes does not",
-                ALLOW_DATA_LOSS)));
+                ALLOW_DATA_LOSS));
+    return Confirmation.addTo(LocalSecrets.addTo(command));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     PlanInput input = PlanInput.read(parsed, console);
     return client -> {
-      Plan plan = input.planAndPrint(client, console);
+      Plan plan = input.planAndPrint(client, new LocalSecrets(parsed, console), console);
       if (plan.isIrreversible() && !parsed.has(ALLOW_DATA_LOSS)
           && !Confirmation.confirmByTyping(parsed, console, "Type 'delete' to make the irreversible changes", "delete"))
         throw CommandException.usage(

@@ -3,7 +3,6 @@ package io.spike.cli.config;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.config.file.ConfigWriter;
-import io.spike.cli.config.file.LocalSecrets;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.Configuration;
 import io.spike.cli.config.plan.Exporter;
@@ -47,7 +46,7 @@ final class ConfigExport extends ClusterVerb {
     if (!format.matches("yaml|json"))
       throw CommandException.usage(FORMAT + " must be yaml or json.");
     return client -> {
-      Configuration configuration = Exporter.export(Cluster.open(client, new LocalSecrets(console)), selection,
+      Configuration configuration = Exporter.export(Cluster.open(client, new PlaceholderSecrets()), selection,
           console::notice);
       if (configuration.objects().isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND,

@@ -3,9 +3,9 @@ package io.spike.cli.config;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.config.file.ConfigReader;
-import io.spike.cli.config.file.LocalSecrets;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.Configuration;
+import io.spike.cli.config.model.SecretSource;
 import io.spike.cli.config.plan.Plan;
 import io.spike.cli.config.plan.PlanPrinter;
 import io.spike.cli.config.plan.Planner;
@@ -44,8 +44,8 @@ record PlanInput(Configuration desired, Selection selection, boolean prune) {
     return new PlanInput(ConfigReader.read(parsed.values(FILE), console), selection, parsed.has(PRUNE));
   }
 
-  Plan planAndPrint(SpikeClient client, Console console) throws CommandException {
-    Plan plan = Planner.plan(Cluster.open(client, new LocalSecrets(console)), desired, selection, prune);
+  Plan planAndPrint(SpikeClient client, SecretSource secrets, Console console) throws CommandException {
+    Plan plan = Planner.plan(Cluster.open(client, secrets), desired, selection, prune);
     PlanPrinter.print(plan, console);
     return plan;
   }
