@@ -5,6 +5,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.io.YamlFile;
 import io.spike.cli.line.Command;
@@ -13,7 +14,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.policy.PolicyApply;
-import io.spike.cli.policy.PolicyFiles;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ final class AuthApply extends ClusterVerb {
         Issuer issuer = IssuerApply.parse(item);
         isRepeated = issuers.put(List.of(issuer.tenant(), issuer.name()), issuer) != null;
       } else {
-        PutPolicyRequest policy = PolicyFiles.parsePolicy(item.location(), item.fields());
+        PutPolicyRequest policy = PolicyFields.parsePolicy(item.location(), item.fields());
         isRepeated = policies.put(policy.name(), policy) != null;
       }
       if (isRepeated)

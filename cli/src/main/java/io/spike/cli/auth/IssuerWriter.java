@@ -3,10 +3,9 @@ package io.spike.cli.auth;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
-import io.spike.api.PutIssuerRequest;
-import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.kind.IssuerWrite;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -16,7 +15,6 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Stores a trusted JWT issuer in the cluster for a {@code spike auth} command, or only checks it in a dry run, and
@@ -76,12 +74,10 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
     console.out().println("Issuer '" + updated.name() + "' "
         + (updated.equals(old) && !(isDryRun() && desired.hasLiteralClientSecret()) ? "is unchanged" : outcome) + ".");
-    List<String> revoked = old.roles().stream()
-        .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name)
-        .toList();
+    List<String> revoked = IssuerWrite.revokedRoles(old, response).stream().map(IssuerRole::name).toList();
     if (!revoked.isEmpty())
       console.out()
-          .println("Existing tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of these roles "
+          .println("Existing " + IssuerWrite.credentials(old) + " of these roles "
               + (isDryRun() ? "would no longer be" : "are no longer")
               + " valid: " + String.join(", ", revoked));
     IssuerLookup.printWarnings(console, response);
@@ -90,8 +86,7 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   /** @param expectedVersion the version to replace, 0 to create the issuer */
   private IssuersAnswer send(Issuer desired, long expectedVersion) throws CommandException {
     try {
-      return client.call(isDryRun() ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
-          new PutIssuerRequest(desired, OptionalLong.of(expectedVersion)));
+      return new IssuerWrite(desired, expectedVersion).send(client, isDryRun());
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND,

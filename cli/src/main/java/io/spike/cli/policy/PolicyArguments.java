@@ -1,17 +1,13 @@
 package io.spike.cli.policy;
 
-import io.spike.api.ExclusionMarker;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.Validation;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The flags that define a policy, and client-side validation. */
 final class PolicyArguments {
@@ -19,16 +15,11 @@ final class PolicyArguments {
   static final String NAME = "--name";
   static final String SPIFFE_ID_PATTERN = "--spiffeid-pattern";
   static final String GROUP = "--group";
-  /** Marks a group in the field for the SPIFFE ID pattern. */
-  static final String GROUP_PREFIX = "group:";
   static final String PATH_PATTERN = "--path-pattern";
   static final String EXCLUDE_PATTERN = "--exclude-pattern";
   static final String PERMISSIONS = "--permissions";
 
   private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
-  private static final List<String> VALID_PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put",
-      "metadata", "get", "delete", "undelete");
-
   private PolicyArguments() {}
 
   static Command addTo(Command command) {
@@ -55,7 +46,7 @@ final class PolicyArguments {
   /** The SPIFFE ID pattern or the group that the flags give. */
   static String grantee(ParsedArguments parsed, String fallback) throws CommandException {
     parsed.rejectTogether(GROUP, SPIFFE_ID_PATTERN);
-    return parsed.has(GROUP) ? GROUP_PREFIX + parsed.value(GROUP, "") : parsed.value(SPIFFE_ID_PATTERN, fallback);
+    return parsed.has(GROUP) ? PolicyFields.GROUP_PREFIX + parsed.value(GROUP, "") : parsed.value(SPIFFE_ID_PATTERN, fallback);
   }
 
   /** The policy that the flags describe; throws with Go SPIKE's message if one is missing. */
@@ -66,45 +57,8 @@ final class PolicyArguments {
         .toList();
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
-    return validatePolicy(parsed.value(NAME, ""), grantee(parsed, ""), parsed.value(PATH_PATTERN, ""),
+    return PolicyFields.validatePolicy(parsed.value(NAME, ""), grantee(parsed, ""), parsed.value(PATH_PATTERN, ""),
         List.of(parsed.value(PERMISSIONS, "").split(",", -1)), parsed.values(EXCLUDE_PATTERN), "");
-  }
-
-  /**
-   * Validates a policy's fields locally.
-   *
-   * @param errorPrefix an error prefix naming the source, ending in a colon; empty for the command line
-   */
-  static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern,
-      List<String> markedPermissions, List<String> excludePatterns, String errorPrefix) throws CommandException {
-    List<String> permissions = ExclusionMarker.removeFrom(markedPermissions, excludePatterns);
-    requireValid(ExclusionMarker.validationError(permissions), errorPrefix);
-    List<String> distinctPermissions = new ArrayList<>();
-    for (String permission : permissions) {
-      String word = requirePermission(permission.strip(), errorPrefix);
-      if (!distinctPermissions.contains(word))
-        distinctPermissions.add(word);
-    }
-    requireValid(Validation.policyName(name), errorPrefix);
-    requireValid(Validation.spiffeIdPattern(spiffeIdPattern), errorPrefix);
-    requireValid(Validation.pathPattern(pathPattern), errorPrefix);
-    requireValid(Validation.excludePatterns(excludePatterns), errorPrefix);
-    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, distinctPermissions, OptionalLong.empty(),
-        excludePatterns.stream().distinct().toList());
-  }
-
-  /** Returns the word; throws with Go SPIKE's message if it is not a permission. */
-  static String requirePermission(String word, String errorPrefix) throws CommandException {
-    if (!VALID_PERMISSIONS.contains(word)) {
-      throw CommandException.usage(errorPrefix + "[access_invalid_permission] invalid permission: '" + word
-          + "'. valid permissions: '" + String.join(", ", VALID_PERMISSIONS) + "'");
-    }
-    return word;
-  }
-
-  private static void requireValid(@Nullable String error, String errorPrefix) throws CommandException {
-    if (error != null)
-      throw CommandException.usage(errorPrefix + error + ".");
   }
 
   /** The one name given, as an argument or by {@code --name}. */

@@ -4,6 +4,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.connection.ClusterTrustDomain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -66,7 +67,7 @@ public final class PolicyCreate extends ClusterVerb {
     String tenant = parsed.value(TENANT, "");
     if (!Validation.isTenantName(tenant))
       throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
-    return PolicyArguments.validatePolicy(parsed.value(PolicyArguments.NAME, template.policyName(tenant)),
+    return PolicyFields.validatePolicy(parsed.value(PolicyArguments.NAME, template.policyName(tenant)),
         PolicyArguments.grantee(parsed,
             template.spiffeIdPattern(ClusterTrustDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),

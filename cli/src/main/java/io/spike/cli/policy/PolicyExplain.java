@@ -8,6 +8,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -61,7 +62,7 @@ public final class PolicyExplain extends ClusterVerb {
     }
     ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SPIFFE_ID, "")),
         parsed.value(PATH, ""),
-        PolicyArguments.requirePermission(parsed.value(ACTION, ""), ""));
+        PolicyFields.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);
     return client -> {
       ExplainAnswer response = client.explain(request);

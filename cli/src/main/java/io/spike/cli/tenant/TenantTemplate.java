@@ -2,10 +2,10 @@ package io.spike.cli.tenant;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.TenantRequest;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.io.YamlFile;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.policy.PolicyFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ record TenantTemplate(TenantRequest request) {
     for (Object each : list) {
       if (!(each instanceof Map<?, ?> fields))
         throw CommandException.usage(source + ": a policy must be a map of fields.");
-      policies.add(PolicyFiles.parsePolicy(source, fields));
+      policies.add(PolicyFields.parsePolicy(source, fields));
     }
     return policies;
   }

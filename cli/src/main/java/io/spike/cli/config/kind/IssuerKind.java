@@ -5,7 +5,6 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
-import io.spike.api.PutIssuerRequest;
 import io.spike.api.WhoAmIAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.config.model.Cluster;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /** An issuer with all its roles. The server keeps its blocks through every write. */
@@ -120,10 +118,10 @@ final class IssuerKind implements ObjectKind {
         && old.roles().containsAll(desired.roles());
     if (!onlyRemoves)
       cluster.requireOpenToCaller(change.tenant());
-    PutIssuerRequest request = new PutIssuerRequest(desired, OptionalLong.of(change.version()));
+    IssuerWrite write = new IssuerWrite(desired, change.version());
     List<Step.Effect> effects = new ArrayList<>();
-    cluster.check(change.tenant(), () -> effects.addAll(dryRun(cluster, change, request)));
-    return new Step(change, () -> cluster.client().call(AuthEndpoints.PUT_ISSUER, request), !onlyRemoves, effects);
+    cluster.check(change.tenant(), () -> effects.addAll(dryRun(cluster, change, write)));
+    return new Step(change, () -> write.send(cluster.client(), false), !onlyRemoves, effects);
   }
 
   private static Issuer withSecret(Cluster cluster, ObjectChange change) throws CommandException {
@@ -135,31 +133,25 @@ final class IssuerKind implements ObjectKind {
     return desired;
   }
 
-  private static List<Step.Effect> dryRun(Cluster cluster, ObjectChange change, PutIssuerRequest request) {
-    IssuersAnswer response = cluster.client().call(AuthEndpoints.CHECK_ISSUER, request);
+  private static List<Step.Effect> dryRun(Cluster cluster, ObjectChange change, IssuerWrite write) {
+    IssuersAnswer response = write.send(cluster.client(), true);
     List<Step.Effect> effects = new ArrayList<>();
     if (response.warnings() != null)
       response.warnings().forEach(warning -> effects.add(new Step.Effect(Step.Impact.NOTE, warning.text())));
     if (change.isCreation())
       return effects;
     Issuer old = fetch(cluster, change);
-    for (IssuerRole role : old.roles()) {
+    for (IssuerRole role : IssuerWrite.revokedRoles(old, response)) {
       Optional<IssuerRole> next = findRole(response.issuers().getFirst(), role.name());
-      if (next.isPresent() && next.get().id() == role.id())
-        continue;
       boolean mayLogOut = isCallersIssuer(cluster.caller(), old) && mayBeCallersRole(cluster.caller(), role);
       effects
           .add(new Step.Effect(next.isEmpty() || old.isAppRole() || mayLogOut ? Step.Impact.REMOVAL : Step.Impact.NOTE,
-              "the " + credentials(old) + " of role '" + role.name() + "' become invalid"));
+              "the " + IssuerWrite.credentials(old) + " of role '" + role.name() + "' become invalid"));
       if (mayLogOut)
         effects.add(new Step.Effect(Step.Impact.LOGOUT,
             "you may have logged in with role '" + role.name() + "', so this change is made last"));
     }
     return effects;
-  }
-
-  private static String credentials(Issuer issuer) {
-    return issuer.isAppRole() ? "tokens and secret IDs" : "tokens";
   }
 
   private static Issuer fetch(Cluster cluster, ObjectChange change) {
@@ -170,7 +162,7 @@ final class IssuerKind implements ObjectKind {
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
     Step.Effect revocation = new Step.Effect(Step.Impact.REMOVAL,
-        "all its " + credentials(IssuerFields.toIssuer(change.before())) + " become invalid");
+        "all its " + IssuerWrite.credentials(IssuerFields.toIssuer(change.before())) + " become invalid");
     return new Step(change, () -> {
       // Deletion has no check-and-set, and a login may have been blocked while the plan waited for confirmation.
       if (fetch(cluster, change).version() != change.version())

@@ -7,6 +7,7 @@ import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.config.model.Cluster;
+import io.spike.cli.config.model.ConfigObject;
 import io.spike.cli.config.model.FieldType;
 import io.spike.cli.config.model.ObjectChange;
 import io.spike.cli.config.model.ObjectKind;
@@ -15,20 +16,26 @@ import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.policy.PolicyFiles;
+import io.spike.client.SpikeClient;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** An access policy. The caller has a built-in role, so its own access depends on none. */
-final class PolicyKind implements ObjectKind {
+/** An access policy. Whoever plans a configuration has a built-in role, so its own access depends on none. */
+public final class PolicyKind implements ObjectKind {
 
   private static final String GRANTEE = "spiffeidPattern";
   private static final String PATH = "pathPattern";
-  private static final String EXCLUSIONS = "excludePatterns";
+  public static final String EXCLUSIONS = "excludePatterns";
   private static final String PERMISSIONS = "permissions";
+
+  /** The fields that can change. */
+  public static final List<String> FIELDS = List.of(GRANTEE, PATH, EXCLUSIONS, PERMISSIONS);
 
   @Override
   public String name() {
@@ -44,7 +51,7 @@ final class PolicyKind implements ObjectKind {
 
   @Override
   public Values validate(Values desired) throws CommandException {
-    PutPolicyRequest policy = PolicyFiles.parsePolicy("invalid policy", desired.without("tenant").map());
+    PutPolicyRequest policy = PolicyFields.parsePolicy("invalid policy", desired.without("tenant").map());
     return values(tenantOf(desired), policy);
   }
 
@@ -59,45 +66,81 @@ final class PolicyKind implements ObjectKind {
     List<PolicyDetails> policies = tenant.isEmpty()
         ? cluster.client().policies("", "")
         : cluster.client().call(PolicyEndpoints.LIST_TENANT_POLICIES, new TenantPoliciesRequest(tenant)).policies();
-    return Objects.requireNonNull(policies).stream().map(policy -> StoredObject.prunable(
-        values(tenant, policy.toRequest()),
-        policy.version())).toList();
+    return Objects.requireNonNull(policies).stream().map(policy -> stored(tenant, policy)).toList();
+  }
+
+  private static StoredObject stored(String tenant, PolicyDetails policy) {
+    return StoredObject.prunable(values(tenant, policy.toRequest()), policy.version());
+  }
+
+  /**
+   * The changes to the policies of the caller's own tenant, for any caller who may list them. Unlike in a configuration,
+   * the order of a list counts.
+   */
+  public static List<ObjectChange> compareOwn(SpikeClient client, Collection<PutPolicyRequest> desired, boolean prune) {
+    PolicyKind kind = new PolicyKind();
+    Map<String, StoredObject> unmatched = new TreeMap<>();
+    client.policies("", "").forEach(policy -> unmatched.put(policy.name(), stored("", policy)));
+    List<ObjectChange> changes = new ArrayList<>();
+    for (PutPolicyRequest policy : desired) {
+      ConfigObject object = new ConfigObject(kind, values("", policy), policy.name());
+      ObjectChange.between(object, unmatched.remove(policy.name()), object.values()).ifPresent(changes::add);
+    }
+    if (prune)
+      unmatched.values().forEach(stored -> changes.add(ObjectChange.removal(kind, stored)));
+    return changes;
   }
 
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     cluster.requireOpenToCaller(change.tenant());
-    PutPolicyRequest policy = change.after().without("tenant").with("cas", change.version())
-        .with("removeExclusions", !change.before().texts(EXCLUSIONS).isEmpty())
-        .toMessage(PutPolicyRequest.class);
+    PutPolicyRequest policy = request(change);
     List<Step.Effect> findings = new ArrayList<>();
     cluster.check(change.tenant(), () -> cluster.client().lint(change.tenant(), List.of(policy)).findings()
         .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.text()))));
     boolean mayWiden = change.changes(GRANTEE, PATH)
         || !change.before().texts(PERMISSIONS).containsAll(policy.permissions())
-        || !policy.excludePatterns().containsAll(change.before().texts(EXCLUSIONS));
-    return new Step(change, () -> {
-      if (isInCallersTenant(cluster, change))
-        cluster.client().putPolicy(policy);
-      else
-        cluster.client().call(PolicyEndpoints.PUT_TENANT_POLICY, new PutTenantPolicyRequest(change.tenant(), policy));
-    }, mayWiden, findings);
+        || !removedExclusions(change).isEmpty();
+    return new Step(change, () -> write(cluster, change), mayWiden, findings);
   }
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
     cluster.requireOpenToCaller(change.tenant());
-    OptionalLong version = OptionalLong.of(change.version());
-    return Step.of(change, () -> {
-      if (isInCallersTenant(cluster, change))
-        cluster.client().deletePolicy(change.name(), version);
-      else
-        cluster.client().call(PolicyEndpoints.DELETE_TENANT_POLICY,
-            new DeleteTenantPolicyRequest(change.tenant(), change.name(), version));
-    }).wideningIf(false);
+    return Step.of(change, () -> write(cluster, change)).wideningIf(false);
   }
 
-  private static boolean isInCallersTenant(Cluster cluster, ObjectChange change) {
-    return cluster.isPilot() || change.tenant().isEmpty();
+  public static List<String> removedExclusions(ObjectChange change) {
+    return change.before().texts(EXCLUSIONS).stream()
+        .filter(Predicate.not(change.after().texts(EXCLUSIONS)::contains)).toList();
+  }
+
+  private static void write(Cluster cluster, ObjectChange change) {
+    if (cluster.isPilot() || change.tenant().isEmpty())
+      writeOwn(cluster.client(), change);
+    else if (change.action() == ObjectChange.Action.REMOVE)
+      cluster.client().call(PolicyEndpoints.DELETE_TENANT_POLICY,
+          new DeleteTenantPolicyRequest(change.tenant(), change.name(), expectedVersion(change)));
+    else
+      cluster.client().call(PolicyEndpoints.PUT_TENANT_POLICY, new PutTenantPolicyRequest(change.tenant(), request(change)));
+  }
+
+  /** Makes a change in the caller's own tenant. */
+  public static void writeOwn(SpikeClient client, ObjectChange change) {
+    if (change.action() == ObjectChange.Action.REMOVE)
+      client.deletePolicy(change.name(), expectedVersion(change));
+    else
+      client.putPolicy(request(change));
+  }
+
+  private static PutPolicyRequest request(ObjectChange change) {
+    Values after = change.after();
+    return new PutPolicyRequest(change.name(), after.text(GRANTEE), after.text(PATH), after.texts(PERMISSIONS),
+        expectedVersion(change), after.texts(EXCLUSIONS), !removedExclusions(change).isEmpty());
+  }
+
+  /** A server that reports no versions does not support check-and-set. */
+  private static OptionalLong expectedVersion(ObjectChange change) {
+    return change.isCreation() || change.version() != 0 ? OptionalLong.of(change.version()) : OptionalLong.empty();
   }
 }

@@ -2,7 +2,9 @@ package io.spike.cli.config.model;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference in one object.
@@ -15,7 +17,29 @@ import java.util.stream.Stream;
 public record ObjectChange(Action action, ConfigObject object, Values before, Values after, long version) {
 
   public enum Action {
-    CREATE, UPDATE, REMOVE
+    CREATE, UPDATE, REMOVE;
+
+    public String sign() {
+      return switch (this) {
+        case CREATE -> "+";
+        case UPDATE -> "~";
+        case REMOVE -> "-";
+      };
+    }
+  }
+
+  /** The creation or update that leads to {@code after}; empty if there is no difference. */
+  public static Optional<ObjectChange> between(ConfigObject object, @Nullable StoredObject stored, Values after) {
+    if (stored == null)
+      return Optional.of(new ObjectChange(Action.CREATE, object, Values.NONE, after, 0));
+    return stored.values().equals(after)
+        ? Optional.empty()
+        : Optional.of(new ObjectChange(Action.UPDATE, object, stored.values(), after, stored.version()));
+  }
+
+  public static ObjectChange removal(ObjectKind kind, StoredObject stored) {
+    return new ObjectChange(Action.REMOVE, new ConfigObject(kind, stored.values(), "the cluster"), stored.values(),
+        Values.NONE, stored.version());
   }
 
   public String tenant() {

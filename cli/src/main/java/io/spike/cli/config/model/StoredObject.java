@@ -16,4 +16,8 @@ public record StoredObject(Values values, long version, String keepReason, Strin
   public static StoredObject kept(Values values, String reason) {
     return new StoredObject(values, 0, reason, "");
   }
+
+  public StoredObject withValues(Values other) {
+    return new StoredObject(other, version, keepReason, exportWarning);
+  }
 }

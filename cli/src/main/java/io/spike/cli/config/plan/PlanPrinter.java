@@ -27,11 +27,7 @@ public final class PlanPrinter {
   }
 
   private static void print(Step step, Consumer<String> out) {
-    String sign = switch (step.change().action()) {
-      case CREATE -> "+ ";
-      case UPDATE -> "~ ";
-      case REMOVE -> "- ";
-    };
+    String sign = step.change().action().sign() + " ";
     out.accept(sign + step.change().object().title() + (step.mayWiden() ? " (may widen access)" : ""));
     for (FieldChange field : step.change().fields()) {
       if (field.before() != null)

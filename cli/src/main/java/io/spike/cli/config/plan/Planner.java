@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -117,19 +118,16 @@ public final class Planner {
     Values before = stored == null ? Values.NONE : kind.normalize(stored.values());
     Values after = kind.normalize(kind.complete(object.values(), before));
     kind.comparisonWarning(object.values()).ifPresent(warning -> notices.add(object.title() + ": " + warning));
-    if (stored == null)
-      writes.add(kind.prepareWrite(cluster, new ObjectChange(ObjectChange.Action.CREATE, object, before, after, 0)));
-    else if (!before.equals(after))
-      writes.add(kind.prepareWrite(cluster,
-          new ObjectChange(ObjectChange.Action.UPDATE, object, before, after, stored.version())));
+    Optional<ObjectChange> change = ObjectChange.between(object, stored == null ? null : stored.withValues(before), after);
+    if (change.isPresent())
+      writes.add(kind.prepareWrite(cluster, change.get()));
   }
 
   private void planRemoval(ObjectKind kind, StoredObject stored) throws CommandException {
-    ConfigObject object = new ConfigObject(kind, kind.normalize(stored.values()), "the cluster");
+    ObjectChange removal = ObjectChange.removal(kind, stored.withValues(kind.normalize(stored.values())));
     if (stored.keepReason().isEmpty())
-      removals.add(kind.prepareRemoval(cluster,
-          new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
-    else if (!kind.isImplicit(object.values()))
-      kept.add(object.title() + ": " + stored.keepReason());
+      removals.add(kind.prepareRemoval(cluster, removal));
+    else if (!kind.isImplicit(removal.before()))
+      kept.add(removal.object().title() + ": " + stored.keepReason());
   }
 }
