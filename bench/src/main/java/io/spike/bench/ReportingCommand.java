@@ -40,4 +40,8 @@ abstract class ReportingCommand extends BenchSubcommand {
   final @Nullable Report report() {
     return report;
   }
+
+  static double medianMillis(Series singleOperations) {
+    return Measurement.of(singleOperations, round -> round.latencyMillis(100)).value();
+  }
 }

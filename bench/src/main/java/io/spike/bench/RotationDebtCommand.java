@@ -99,8 +99,4 @@ final class RotationDebtCommand extends ReportingCommand {
     // The first run warms up the nodes.
     return new Series(key, title, rounds.subList(1, rounds.size()));
   }
-
-  private static double medianMillis(Series series) {
-    return Measurement.of(series, round -> round.latencyMillis(100)).value();
-  }
 }
