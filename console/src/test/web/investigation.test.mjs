@@ -117,11 +117,14 @@ test("a policy is simulated before it is deleted", async () => {
   await page.getByLabel("Name", { exact: true }).fill("loose");
   await page.getByLabel("Identities").fill("spiffe://spike\\.ist/workload/web");
   await page.getByLabel("Paths").fill("^tenants/acme/smtp$");
+  await page.getByLabel("Exclusions").fill("^prod/\n");
   await page.getByLabel("read", { exact: true }).check();
   await button(page, "Simulate change").click();
   await page.getByText("Likely mistake: unanchored").waitFor();
   await button(page, "Save policy").click();
-  await link(page, "loose").waitFor();
+  await page.getByText("except ^prod/").waitFor();
+  await link(page, "loose").click();
+  assert.equal(await page.getByLabel("Exclusions").inputValue(), "^prod/");
 });
 
 test("a reveal is audited, and an edit uses check-and-set", async () => {

@@ -117,6 +117,17 @@ class ImportCommandTest {
     assertThat(target.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
   }
 
+  @Test
+  void copiesExclusionsWithTheMarkerThatOlderClustersReject() {
+    stubTwoLiveVersionsAndOneDeleted();
+    source.respond(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y',"
+        + "'permissions':['read','has-exclusions'],'excludePatterns':['z']}]}");
+    target.respond(PUT_POLICY, 200, "{}");
+    run("");
+    assertThat(target.requests).anyMatch(request -> request.replace('"', '\'')
+        .endsWith("'permissions':['read','has-exclusions'],'cas':0,'excludePatterns':['z']}"));
+  }
+
   /** Upstream SPIKE with a database reports version number 0, and timestamps that vary between calls. */
   @Test
   void versionsOmittedFromSourceMetadataAreQueriedIndividually() {

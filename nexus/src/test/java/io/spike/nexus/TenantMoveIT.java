@@ -528,6 +528,15 @@ class TenantMoveIT {
     assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
   }
 
+  @Test
+  void importKeepsExclusions(TestCluster source) throws Exception {
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
+    PolicyDraft policy = new PolicyDraft("p", "^spiffe://spike[.]ist/a$", "^.*$", List.of("get"), List.of("^prod/"), false);
+    importChunks(to, List.of(crafted(source, "excepting", List.of(new MovedPolicy("p", policy.toPolicyText("excepting"))),
+        TenantSettings.NONE)), "", false);
+    assertThat(to.post("/v1/acl/policy?action=list-tenant", "{\"tenant\":\"excepting\"}").body()).contains("^prod/");
+  }
+
   /** A chunk that the operator of another cluster could forge. */
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies,
       TenantSettings settings) {
