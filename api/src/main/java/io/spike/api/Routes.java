@@ -99,6 +99,8 @@ public final class Routes {
   public static final String MOVE_CANCEL = "/v1/operator/move/cancel";
   /** {@code POST}, extension: imports a secret version from another deployment. For superuser pilots. */
   public static final String OPERATOR_IMPORT = "/v1/operator/import";
+  /** {@code POST}, extension: reads or changes the record of what imports wrote. For superuser pilots. */
+  public static final String IMPORT_RECEIPTS = OPERATOR_IMPORT + "/receipts";
   /** {@code GET}, extension: the status of nodes and Keepers. For superuser pilots and auditors. */
   public static final String CLUSTER = "/v1/cluster";
   /**

@@ -2,13 +2,10 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.Objects;
-import io.spike.api.wire.RecoveryText;
-import io.spike.api.RecoverAnswer;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.RecoverAnswer;
 import io.spike.api.wire.AuditStream;
+import io.spike.api.wire.RecoveryText;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Roles;
@@ -23,18 +20,21 @@ import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** One unsealed node and its Keeper in this JVM, for commands whose output depends on what the server decides. */
-final class RealNexus implements AutoCloseable {
+public final class RealNexus implements AutoCloseable {
 
   private static final String SUPERUSER = "spike/pilot/role/superuser";
   /** A page of a large report can exceed the usual timeouts on a busy machine. */
@@ -57,10 +57,10 @@ final class RealNexus implements AutoCloseable {
   private final NexusNode node;
   private final URI address;
   private final String tokenListener;
-  final SpikeClient admin;
+  public final SpikeClient admin;
 
   /** Injects one node into all tests of a JVM. */
-  static final class Shared extends SharedFixture<RealNexus> {
+  public static final class Shared extends SharedFixture<RealNexus> {
 
     Shared() {
       super(RealNexus.class);
@@ -77,7 +77,7 @@ final class RealNexus implements AutoCloseable {
   }
 
   /** @param bootstraps false for an empty cluster to restore into */
-  RealNexus(Path data, Map<String, String> variables, boolean bootstraps) throws Exception {
+  public RealNexus(Path data, Map<String, String> variables, boolean bootstraps) throws Exception {
     this(data, variables, bootstraps, _ -> {});
   }
 
@@ -116,7 +116,7 @@ final class RealNexus implements AutoCloseable {
   }
 
   /** A client with this path in its SPIFFE ID, which the caller closes. */
-  SpikeClient client(String path) {
+  public SpikeClient client(String path) {
     return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals)
         .withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
   }

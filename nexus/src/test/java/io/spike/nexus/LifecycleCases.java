@@ -180,6 +180,11 @@ final class LifecycleCases {
         return before.contains("\"count\":1") && acknowledgeGap(t.pilot()) == 200
             && t.superuser().post(Routes.AUDIT_QUERY, query).body().contains("\"count\":1");
       }, Suspended.IN_EFFECT, "gaps", "");
+      case RecordKind.ImportReceipts _ -> new Expectation(
+          t -> t.superuser().ok(Routes.IMPORT_RECEIPTS, "{'tenant':'life','add':{'vault':['0123456789abcdef']}}"),
+          t -> t.superuser().post(Routes.IMPORT_RECEIPTS + "?action=get", "{'tenant':'life'}").body()
+              .contains("0123456789abcdef"),
+          Suspended.IN_EFFECT, "", "");
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
     };

@@ -2,12 +2,15 @@ package io.spike.api.endpoint;
 
 import io.spike.api.CancelMoveRequest;
 import io.spike.api.CancelMoveResponse;
+import io.spike.api.ChangeImportReceiptsRequest;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.DeleteBackupsRequest;
 import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.HealthAnswer;
+import io.spike.api.ImportReceiptsRequest;
+import io.spike.api.ImportReceiptsResponse;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.RecoverAnswer;
@@ -167,6 +170,15 @@ public final class OperatorEndpoints {
    */
   public static final Endpoint<CancelMoveRequest, CancelMoveResponse> CANCEL_MOVE = Endpoint
       .write(Routes.MOVE_CANCEL, CancelMoveRequest.class, CancelMoveResponse.class, "move cancel");
+
+  /** Read the fingerprints of what imports wrote. Responds with 404 below feature level 6. */
+  public static final Endpoint<ImportReceiptsRequest, ImportReceiptsResponse> GET_IMPORT_RECEIPTS = Endpoint
+      .read(Routes.IMPORT_RECEIPTS, ImportReceiptsRequest.class, ImportReceiptsResponse.class, "import receipts get")
+      .withAction(Routes.ACTION_GET);
+
+  /** Add and remove fingerprints of what imports wrote. Repeating the request changes nothing. */
+  public static final Endpoint<ChangeImportReceiptsRequest, EmptyAnswer> CHANGE_IMPORT_RECEIPTS = Endpoint
+      .write(Routes.IMPORT_RECEIPTS, ChangeImportReceiptsRequest.class, EmptyAnswer.class, "import receipts change");
 
   private OperatorEndpoints() {}
 }

@@ -135,6 +135,10 @@ public enum Operation {
   TENANT_EXPORT("tenant export", role(Role.SUPERUSER), PILOT, VALUES),
   /** Import a tenant from another cluster. */
   TENANT_IMPORT("tenant import", role(Role.SUPERUSER), NOBODY),
+  /** Read the fingerprints of what imports wrote. */
+  IMPORT_RECEIPTS_GET("import receipts get", role(Role.SUPERUSER), NOBODY),
+  /** Change them. */
+  IMPORT_RECEIPTS_CHANGE("import receipts change", role(Role.SUPERUSER), NOBODY),
   /** Add or remove a voter. */
   MEMBERS_CHANGE("members change", role(Role.SUPERUSER), NOBODY),
   /** Transfer leadership to another node. */

@@ -5,6 +5,7 @@ import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SvidSource;
+import io.spike.nexus.api.spike.ImportReceiptRoutes;
 import io.spike.nexus.api.spike.ScopeLimitRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TenantGrantRoutes;
@@ -12,6 +13,7 @@ import io.spike.nexus.api.spike.TenantMoveRoutes;
 import io.spike.nexus.api.spike.TenantRoutes;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.move.ImportReceiptService;
 import io.spike.nexus.move.ManualItems;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
@@ -48,6 +50,7 @@ public final class TenantFeature {
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(TenantRoutes.of(lifecycle, policy.policies));
     routes.addAll(TenantGrantRoutes.of(grants));
+    routes.addAll(ImportReceiptRoutes.of(new ImportReceiptService(store, node.tenants(), reader, writer)));
     routes.addAll(ScopeLimitRoutes.of(new ScopeLimits(store, node.tenants(), reader, writer, scopeUsage)));
     ManualItems manualItems = new ManualItems(store, auth.issuers(), auth.secretIds(), Codecs.of(Issuer.class)::encode);
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata,

@@ -72,7 +72,7 @@ final class ExportOmissions {
       case RecordKind.SecretMetadata _,RecordKind.TenantDefaults _,RecordKind.TransitKeys _,RecordKind.TransitKeyNames _ ->
         List.of();
       // These mean nothing in another cluster.
-      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.Pruning _ ->
+      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ ->
         List.of();
       // ManualItems lets the import compare the next two.
       case RecordKind.Mounts _ -> mounts.folders().entrySet().stream()

@@ -73,7 +73,7 @@ final class RecordRevocations {
       case RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.NewestLogin _ -> {
         // They are reapplied with a block, or superseded by a loss of groups.
       }
-      case RecordKind.TenantDefaults _,RecordKind.Mounts _,RecordKind.SecretIdCreator _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.Pruning _ -> {
+      case RecordKind.TenantDefaults _,RecordKind.Mounts _,RecordKind.SecretIdCreator _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ -> {
         // They take no access away.
       }
     }

@@ -70,6 +70,8 @@ public final class FeatureLevel {
 
   /** From this level on, nodes can exchange the progress and the batches of continuous backup. */
   public static final int CONTINUOUS_BACKUP = 6;
+  /** From this level on, the cluster records what each import wrote. */
+  public static final int IMPORT_RECEIPTS = 6;
 
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;

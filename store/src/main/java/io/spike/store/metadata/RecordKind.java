@@ -11,8 +11,10 @@ import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -46,12 +48,13 @@ public abstract sealed class RecordKind<T> {
   public static final RotationTest ROTATION_TEST = new RotationTest();
   public static final Incident INCIDENT = new Incident();
   public static final AcknowledgedGaps ACKNOWLEDGED_GAPS = new AcknowledgedGaps();
+  public static final ImportReceipts IMPORT_RECEIPTS = new ImportReceipts();
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
       TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, LOGIN_ROLES,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
-      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, PRUNING);
+      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING);
 
   /** The limits that a record counts toward. */
   public enum Quota {
@@ -269,6 +272,15 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
+  /** The fingerprints of what each source's imports wrote, by the number of their bucket. */
+  public static final class ImportReceipts extends RecordKind<Map<String, Set<Long>>> {
+    private ImportReceipts() {
+      super("import receipts", "import-receipts/", FeatureLevel.IMPORT_RECEIPTS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.TEMPORARY, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          ImportReceiptCodec::decode, ImportReceiptCodec::encode);
+    }
+  }
+
   /** How far leaders have scanned the log for values to prune. */
   public static final class Pruning extends RecordKind<PruningProgress> {
     private Pruning() {
@@ -339,7 +351,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,7 @@ class RecordKindTest {
     String text = "a".repeat(16);
     Stream<byte[]> formats = Stream.of(command.build().toByteArray(),
         new TokenCutoff(9).encode(),
+        ImportReceiptCodec.encode(Map.of("a", Set.of(7L))),
         RoleStatus.encode(
             List.of(new RoleStatus("a", true, Instant.ofEpochSecond(3), Instant.ofEpochSecond(2), new TokenCutoff(9)))),
         new SecretIdCreation(Instant.ofEpochMilli(5)).encode(),
