@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Validation {
   private static final Pattern TRANSIT_KEY_NAME = Pattern.compile("\\w(?:[\\w.-]{0,126}\\w)?");
+  /** Characters that no client percent-encodes, so that a request's path can be matched as sent. */
+  private static final Pattern MOUNT_PATH = Pattern.compile("(?:(?!\\.\\.?/)[\\w.-]+/)+");
+  private static final int MAX_MOUNT_PATH_LENGTH = 128;
 
   private Validation() {}
 
@@ -131,6 +134,17 @@ public final class Validation {
   private static @Nullable String checkLength(String field, String value, int maxBytes) {
     int bytes = value.length() * 3 <= maxBytes ? 0 : value.getBytes(StandardCharsets.UTF_8).length;
     return bytes > maxBytes ? field + " must be at most " + maxBytes + " bytes long, not " + bytes : null;
+  }
+
+  /** Why a mount path, with its trailing slash, is malformed; null if it is not. */
+  public static @Nullable String mountPath(String path) {
+    if (path.length() > MAX_MOUNT_PATH_LENGTH + 1) {
+      return "a mount path can have at most " + MAX_MOUNT_PATH_LENGTH + " characters";
+    }
+    return MOUNT_PATH.matcher(path).matches()
+        ? null
+        : "a mount path such as kv or team/kv must have only letters, digits, '_', '-' and '.', "
+            + "and no empty, '.' or '..' segment";
   }
 
   /** Why the name of a transit key is invalid; null if it is valid. */

@@ -90,6 +90,25 @@ class ConfigCommandsIT {
   }
 
   @Test
+  void mountsHaveTypesAndKeysOfTheirOwn() {
+    String files = tenant("typed") + """
+        - {kind: Mount, tenant: typed, name: secret, folder: /, type: kv1}
+        - {kind: Mount, tenant: typed, name: kv, folder: a, type: kv2}
+        - {kind: Mount, tenant: typed, name: team/sops, type: transit}
+        - {kind: TransitKey, tenant: typed, name: team/sops/k, derived: true}
+        - {kind: TransitKey, tenant: typed, name: k}
+        """;
+    run(0, "apply", files);
+    run(0, "plan --prune --tenant typed", nexus.run("config export --tenant typed").out());
+    nexus.run("mount put kv a --tenant typed --type kv1", "mount put team/sops --tenant typed --type transit");
+    assertThat(run(0, "apply", files)).contains("- type:", "1 to update");
+    run(0, "plan --prune --tenant typed", files);
+    assertThat(run(1, "plan", "{kind: Mount, tenant: typed, name: kv}")).contains("folder is required");
+    assertThat(run(1, "plan", "{kind: Mount, tenant: typed, name: team, folder: a}")).contains("team/sops/",
+        "spike mount delete --tenant typed");
+  }
+
+  @Test
   void showsChangedFieldsAndMarksWidening() throws Exception {
     run(0, "apply", tenant("drift") + policy("drift", "web", "read, list") + jwtIssuer("drift"));
     assertThat(run(10, "plan", policy("drift", "web", "read"))).contains("+ permissions: [\"read\"]", "0 may widen");

@@ -2,13 +2,10 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.Objects;
-import io.spike.api.wire.RecoveryText;
-import io.spike.api.RecoverAnswer;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.RecoverAnswer;
 import io.spike.api.wire.AuditStream;
+import io.spike.api.wire.RecoveryText;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Roles;
@@ -23,18 +20,21 @@ import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** One unsealed node and its Keeper in this JVM, for commands whose output depends on what the server decides. */
-final class RealNexus implements AutoCloseable {
+public final class RealNexus implements AutoCloseable {
 
   private static final String SUPERUSER = "spike/pilot/role/superuser";
   /** A page of a large report can exceed the usual timeouts on a busy machine. */
@@ -57,10 +57,10 @@ final class RealNexus implements AutoCloseable {
   private final NexusNode node;
   private final URI address;
   private final String tokenListener;
-  final SpikeClient admin;
+  public final SpikeClient admin;
 
   /** Injects one node into all tests of a JVM. */
-  static final class Shared extends SharedFixture<RealNexus> {
+  public static final class Shared extends SharedFixture<RealNexus> {
 
     Shared() {
       super(RealNexus.class);
@@ -122,13 +122,13 @@ final class RealNexus implements AutoCloseable {
   }
 
   /** Sends a request of a superuser to the Vault API, which must succeed; {@code '} stands for a double quote. */
-  void callVault(String method, String path, String body) {
+  public void callVault(String method, String path, String body) {
     HttpResponse<String> response = sendVault(method, path, body, "");
     assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
   }
 
   /** @param token empty to call as a superuser */
-  HttpResponse<String> sendVault(String method, String path, String body, String token) {
+  public HttpResponse<String> sendVault(String method, String path, String body, String token) {
     try (HttpClient http = HttpClient.newBuilder()
         .sslContext(Tls.client(identity(token.isEmpty() ? SUPERUSER : "presenter"), FakeNexus.NEXUS::equals)).build()) {
       HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve("/v1/" + path)).method(method,

@@ -1,39 +1,19 @@
 package io.spike.nexus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
-
-import io.spike.api.wire.RawJson;
-import io.spike.identity.dev.HeldPorts;
-import io.spike.nexus.RawHttps.Response;
-import io.spike.testkit.process.ExternalServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import io.spike.api.endpoint.MountEndpoints;
+import io.spike.testkit.process.DevVault;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Sends the same transit requests to a real Vault and to SPIKE. Status and data must be equal, apart from random bytes
- * and times, and each error message must begin with Vault's.
- */
+/** A {@link VaultComparison} of transit, at its built-in mount and at an alias. */
 @ExtendWith(SharedCluster.class)
 @Tag("clients")
 class TransitComparisonIT {
 
-  /**
-   * Each line is a request. {@code => NAME} keeps its ciphertext as {@code $NAME}. {@code != A B} marks a difference that
-   * docs/transit.md lists: only the statuses are checked, A for Vault and B for SPIKE.
-   */
   private static final String SCRIPT = """
       LIST keys
       GET keys/k
@@ -178,104 +158,15 @@ class TransitComparisonIT {
       GET keys/k
       """;
 
-  /** @param errors the messages of the response and of its batch items */
-  private record Outcome(int status, String data, List<String> errors) {}
-
-  @FunctionalInterface
-  private interface Server {
-    Map.Entry<Integer, String> send(String method, String path, String body) throws Exception;
-  }
-
   @Test
   void sameRequestsGiveSameResults(TestCluster cluster, @TempDir Path home) throws Exception {
-    List<Outcome> expected;
-    try (HttpClient http = HttpClient.newHttpClient(); HeldPorts ports = new HeldPorts()) {
-      int port = ports.next();
-      Server vault = (method, path, body) -> {
-        HttpResponse<String> response = http.send(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).header("X-Vault-Token", "root")
-                .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
-            HttpResponse.BodyHandlers.ofString());
-        return Map.entry(response.statusCode(), response.body());
-      };
-      try (ExternalServer _ = ExternalServer.start(home, port, "vault", "server", "-dev", "-dev-no-store-token",
-          "-dev-root-token-id=root", "-dev-listen-address=127.0.0.1:" + port)) {
-        await().atMost(TestCluster.TIMEOUT)
-            .until(() -> vault.send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}").getKey() == 204);
-        expected = run(vault);
+    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(MountEndpoints.PUT_TYPED_MOUNT.target(),
+        "{'tenant':'transit-compared','path':'team/transit','type':'transit'}");
+    try (DevVault vault = new DevVault(home)) {
+      for (String mount : List.of("transit/", "team/transit/")) {
+        vault.mount(mount, "transit");
+        VaultComparison.assertSame(SCRIPT, mount, vault, cluster, "transit-compared");
       }
     }
-    RawHttps pilot = cluster.client(cluster.follower(), TransitCaller.pilotId("transit-compared"));
-    List<Outcome> actual = run((method, path, body) -> {
-      Response response = pilot.text(method, path, body, "X-Vault-Namespace: transit-compared");
-      return Map.entry(response.status(), response.body());
-    });
-
-    SoftAssertions all = new SoftAssertions();
-    List<String> lines = SCRIPT.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      Outcome vault = expected.get(i);
-      Outcome spike = actual.get(i);
-      if (line.contains(" != ")) {
-        all.assertThat(line).endsWith(" != " + vault.status + " " + spike.status);
-        continue;
-      }
-      all.assertThat(spike.status + " " + spike.data).as(line).isEqualTo(vault.status + " " + vault.data);
-      all.assertThat(spike.errors).as(line).hasSameSizeAs(vault.errors);
-      for (int j = 0; j < Math.min(spike.errors.size(), vault.errors.size()); j++) {
-        all.assertThat(spike.errors.get(j)).as(line)
-            .startsWith(vault.errors.get(j).replaceFirst(" at input byte \\d+", ""));
-      }
-    }
-    all.assertAll();
-  }
-
-  private static List<Outcome> run(Server server) throws Exception {
-    Map<String, String> ciphertexts = new TreeMap<>();
-    List<Outcome> outcomes = new ArrayList<>();
-    for (String line : SCRIPT.lines().toList()) {
-      String[] words = line.split(" ");
-      String body = words.length > 2 ? words[2].replace('\'', '"') : "";
-      for (Map.Entry<String, String> each : ciphertexts.entrySet()) {
-        body = body.replace("$" + each.getKey(), each.getValue());
-      }
-      Map.Entry<Integer, String> response = server.send(words[0], "/v1/transit/" + words[1], body);
-      Map<String, RawJson> members = RawJson
-          .parse((response.getValue().isEmpty() ? "{}" : response.getValue()).getBytes(UTF_8)).members();
-      RawJson data = members.getOrDefault("data", RawJson.NULL);
-      if (line.contains(" => ")) {
-        ciphertexts.put(words[4], data.members().getOrDefault("ciphertext", RawJson.NULL).text());
-      }
-      List<String> errors = new ArrayList<>();
-      if (members.containsKey("errors")) {
-        members.get("errors").elements().forEach(error -> errors.add(error.text()));
-      }
-      outcomes.add(new Outcome(response.getKey(), normalize("", data, words[1].startsWith("datakey"), errors), errors));
-    }
-    return outcomes;
-  }
-
-  /** Sorts members, leaves out what is random, and moves messages to {@code errors}. */
-  private static String normalize(String name, RawJson value, boolean hasRandomPlaintext, List<String> errors) {
-    if (value.isArray()) {
-      return value.elements().stream().map(each -> normalize("", each, hasRandomPlaintext, errors)).toList().toString();
-    }
-    if (value.isObject()) {
-      Map<String, String> members = new TreeMap<>();
-      value.members().forEach((key, member) -> members.put(key, normalize(key, member, hasRandomPlaintext, errors)));
-      // The values of "keys" are times.
-      return name.equals("keys") ? members.keySet().toString() : members.toString();
-    }
-    if (name.equals("error")) {
-      errors.add(value.text());
-      return "";
-    }
-    if (name.equals("ciphertext")) {
-      return value.text().substring(0, value.text().lastIndexOf(':'));
-    }
-    return name.equals("random_bytes") || (name.equals("plaintext") && hasRandomPlaintext)
-        ? value.text().length() + " characters"
-        : new String(value.bytes(), UTF_8);
   }
 }

@@ -10,6 +10,8 @@ import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
+import io.spike.api.endpoint.CipherEndpoints;
+import io.spike.api.endpoint.MountEndpoints;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.nexus.RawHttps.Response;
@@ -20,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -112,6 +115,35 @@ class TransitDurabilityIT {
       assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("transit key plain");
       to.call(200, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'YQ=='}");
       to.call(400, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'Yg=='}");
+    }
+  }
+
+  @Test
+  void mountedAndImportedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
+    String tenant = "transit-typed";
+    String alias = "{'tenant':'transit-typed','path':'sops','type':'transit'}";
+    String mounted = "{'tenant':'transit-typed','name':'sops/k'}";
+    Map<String, String> requests = Map.of(MountEndpoints.PUT_TYPED_MOUNT.target(), alias,
+        CipherEndpoints.CREATE_TRANSIT_KEY.target(), mounted, VaultKeyImportIT.IMPORT,
+        VaultKeyImportIT.key(tenant, "k"));
+    try (TestCluster target = TestCluster.atFeatureLevel(data, 1, 5)) {
+      target.upgrade(0, true);
+      AuditCaller from = new AuditCaller(source, TestCluster.SUPERUSER);
+      AuditCaller to = new AuditCaller(target, TestCluster.SUPERUSER);
+      for (Map.Entry<String, String> request : requests.entrySet()) {
+        from.ok(request.getKey(), request.getValue());
+        assertThat(to.post(request.getKey(), request.getValue().replace(tenant, "")).status()).isEqualTo(503);
+      }
+      String ciphertext = VaultCalls.text(from.ok("/v1/transit-typed/sops/encrypt/k", "{'plaintext':''}"), "data",
+          "ciphertext");
+      assertThat(move(source, target, tenant, false)).extracting(Loss::what)
+          .containsExactlyInAnyOrder("transit key k", "transit key sops/k", "mount alias sops/");
+
+      to.ok(Routes.UPGRADE_FINALIZE, "{}");
+      to.ok(MountEndpoints.PUT_TYPED_MOUNT.target(), alias);
+      assertThat(move(source, target, tenant, false)).isEmpty();
+      to.ok("/v1/transit-typed/sops/decrypt/k", "{'ciphertext':'" + ciphertext + "'}");
+      to.ok("/v1/transit-typed/transit/decrypt/k", VaultKeyImportIT.DECRYPTION);
     }
   }
 

@@ -8,6 +8,8 @@ import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
+import io.spike.api.ImportTransitKeyRequest;
+import io.spike.api.ImportTransitKeyResponse;
 import io.spike.api.ListTransitKeysResponse;
 import io.spike.api.Routes;
 import io.spike.api.TransitKeyRequest;
@@ -52,6 +54,11 @@ public final class CipherEndpoints {
   /** Create a transit key. An existing one stays unchanged. */
   public static final Endpoint<CreateTransitKeyRequest, TransitKeyResponse> CREATE_TRANSIT_KEY = Endpoint
       .write(Routes.TRANSIT_KEYS, CreateTransitKeyRequest.class, TransitKeyResponse.class, "transit key change");
+
+  /** Import a transit key from Vault, or add its missing versions. Other material under the same name is a conflict. */
+  public static final Endpoint<ImportTransitKeyRequest, ImportTransitKeyResponse> IMPORT_TRANSIT_KEY = Endpoint
+      .write(Routes.TRANSIT_KEYS, ImportTransitKeyRequest.class, ImportTransitKeyResponse.class, "transit key import")
+      .withAction("import");
 
   /** Change the settings of a transit key. */
   public static final Endpoint<ConfigureTransitKeyRequest, TransitKeyResponse> CONFIGURE_TRANSIT_KEY = Endpoint

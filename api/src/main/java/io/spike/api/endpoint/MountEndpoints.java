@@ -2,6 +2,7 @@ package io.spike.api.endpoint;
 
 import io.spike.api.EmptyAnswer;
 import io.spike.api.MountRequest;
+import io.spike.api.MountType;
 import io.spike.api.MountsAnswer;
 import io.spike.api.PutMountAnswer;
 import io.spike.api.PutMountRequest;
@@ -14,13 +15,22 @@ public final class MountEndpoints {
   public static final Endpoint<PutMountRequest, PutMountAnswer> PUT_MOUNT = Endpoint
       .write(Routes.MOUNTS, PutMountRequest.class, PutMountAnswer.class, "mount change");
 
+  /** Create or change a mount alias of any type. Releases that would ignore the type reject this action. */
+  public static final Endpoint<PutMountRequest, PutMountAnswer> PUT_TYPED_MOUNT = Endpoint
+      .write(Routes.MOUNTS, PutMountRequest.class, PutMountAnswer.class, "mount change").withAction("put-typed");
+
   /** List a tenant's mount aliases. */
   public static final Endpoint<MountRequest, MountsAnswer> LIST_MOUNTS = Endpoint
       .read(Routes.MOUNTS, MountRequest.class, MountsAnswer.class, "mount list").withAction(Routes.ACTION_LIST);
 
-  /** Delete a mount alias. The secrets in its folder are kept. */
+  /** Delete a mount alias. Its secrets or transit keys are kept. */
   public static final Endpoint<MountRequest, EmptyAnswer> DELETE_MOUNT = Endpoint
       .write(Routes.MOUNTS, MountRequest.class, EmptyAnswer.class, "mount change").withAction(Routes.ACTION_DELETE);
 
   private MountEndpoints() {}
+
+  /** The oldest endpoint that understands the request. */
+  public static Endpoint<PutMountRequest, PutMountAnswer> toPut(PutMountRequest request) {
+    return request.type() == null || request.type() == MountType.KV2 ? PUT_MOUNT : PUT_TYPED_MOUNT;
+  }
 }

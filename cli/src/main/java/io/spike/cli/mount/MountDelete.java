@@ -9,7 +9,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
-/** The {@code spike mount delete} command: deletes an alias that shows a folder to Vault clients as a KV mount. */
+/** The {@code spike mount delete} command: deletes a mount alias. */
 final class MountDelete extends ClusterVerb {
 
   MountDelete() {
@@ -19,7 +19,7 @@ final class MountDelete extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return MountCommands.withTenant(
-        Command.named("delete", "<path>", "Delete a mount alias.", "The secrets in its folder are kept."));
+        Command.named("delete", "<path>", "Delete a mount alias.", "Its secrets or transit keys are kept."));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.spike.cli.mount;
 
 import io.spike.api.Mount;
 import io.spike.api.MountRequest;
+import io.spike.api.MountType;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -15,7 +16,7 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import java.util.List;
 
-/** The {@code spike mount list} command: lists the aliases that show folders to Vault clients as KV mounts. */
+/** The {@code spike mount list} command: lists mount aliases. */
 final class MountList extends ClusterVerb {
 
   MountList() {
@@ -35,10 +36,14 @@ final class MountList extends ClusterVerb {
     return client -> {
       List<Mount> mounts = client.call(MountEndpoints.LIST_MOUNTS, request).mounts();
       List<Fields> document = mounts.stream()
-          .map(mount -> new Fields().add("path", mount.path()).add("folder", mount.folder())).toList();
+          .map(mount -> new Fields().add("path", mount.path()).add("folder", mount.folder()).add("type",
+              mount.type().wire()))
+          .toList();
       new Renderer(console.out(), format).print(document, () -> {
-        Table table = new Table("PATH", "FOLDER");
-        mounts.forEach(mount -> table.row(mount.path(), mount.folder().isEmpty() ? "/" : mount.folder()));
+        Table table = new Table("PATH", "FOLDER", "TYPE");
+        mounts.forEach(mount -> table.row(mount.path(),
+            mount.type() == MountType.TRANSIT ? "-" : mount.folder().isEmpty() ? "/" : mount.folder(),
+            mount.type().wire()));
         table.print(console.out());
       });
       return ExitCode.OK;

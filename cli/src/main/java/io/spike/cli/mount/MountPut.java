@@ -1,5 +1,6 @@
 package io.spike.cli.mount;
 
+import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
@@ -7,11 +8,14 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
-/** The {@code spike mount put} command: sets an alias that shows a folder to Vault clients as a KV mount. */
+/** The {@code spike mount put} command: creates or changes a mount alias. */
 final class MountPut extends ClusterVerb {
+
+  private static final String TYPE = "--type";
 
   MountPut() {
     super(/* write= */ true);
@@ -20,10 +24,13 @@ final class MountPut extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return MountCommands.withTenant(Command.named("put", "<path> [folder]",
-        "Create a mount alias or change its folder.",
-        "Vault clients then see the folder as a KV version 2 engine mounted at <path>.\nThe folder is relative to the "
-            + "tenant and defaults to the mount path; use / for the whole tenant."
-            + "\n\nExamples:\n  spike mount put kv\n  spike mount put team/kv apps --tenant acme"));
+        "Create a mount alias or change its folder or type.",
+        "Vault clients then see the folder as a KV engine mounted at <path>.\nThe folder is relative to the "
+            + "tenant and defaults to the mount path; use / for the whole tenant.\nA transit mount has key names of its own, and no folder."
+            + "\n\nExamples:\n  spike mount put kv\n  spike mount put team/kv apps --tenant acme"
+            + "\n  spike mount put secret / --type kv1\n  spike mount put sops --type transit")
+        .with(
+            Flag.value("TYPE", "kv2, kv1 or transit; by default, an alias keeps its type and a new one is kv2", TYPE)));
   }
 
   @Override
@@ -31,10 +38,16 @@ final class MountPut extends ClusterVerb {
     List<String> arguments = parsed.arguments(1, 2);
     if (arguments.getLast().isEmpty())
       throw CommandException.usage("the mount path and folder must not be empty; use / for the whole tenant.");
+    MountType type;
+    try {
+      type = parsed.has(TYPE) ? MountType.fromWire(parsed.value(TYPE, "")) : null;
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage("--" + e.getMessage() + ".");
+    }
     PutMountRequest request = new PutMountRequest(MountCommands.tenant(parsed), arguments.getFirst(),
-        arguments.getLast(), false, false);
+        type == MountType.TRANSIT && arguments.size() == 1 ? "" : arguments.getLast(), false, false, type);
     return client -> {
-      client.call(MountEndpoints.PUT_MOUNT, request);
+      client.call(MountEndpoints.toPut(request), request);
       console.out().println("OK");
       return ExitCode.OK;
     };

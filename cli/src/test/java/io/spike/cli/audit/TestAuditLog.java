@@ -7,6 +7,7 @@ import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
 import io.spike.api.LoginPattern;
+import io.spike.api.Mount;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.VisibleEntries;
@@ -229,7 +230,7 @@ public final class TestAuditLog implements AutoCloseable {
     append(pepsi, write("it's --node 'x"));
     append(pepsi,
         Mutation.of(RecordKind.MOUNTS.name(), new MetadataCommand.WriteMetadata(0),
-            MountTable.EMPTY.with("kv/", "kv/").encode()));
+            MountTable.EMPTY.with(new Mount("kv/", "kv/")).encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));

@@ -93,6 +93,8 @@ public enum Operation {
   TRANSIT_KEY_LIST("transit key list", policy(Permission.EXECUTE, Role.AUDITOR), PILOT_AND_AUDITOR, TRANSIT),
   /** Create, rotate, configure, trim or delete a transit key. */
   TRANSIT_KEY_CHANGE("transit key change", policy(Permission.EXECUTE), PILOT, TRANSIT),
+  /** Supply a transit key's material. No policy grants it, because whoever knows the material can decrypt without a record. */
+  TRANSIT_KEY_IMPORT("transit key import", role(Role.SUPERUSER), PILOT, TRANSIT, VALUES),
   /** Prove that the cluster holds a root key, and so initialize it. */
   BOOTSTRAP_VERIFY("bootstrap verify", role(Role.BOOTSTRAP), NOBODY),
   /** Make all nodes wipe their keys. */

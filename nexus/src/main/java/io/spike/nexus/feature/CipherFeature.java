@@ -9,6 +9,7 @@ import io.spike.nexus.cipher.TenantCipher;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.transit.TransitCipher;
 import io.spike.nexus.transit.TransitKeys;
+import io.spike.nexus.transit.VaultKeyImports;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,8 @@ public final class CipherFeature {
             node.config().dataDirectory().resolve("spool"), rotations::countEncryption),
         new CipherKeyImport(node.store(), node.tenants(), node.reader(), node.writer())));
     if (!node.config().isLite()) {
-      routes.addAll(TransitSettingsRoutes.of(transitKeys(node)));
+      routes.addAll(TransitSettingsRoutes.of(transitKeys(node),
+          new VaultKeyImports(node.store(), node.tenants(), node.reader(), node.writer(), node.clock())));
     }
     return routes;
   }

@@ -16,6 +16,11 @@ public interface Api {
   /** Whether this API handles the path, as sent. APIs are asked in order; the last must accept every path. */
   boolean handlesPath(String path);
 
+  /** For an API that claims some paths only for certain requests. */
+  default boolean handles(HttpRequest request) {
+    return handlesPath(request.path());
+  }
+
   /**
    * Finds the route for a request. Each API chooses its own order of checks, but a route that needs a ready node never
    * runs on one that is not.

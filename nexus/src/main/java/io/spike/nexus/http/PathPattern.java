@@ -12,7 +12,7 @@ import java.util.Optional;
  * A path with variables: {@code {name}} matches one segment, and a final {@code {name...}} matches the rest, including
  * slashes. Neither matches an empty string. Immutable.
  */
-final class PathPattern {
+public final class PathPattern {
 
   private static final String REST_VARIABLE_SUFFIX = "...}";
 
@@ -52,7 +52,7 @@ final class PathPattern {
     return offset == path.length() + 1 ? Optional.of(variables) : Optional.empty();
   }
 
-  private static String percentDecode(String sent) throws Failure {
+  public static String percentDecode(String sent) throws Failure {
     try {
       // In a path, a plus sign is not a space.
       return sent.indexOf('%') < 0 ? sent : URLDecoder.decode(sent.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -96,10 +96,15 @@ public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q,
 
   /** For an operation that needs no permission: returns a copy that still enforces a credential's tenant restriction. */
   public Route<Q> withTenantCheck(Function<Q, String> tenant) {
-    return new Route<>(operation, source, resource, subject, validator, (call, request) -> {
+    return handledBy((call, request) -> {
       call.permissions().requireTenant(tenant.apply(request));
       return handler.handle(call, request);
-    }, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed, credential);
+    });
+  }
+
+  public Route<Q> handledBy(Handler<Q> newHandler) {
+    return new Route<>(operation, source, resource, subject, validator, newHandler, failureRenderer, isServedIfNotReady,
+        resourceAuthorizedBeforeBody, streamed, credential);
   }
 
   /** Returns a copy that needs no authentication. */

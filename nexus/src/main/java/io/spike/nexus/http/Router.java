@@ -130,7 +130,7 @@ public final class Router extends Handler.Abstract {
       this.request = request;
       this.response = response;
       this.in = new JettyRequest(request, deadline);
-      this.api = apiOf(in.path());
+      this.api = apiOf(in);
       this.id = RequestId.of(in.header(Headers.REQUEST_ID), api::newRequestId);
       this.context = new RequestContext(id, node.now());
     }
@@ -205,9 +205,9 @@ public final class Router extends Handler.Abstract {
     }
   }
 
-  private Api apiOf(String path) {
+  private Api apiOf(HttpRequest request) {
     for (Api api : apis) {
-      if (api.handlesPath(path)) {
+      if (api.handles(request)) {
         return api;
       }
     }

@@ -11,7 +11,7 @@ enum Exposure {
   TENANT_EXPORT,
   /** The transit keys that it brought. Its secrets and policies have entries of their own. */
   TENANT_IMPORT, TOKEN, SECRET_ID, POLICY, ISSUER,
-  /** Plaintext under a transit key. */
+  /** Plaintext under a transit key, or its material. */
   TRANSIT,
   /** Plaintext under a tenant's cipher key, or such a key. */
   CIPHER, BACKUP,
@@ -30,7 +30,7 @@ enum Exposure {
       case SECRET_ID_CREATE -> SECRET_ID;
       case POLICY_PUT -> POLICY;
       case ISSUER_PUT -> ISSUER;
-      case TRANSIT_ENCRYPT, TRANSIT_DECRYPT, TRANSIT_REWRAP, TRANSIT_DATA_KEY -> TRANSIT;
+      case TRANSIT_ENCRYPT, TRANSIT_DECRYPT, TRANSIT_REWRAP, TRANSIT_DATA_KEY, TRANSIT_KEY_IMPORT -> TRANSIT;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT, CIPHER_KEY_IMPORT -> CIPHER;
       case BACKUP_SAVE, BACKUP_RESTORE -> BACKUP;
       case OPERATOR_RECOVER, OPERATOR_RESTORE, BOOTSTRAP_VERIFY -> ROOT_KEY;

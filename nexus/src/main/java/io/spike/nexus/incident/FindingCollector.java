@@ -22,6 +22,7 @@ import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.VersionEntries;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -174,7 +175,8 @@ final class FindingCollector {
 
   private void addTransitUse(Activity activity) {
     String path = activity.access().path();
-    String name = RecordKind.TRANSIT_KEY.name(path.substring(path.lastIndexOf('/') + 1));
+    String name = RecordKind.TRANSIT_KEY.name(
+        TransitAction.ofFullPath(path).flatMap(action -> action.keyOf(TenantPath.parse(path).path())).orElse(""));
     scan.store().tenants().number(TenantPath.tenantOfPrefix(path)).filter(names::hasKeys)
         .flatMap(tenant -> scan.store().metadata().entries(tenant, name, 0).stream().findFirst())
         .ifPresent(first -> addTransitKey(first, activity));

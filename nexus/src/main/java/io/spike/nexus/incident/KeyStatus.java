@@ -1,6 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.IncidentItem.State;
+import io.spike.api.TransitPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.cluster.Cluster;
@@ -64,21 +65,24 @@ record KeyStatus(ScanContext scan) {
     int tenant = item.finding.tenant();
     String key = RecordKind.TRANSIT_KEY.keyOf(scan.names().descriptor(item.finding.entries().first()).path())
         .orElseThrow();
-    String name = (tenant == 0 ? "" : scan.names().tenantName(tenant) + "/") + "transit/keys/" + key;
+    String name = (tenant == 0 ? "" : scan.names().tenantName(tenant) + "/") + TransitPaths.mountOf(key) + "keys/"
+        + TransitPaths.keyOf(key);
     Set<String> operations = item.finding.operations();
-    if (!operations.contains(Operation.TENANT_EXPORT.auditName())
+    boolean isFromVault = operations.contains(Operation.TRANSIT_KEY_IMPORT.auditName());
+    if (!isFromVault && !operations.contains(Operation.TENANT_EXPORT.auditName())
         && !operations.contains(Operation.TENANT_IMPORT.auditName())) {
       return Status.exposed(name, "it used this key (" + uses(item) + "); replace the credentials and data keys that it"
           + " may have seen in plaintext, then confirm", scan.resolveCommand(item));
     }
-    String detail = "it has this key from a tenant export";
+    String detail = "it has this key from " + (isFromVault ? "Vault" : "a tenant export");
     try (StoredTransitKeys.Slot slot = new StoredTransitKeys(scan.store().metadata()).find(tenant, key)) {
       TransitKey current = slot.key();
-      return current != null && current.created(current.latestVersion()) <= item.finding.last()
-          ? Status.exposed(name, detail, "vault write -f " + name + "/rotate")
-          : Status.of(State.UNKNOWN, name,
-              detail + ", and can decrypt the ciphertexts of its old versions; rewrap them, then confirm",
-              List.of(scan.resolveCommand(item)));
+      return current != null && (current.created(current.latestVersion()) <= item.finding.last()
+          || (isFromVault && current.isImported(current.latestVersion())))
+              ? Status.exposed(name, detail, "vault write -f " + name + "/rotate")
+              : Status.of(State.UNKNOWN, name,
+                  detail + ", and can decrypt the ciphertexts of its old versions; rewrap them, then confirm",
+                  List.of(scan.resolveCommand(item)));
     }
   }
 

@@ -1,6 +1,9 @@
 package io.spike.nexus.mount;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Mount;
+import io.spike.api.MountType;
+import io.spike.api.PutMountRequest;
 import io.spike.api.Reason;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.TenantClosedException;
@@ -14,6 +17,7 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
@@ -30,12 +34,14 @@ public final class MountAliases {
   private final EventStore store;
   private final Tenants tenants;
   private final LogReader reader;
+  private final LogWriter writer;
   private final RecordUpdater updater;
 
   public MountAliases(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
+    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
   }
 
@@ -51,44 +57,53 @@ public final class MountAliases {
   }
 
   /**
-   * Creates an alias or changes its folder.
+   * Creates or changes an alias.
    *
-   * @param createOnly whether to reject a change of the folder
    * @return whether that changed anything, or would
    */
-  public Result<Boolean> put(Call call, String tenant, String sentPath, String sentFolder, boolean createOnly,
-      boolean dryRun) throws Exception {
-    String name = effectiveTenant(call, tenant);
-    String path = MountRules.normalizeMountPath(sentPath);
-    String folder = MountRules.normalizeFolder(name, sentFolder);
+  public Result<Boolean> put(Call call, PutMountRequest request) throws Exception {
+    String name = effectiveTenant(call, request.tenant());
+    String path = MountRules.normalizeMountPath(request.path());
+    String folder = MountRules.normalizeFolder(name, request.folder());
+    MountType type = request.type();
     Edit edit = table -> {
-      String old = table.folders().get(path);
+      Mount old = table.aliases().get(path);
+      Mount next = new Mount(path, folder, type != null ? type : old != null ? old.type() : MountType.KV2);
+      MountRules.requireValidType(next);
       if (old == null) {
         MountRules.requireFits(table, path);
         requireNotTenantName(name, path);
-      } else if (createOnly && !old.equals(folder)) {
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and points to a different folder");
+      } else if (request.createOnly() && !old.equals(next)) {
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and "
+            + (old.type() == next.type() ? "points to a different folder" : "has the type " + old.type().wire()));
       }
-      return table.with(path, folder);
+      return table.with(next);
     };
     catchUp(call);
-    if (dryRun) {
+    if (type != null && type != MountType.KV2) {
+      writer.awaitFeatureLevel(FeatureLevel.MOUNT_TYPES, call.deadline());
+    }
+    if (request.dryRun()) {
       Optional<Integer> number = tenants.findNumberForDryRun(name);
       MountTable table = number.isEmpty()
           ? MountTable.EMPTY
           : StoredMounts.of(store, requireTenantKeys(number.get())).table();
       return new Result<>(!edit.apply(table).equals(table), store.state().position());
     }
-    return change(call, tenants.getOrCreate(call, name), "put " + path + " -> /" + folder, edit);
+    if (store.tenants().number(name).isEmpty()) {
+      // An invalid request must not create the tenant.
+      edit.apply(MountTable.EMPTY);
+    }
+    return change(call, tenants.getOrCreate(call, name), path, edit);
   }
 
   public LogPosition delete(Call call, String tenant, String sentPath) throws Exception {
     String path = MountRules.normalizeMountPath(sentPath);
     catchUp(call);
     int number = tenants.requireNumber(effectiveTenant(call, tenant));
-    return change(call, number, "delete " + path, table -> {
+    return change(call, number, path, table -> {
       // A retry does not find the alias that its first attempt deleted.
-      if (!table.folders().containsKey(path)
+      if (!table.aliases().containsKey(path)
           && store.requestProposals().find(number, call.principal().toString(), call.requestId()).isEmpty()) {
         throw Failure.notFound("there is no such mount alias");
       }
@@ -107,11 +122,13 @@ public final class MountAliases {
     }
   }
 
-  /** @param description what the entry records, since it holds the whole table */
-  private Result<Boolean> change(Call call, int tenant, String description, Edit edit) throws Exception {
+  private Result<Boolean> change(Call call, int tenant, String path, Edit edit) throws Exception {
     return updater.update(Cause.request(call), () -> {
       StoredMounts current = StoredMounts.of(store, requireTenantKeys(tenant));
       MountTable next = edit.apply(current.table());
+      // The entry holds the whole table, so its reason says what changed.
+      Mount alias = next.aliases().get(path);
+      String description = alias == null ? "delete " + path : "put " + path + " -> " + MountTable.describe(alias);
       return next.equals(current.table())
           ? Plan.unchanged(false)
           : new Plan<>(true, List.of(current.stored().replace(next, description)),

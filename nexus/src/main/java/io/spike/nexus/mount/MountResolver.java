@@ -1,23 +1,26 @@
 package io.spike.nexus.mount;
 
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.identity.Role;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Call;
 import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.Permission;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Resolves mount aliases for authenticated callers. Every method first catches this node up, so that it uses all
+ * Resolves mount aliases for authenticated callers. Every method with a deadline first catches this node up, so that it uses all
  * acknowledged changes. Resolving grants nothing: the request is then authorized on the real path. An alias is an
- * additional Vault mount path that maps to a folder of secrets. Thread-safe.
+ * additional Vault mount path that serves a folder of secrets, or transit. Thread-safe.
  */
 public final class MountResolver {
 
@@ -32,10 +35,15 @@ public final class MountResolver {
   /**
    * A path below an alias.
    *
-   * @param folder the alias's folder within {@code tenant}
    * @param remainingPath what follows the mount path
    */
-  public record ResolvedAlias(String tenant, String folder, String remainingPath) {}
+  public record ResolvedAlias(String tenant, Mount mount, String remainingPath) {
+    public static Optional<ResolvedAlias> find(MountTable table, String tenant, String path) {
+      return table.find(path)
+          .map(alias -> new ResolvedAlias(tenant, alias,
+              path.substring(Math.min(alias.path().length(), path.length()))));
+    }
+  }
 
   /**
    * Finds the alias for a request's path, as sent. Without a namespace, an alias of the default tenant takes precedence
@@ -58,15 +66,46 @@ public final class MountResolver {
     return aliasTable(caller, tenant);
   }
 
-  /** The mount paths under which the caller may have access to something. */
-  public List<String> visibleMounts(Principal caller, String tenant, Instant deadline) throws Exception {
-    return aliasTable(caller, tenant, deadline).folders().entrySet().stream()
-        .filter(alias -> hasAccess(caller, tenant, alias.getValue())).map(Map.Entry::getKey).toList();
+  /** Like {@link #aliasTable}, but denies the callers to whom a sealed tenant would seem to have no aliases. */
+  public MountTable requireAliasTable(Call call, String tenant) throws Exception {
+    MountTable table = aliasTable(call.principal(), tenant, call.deadline());
+    if (isSealed(tenant)) {
+      throw call.permissions().denial("the tenant's mount aliases are not visible");
+    }
+    return table;
+  }
+
+  public void catchUp(Instant deadline) throws Exception {
+    reader.catchUp(deadline);
+  }
+
+  /**
+   * Whether, in this node's state, an alias takes a path that would otherwise be built in, such as {@code secret/db} or
+   * {@code kv/auth/db}. Aliases for KV version 2 never do. False while the tenant's aliases cannot be read.
+   */
+  public boolean overridesBuiltIn(String tenant, String path) {
+    try {
+      return store.tenants().number(tenant).filter(store.keys()::isTenantLoaded)
+          .flatMap(number -> StoredMounts.of(store, number).table().find(path))
+          .filter(alias -> alias.type() != MountType.KV2).isPresent();
+    } catch (SealedException _) {
+      return false;
+    }
+  }
+
+  /** The sequence of this node's newest entry. Aliases stay the same as long as it does. */
+  public long stateSequence() {
+    return store.state().sequence();
+  }
+
+  public boolean isSealed(String tenant) {
+    return store.tenants().number(tenant)
+        .filter(number -> StoredMounts.tenantState(store, number) == Tenant.State.SEALED)
+        .isPresent();
   }
 
   private Optional<ResolvedAlias> find(Principal caller, String tenant, String path) throws TenantClosedException {
-    return aliasTable(caller, tenant).find(path)
-        .map(alias -> new ResolvedAlias(tenant, alias.getValue(), path.substring(alias.getKey().length())));
+    return ResolvedAlias.find(aliasTable(caller, tenant), tenant, path);
   }
 
   private MountTable aliasTable(Principal caller, String tenant) throws TenantClosedException {
@@ -86,7 +125,8 @@ public final class MountResolver {
     return StoredMounts.of(store, number.get()).table();
   }
 
-  private boolean hasAccess(Principal caller, String tenant, String folder) {
+  /** Whether the caller may have access to some secret in the folder. */
+  public boolean hasAccess(Principal caller, String tenant, String folder) {
     if (!caller.restrictedTenant().isEmpty() && !caller.restrictedTenant().equals(tenant)) {
       return false;
     }

@@ -1,5 +1,8 @@
 package io.spike.nexus.mount;
 
+import io.spike.api.Mount;
+import io.spike.api.MountType;
+import io.spike.api.TransitPaths;
 import io.spike.api.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MountTable;
@@ -8,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Validates mount aliases: additional Vault mount paths, each of which maps to a folder of secrets. */
 public final class MountRules {
@@ -16,30 +18,30 @@ public final class MountRules {
   /** Vault's built-in mounts. A segment in front of one of them is always a namespace. */
   public static final Set<String> BUILT_IN_MOUNTS = Set.of("secret", "sys", "auth");
 
+  /** Serves the whole tenant as KV version 2, unless an alias changes the version. */
+  public static final String DEFAULT_MOUNT = "secret/";
+
   static final int MAX_ALIASES = 256;
-  static final int MAX_PATH_LENGTH = 128;
   static final int MAX_FOLDER_BYTES = 256;
 
   /** The first segments of the main API's routes, which take precedence over the Vault API. */
   private static final Set<String> NATIVE_API_SEGMENTS = Set.of("acl", "audit", "bootstrap", "cipher", "cluster",
       "keys", "operator",
       "secrets", "store", "tenants", "watch");
-  /** Characters that no client percent-encodes, so that a request's path can be matched as sent. */
-  private static final Pattern SEGMENT = Pattern.compile("[A-Za-z0-9_.-]+");
 
   private MountRules() {}
 
   /** Validates a mount path and returns it with a trailing slash. */
   static String normalizeMountPath(String sent) throws Failure {
     String path = sent.endsWith("/") ? sent : sent + "/";
-    if (path.length() > MAX_PATH_LENGTH + 1) {
-      throw Failure.badRequest("a mount path can have at most " + MAX_PATH_LENGTH + " characters");
+    String error = Validation.mountPath(path);
+    if (error != null) {
+      throw Failure.badRequest(error);
+    }
+    if (path.equals(DEFAULT_MOUNT)) {
+      return path;
     }
     List<String> segments = segments(path);
-    if (!segments.stream().allMatch(segment -> SEGMENT.matcher(segment).matches() && isAddressable(segment))) {
-      throw Failure.badRequest("a mount path such as kv or team/kv must have only letters, digits, '_', '-' and '.', "
-          + "and no empty, '.' or '..' segment");
-    }
     String first = segments.getFirst();
     if (BUILT_IN_MOUNTS.contains(first) || NATIVE_API_SEGMENTS.contains(first)) {
       throw Failure.badRequest("/v1/" + first + "/ is reserved: choose another mount path");
@@ -49,6 +51,19 @@ public final class MountRules {
           + ": choose another mount path");
     }
     return path;
+  }
+
+  static void requireValidType(Mount alias) throws Failure {
+    if (alias.path().equals(DEFAULT_MOUNT) && (alias.type() != MountType.KV1 || !alias.folder().isEmpty())) {
+      throw Failure.badRequest("/v1/secret/ is reserved: its alias must have the type kv1 and the folder /. "
+          + "Without an alias, it serves KV version 2");
+    }
+    if (alias.type() == MountType.KV1 && alias.path().equals(TransitPaths.DEFAULT_MOUNT)) {
+      throw Failure.badRequest("/v1/transit/ is reserved: choose another mount path for KV version 1");
+    }
+    if (alias.type() == MountType.TRANSIT && !alias.folder().isEmpty()) {
+      throw Failure.badRequest("a transit mount has no folder: omit it, or set the type kv2 or kv1");
+    }
   }
 
   /** Validates a folder of {@code tenant} and returns it with a trailing slash, or empty for the whole tenant. */
@@ -85,12 +100,12 @@ public final class MountRules {
 
   /** Throws unless a new alias fits into the table. As in Vault, mounts cannot contain each other. */
   static void requireFits(MountTable table, String path) throws Failure {
-    Optional<String> overlapping = table.folders().keySet().stream()
-        .filter(other -> other.startsWith(path) || path.startsWith(other)).findFirst();
+    Optional<String> overlapping = table.aliases().values().stream().filter(other -> other.overlaps(path))
+        .map(Mount::path).findFirst();
     if (overlapping.isPresent()) {
       throw Failure.badRequest(path + " overlaps the mount alias " + overlapping.get() + ": delete that one first");
     }
-    if (table.folders().size() >= MAX_ALIASES) {
+    if (table.aliases().size() >= MAX_ALIASES) {
       throw Failure.badRequest("a tenant can have at most " + MAX_ALIASES + " mount aliases: delete one first");
     }
   }

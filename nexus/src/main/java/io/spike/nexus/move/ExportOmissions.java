@@ -1,5 +1,7 @@
 package io.spike.nexus.move;
 
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
@@ -64,6 +66,14 @@ final class ExportOmissions {
     return losses;
   }
 
+  private static Loss omissionOf(Mount alias) {
+    return new Loss("mount alias " + alias.path(), "create it in the new cluster with 'spike mount put"
+        + (alias.type() == MountType.KV2 ? "'" : " --type " + alias.type().wire() + "'")
+        + (alias.type() == MountType.TRANSIT
+            ? "; its keys are exported"
+            : ", for the folder " + (alias.folder().isEmpty() ? "/" : alias.folder())));
+  }
+
   /** Without a default branch, so that a new kind does not compile until it is exported or declared here. */
   static List<Loss> omissionsOf(RecordKind<?> kind, boolean hasIssuers, boolean hasIncidents, MountTable mounts) {
     Function<String, List<Loss>> ofIssuers = advice -> hasIssuers ? List.of(new Loss(kind.label(), advice)) : List.of();
@@ -75,11 +85,7 @@ final class ExportOmissions {
       case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.Pruning _ ->
         List.of();
       // ManualItems lets the import compare the next two.
-      case RecordKind.Mounts _ -> mounts.folders().entrySet().stream()
-          .map(alias -> new Loss("mount alias " + alias.getKey(),
-              "create it in the new cluster with 'spike mount put', for the folder "
-                  + (alias.getValue().isEmpty() ? "/" : alias.getValue())))
-          .toList();
+      case RecordKind.Mounts _ -> mounts.aliases().values().stream().map(ExportOmissions::omissionOf).toList();
       case RecordKind.SecretIds _ -> ofIssuers.apply("give each AppRole client a new one from the new cluster");
       case RecordKind.Incident _ -> hasIncidents
           ? List.of(new Loss("incidents",

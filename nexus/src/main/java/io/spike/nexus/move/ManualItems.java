@@ -71,8 +71,8 @@ public final class ManualItems {
       }
     }
     store.metadata().find(tenant, RecordKind.MOUNTS.name())
-        .ifPresent(stored -> MountTable.decode(stored.content()).folders()
-            .forEach((path, folder) -> items.put(Kind.MOUNT.prefix + path, () -> "/" + folder)));
+        .ifPresent(stored -> MountTable.decode(stored.content()).aliases()
+            .forEach((path, alias) -> items.put(Kind.MOUNT.prefix + path, () -> MountTable.describe(alias))));
     if (store.log().retention(tenant).keepsSummary()) {
       items.put(Kind.SUMMARY.prefix, () -> PRESENT);
     }

@@ -1,9 +1,11 @@
 package io.spike.nexus.move;
 
+import io.spike.api.TransitPaths;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.transit.TransitRules;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.StoredTransitKeys.Slot;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.move.Inventory;
 import io.spike.store.move.MovedTransitKey;
 import io.spike.store.proposal.Mutation;
@@ -57,13 +59,17 @@ final class TransitKeyImport {
 
   private void importKey(String name, TransitKey exported) throws Exception {
     String what = describe(name);
-    String nameError = TransitRules.nameError(name);
+    String nameError = TransitPaths.nameError(name);
     if (nameError != null) {
       run.report(what, nameError);
       return;
     }
-    if (!run.requireFeatureLevel(what, exported.minFeatureLevel(),
-        exported.isDerived() ? "it is a derived key" : "it is a transit key")) {
+    if (!run.requireFeatureLevel(what, TransitRules.minFeatureLevel(name, exported),
+        exported.isDerived()
+            ? "it is a derived key"
+            : TransitRules.minFeatureLevel(name, exported) > FeatureLevel.TRANSIT_KEYS
+                ? "it is from Vault, or at another mount than transit/"
+                : "it is a transit key")) {
       return;
     }
     try (Slot slot = find(name)) {

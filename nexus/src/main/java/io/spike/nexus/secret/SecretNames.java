@@ -186,12 +186,24 @@ public final class SecretNames {
    */
   public Result<Folder> folder(Call call, String tenant, String folder, boolean recursive, String after, int limit)
       throws Exception {
+    return folder(call, tenant, folder, recursive, after, limit, Selection.ALL);
+  }
+
+  /** Like {@link #folder}, but as KV version 1 does: only the secrets whose newest version is readable. */
+  public Result<Folder> liveFolder(Call call, String tenant, String folder, boolean recursive, String after, int limit)
+      throws Exception {
+    return folder(call, tenant, folder, recursive, after, limit,
+        (_, secret) -> secret.version(VersionSelection.NEWEST, 0).filter(SecretState.Version::isReadable).isPresent());
+  }
+
+  private Result<Folder> folder(Call call, String tenant, String folder, boolean recursive, String after, int limit,
+      Selection selection) throws Exception {
     String root = (tenant.isEmpty() ? "" : TENANT_PATH_PREFIX + tenant + SLASH) + folder;
     int slash = recursive ? -1 : after.indexOf('/');
     String last = root + (slash < 0 ? after : after.substring(0, slash + 1) + MAX_CHAR);
     return reader.read(call, view -> {
       Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Query(root, recursive, "", true, last, limit));
-      if (!scan.run(maxScannedPerFolder, Selection.ALL) && !scan.isFull()) {
+      if (!scan.run(maxScannedPerFolder, selection) && !scan.isFull()) {
         throw Failure.badRequest("too many names for one response: paginate with limit and after");
       }
       boolean isInCallerScope = call.principal().scope()

@@ -104,12 +104,12 @@ final class KeyWriter {
   }
 
   /** Throws a 503 failure unless all nodes can use such a key. */
-  void requireSupported(Call call, TransitKey key) throws Exception {
-    writer.awaitFeatureLevel(key.minFeatureLevel(), call.deadline());
+  void requireSupported(Call call, String name, TransitKey key) throws Exception {
+    writer.awaitFeatureLevel(TransitRules.minFeatureLevel(name, key), call.deadline());
   }
 
   private List<Mutation> put(Call call, int tenant, Slot slot, Change.Put put) throws Exception {
-    requireSupported(call, put.next());
+    requireSupported(call, slot.name(), put.next());
     TransitKey current = slot.key();
     if (current != null) {
       return put.next().hasSameContentAs(current) ? List.of() : List.of(slot.replace(put.next(), put.reason()));

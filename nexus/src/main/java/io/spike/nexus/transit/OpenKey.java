@@ -102,7 +102,8 @@ public final class OpenKey implements AutoCloseable {
     int version = decryptionVersion(ciphertext.substring(PREFIX.length(), colon));
     byte[] encrypted = decodeBase64(ciphertext.substring(colon + 1));
     requireContext(context);
-    require(encrypted.length >= TransitKey.OVERHEAD_BYTES, "invalid ciphertext length");
+    require(encrypted.length >= key.overheadBytes(version),
+        "invalid ciphertext length: it is truncated, or comes from a key in Vault that was not imported");
     require(key.hasIdOf(version, encrypted), "cipher: message authentication failed: this key's version " + version
         + " did not create the ciphertext. It comes from another key, from a deleted key of the same name, or from a "
         + "version that was lost when a backup was restored");
@@ -112,7 +113,9 @@ public final class OpenKey implements AutoCloseable {
       return plaintext;
     } catch (DecryptionException _) {
       throw Failure.badRequest(
-          "cipher: message authentication failed: the ciphertext was changed, or " + (isDerived() ? "context or " : "")
+          "cipher: message authentication failed: the ciphertext was changed, "
+              + (key.isImported(version) ? "comes from another key, or " : "or ")
+              + (isDerived() ? "context or " : "")
               + "associated_data differs");
     }
   }

@@ -1,5 +1,6 @@
 package io.spike.nexus.transit;
 
+import io.spike.api.TransitPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -22,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, reads and changes transit keys. No method returns key material. Thread-safe. */
+/** Creates, reads and changes transit keys by their {@linkplain TransitPaths qualified names}. No method returns key material. Thread-safe. */
 public final class TransitKeys {
 
   private final EventStore store;
@@ -48,25 +49,41 @@ public final class TransitKeys {
    * @param minAvailableVersion 0 if the key was never trimmed
    */
   public record Description(SortedMap<Integer, Long> created, int minAvailableVersion, TransitKey.Settings settings,
-      boolean isDerived) {
-
+      boolean isDerived, int keyBytes, boolean hasImportedVersions) {
     private static Description of(TransitKey key) {
       SortedMap<Integer, Long> created = new TreeMap<>();
       for (int version = key.settings().minDecryptionVersion(); version <= key.latestVersion(); version++) {
         created.put(version, key.created(version));
       }
-      return new Description(created, key.minAvailableVersion(), key.settings(), key.isDerived());
+      return new Description(created, key.minAvailableVersion(), key.settings(), key.isDerived(), key.keyBytes(),
+          key.lastImportedVersion() != 0);
     }
   }
 
-  public Result<List<String>> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> names(tenant));
+  /** The names within one mount. */
+  public Result<List<String>> list(Call call, String tenant, String mount) throws Exception {
+    return reader.read(call, _ -> names(tenant, mount));
   }
 
-  /** Whether the tenant has keys that the caller may list, in this node's current state. */
+  /** The qualified names at all mounts that the caller may list, including mounts whose alias is gone. */
+  public Result<List<String>> listAll(Call call, String tenant) throws Exception {
+    return reader.read(call,
+        _ -> names(tenant).stream().filter(name -> mayList(call, tenant, TransitPaths.mountOf(name))).toList());
+  }
+
+  /** Whether {@code transit/} has keys that the caller may list, in this node's current state. */
   public boolean hasVisibleKeys(Call call, String tenant) {
-    return call.permissions().allows(Operation.TRANSIT_KEY_LIST, TransitAction.LIST.fullPath(tenant, ""), store.state())
-        && !names(tenant).isEmpty();
+    return mayList(call, tenant, TransitPaths.DEFAULT_MOUNT) && !names(tenant, TransitPaths.DEFAULT_MOUNT).isEmpty();
+  }
+
+  public boolean mayList(Call call, String tenant, String mount) {
+    return call.permissions().allows(Operation.TRANSIT_KEY_LIST,
+        TransitAction.LIST.fullPath(tenant, TransitPaths.qualifiedName(mount, "")), store.state());
+  }
+
+  private List<String> names(String tenant, String mount) {
+    return names(tenant).stream().filter(name -> TransitPaths.mountOf(name).equals(mount)).map(TransitPaths::keyOf)
+        .toList();
   }
 
   private List<String> names(String tenant) {
@@ -112,7 +129,7 @@ public final class TransitKeys {
   public Result<Description> configure(Call call, String tenant, String name, TransitRules.SettingsChange change)
       throws Exception {
     return changeAndDescribe(call, tenant, name, found -> {
-      TransitKey key = require(found, "no existing key named " + name + " could be found");
+      TransitKey key = require(found, "no existing key named " + TransitPaths.keyOf(name) + " could be found");
       TransitKey.Settings next = TransitRules.apply(change, key);
       return new Change.Put(key.with(next),
           "configure min_decryption_version=" + next.minDecryptionVersion() + " min_encryption_version="
@@ -130,7 +147,7 @@ public final class TransitKeys {
   }
 
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
-    String error = "error deleting policy " + name + ": ";
+    String error = "error deleting policy " + TransitPaths.keyOf(name) + ": ";
     change(call, tenant, name, found -> {
       TransitRules.require(require(found, error + "could not delete key; not found").settings().deletionAllowed(),
           error + "deletion is not allowed for this key; first set deletion_allowed=true in its config");

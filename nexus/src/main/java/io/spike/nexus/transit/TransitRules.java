@@ -1,13 +1,14 @@
 package io.spike.nexus.transit;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.TransitPaths;
 import io.spike.api.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.StoredTransitKeys;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.transit.TransitKey;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The limits of transit keys, and the rules for their settings. Messages begin with Vault's, which clients may match. */
 public final class TransitRules {
@@ -28,9 +29,11 @@ public final class TransitRules {
   public record SettingsChange(OptionalLong minDecryptionVersion, OptionalLong minEncryptionVersion,
       Optional<Boolean> deletionAllowed, OptionalLong autoRotatePeriod) {}
 
-  /** Why a key name is invalid; null if it is valid. */
-  public static @Nullable String nameError(String name) {
-    return Validation.transitKeyName(name);
+  /** The feature level from which all nodes can use a key under this qualified name. */
+  public static int minFeatureLevel(String name, TransitKey key) {
+    return name.equals(TransitPaths.keyOf(name))
+        ? key.minFeatureLevel()
+        : Math.max(FeatureLevel.MOUNT_TYPES, key.minFeatureLevel());
   }
 
   public static void requireRoom(StoredTransitKeys.KeyList keys) throws Failure {

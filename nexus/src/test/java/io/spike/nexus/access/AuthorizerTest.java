@@ -64,6 +64,7 @@ class AuthorizerTest {
           CAPABILITIES_READ, WATCH, LOGIN,
           TOKEN_CHANGE, TOKEN_REVOKE,
           LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
+          TRANSIT_KEY_IMPORT,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
           TENANT_CLOSE, TENANT_OPEN, TENANT_BREAK_GLASS, TENANT_GRANTS, TENANT_RESTORE,
           SCOPE_UPDATE, SCOPE_LIST,
@@ -83,6 +84,9 @@ class AuthorizerTest {
   }
 
   private static Optional<TransitAction> transitAction(Operation operation) {
+    if (operation == Operation.TRANSIT_KEY_IMPORT) {
+      return Optional.of(TransitAction.MANAGE);
+    }
     return Arrays.stream(TransitAction.values()).filter(action -> Operation.of(action) == operation).findFirst();
   }
 

@@ -55,6 +55,10 @@ public final class FeatureLevel {
   public static final int APP_ROLE = 5;
   /** From this level on, a transit key can derive a key for each context. */
   public static final int DERIVED_KEYS = 6;
+  /** From this level on, a mount alias can serve KV version 1, or transit with keys of its own. */
+  public static final int MOUNT_TYPES = 6;
+  /** From this level on, a transit key can have versions from Vault, and 128 bits. */
+  public static final int IMPORTED_TRANSIT_KEYS = 6;
 
   /** From this level on, an imported version can change how many versions its secret keeps. */
   public static final int IMPORTED_VERSION_LIMITS = 6;

@@ -52,8 +52,13 @@ public final class Crypto {
 
   /** HKDF-SHA-256, extract and expand, to 32 bytes; the caller closes the result. */
   public static SecretBytes derive(SecretBytes key, byte[] salt, Labels info) {
+    return derive(key, salt, info.bytes(), KEY_BYTES);
+  }
+
+  /** For the format of another system. This one's own keys use {@link Labels}. */
+  public static SecretBytes derive(SecretBytes key, byte[] salt, byte[] info, int length) {
     return key.use(bytes -> {
-      byte[] derived = hkdf(bytes, salt, info);
+      byte[] derived = hkdf(bytes, salt, info, length);
       try {
         return SecretBytes.copyOf(derived);
       } finally {
@@ -62,10 +67,10 @@ public final class Crypto {
     });
   }
 
-  private static byte[] hkdf(byte[] key, byte[] salt, Labels info) {
+  private static byte[] hkdf(byte[] key, byte[] salt, byte[] info, int length) {
     try {
       return KDF.getInstance("HKDF-SHA256")
-          .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).addSalt(salt).thenExpand(info.bytes(), KEY_BYTES));
+          .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).addSalt(salt).thenExpand(info, length));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("HKDF-SHA256 is not available in this JVM", e);
     }

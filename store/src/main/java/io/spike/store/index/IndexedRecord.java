@@ -45,7 +45,8 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
 
   /** The operations that give a caller a key, plaintext or a credential, and leave only an access record. */
   public static final Set<String> OTHER_USES = Set.of("login", "transit encrypt", "transit decrypt", "transit rewrap",
-      "transit datakey", "cipher encrypt", "cipher decrypt", "backup save", "tenant shard", "operator restore");
+      "transit datakey", "transit key import", "cipher encrypt", "cipher decrypt", "backup save", "tenant shard",
+      "operator restore");
 
   /** The outcome of a denial. */
   public static final String DENIED = "denied";

@@ -132,13 +132,23 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
-  /** One transit key, by its name; empty once it is deleted. The reader closes it. */
+  /** One transit key, by its qualified name; empty once it is deleted. The reader closes it. */
   public static final class TransitKeys extends RecordKind<Optional<TransitKey>> {
     private TransitKeys() {
       super("transit key", TransitAction.MANAGE.path(""), FeatureLevel.TRANSIT_KEYS, "transit key change",
           Quota.STORED_BYTES, Retention.HISTORY_PERIOD, Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
           content -> content.length == 0 ? Optional.empty() : Optional.of(TransitKey.decode(content)),
           key -> key.map(TransitKey::encoded).orElse(new byte[0]));
+    }
+
+    @Override
+    public String name(String key) {
+      return TransitAction.MANAGE.path(key);
+    }
+
+    @Override
+    public Optional<String> keyOf(String name) {
+      return TransitAction.MANAGE.keyOf(name);
     }
   }
 

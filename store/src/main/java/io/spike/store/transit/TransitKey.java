@@ -3,6 +3,7 @@ package io.spike.store.transit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import io.spike.api.ImportTransitKeyRequest;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
@@ -12,6 +13,7 @@ import io.spike.store.proto.TransitKeyRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -22,8 +24,7 @@ import java.util.stream.IntStream;
 public final class TransitKey implements AutoCloseable {
 
   private static final int ID_BYTES = 4;
-  /** What {@link #encrypt} adds: the version's ID, the nonce and the tag. */
-  public static final int OVERHEAD_BYTES = ID_BYTES + Crypto.NONCE_BYTES + Crypto.TAG_BYTES;
+  private static final int SHORT_KEY_BYTES = 16;
   /** Leaves room for more versions without an overflow. */
   private static final int MAX_FIRST_VERSION = 1 << 30;
 
@@ -71,32 +72,93 @@ public final class TransitKey implements AutoCloseable {
     return minAvailableVersion() >= 0 && minAvailableVersion() <= MAX_FIRST_VERSION
         && hasVersion(settings.minDecryptionVersion) && settings.autoRotatePeriod >= 0
         && (settings.minEncryptionVersion == 0 || hasVersion(settings.minEncryptionVersion))
-        && record.getVersionsList().stream().allMatch(version -> materialOf(version).size() == Crypto.KEY_BYTES
-            && (version.getMaterial().isEmpty() || version.getDerivationMaterial().isEmpty()));
+        && (keyBytes() == Crypto.KEY_BYTES || keyBytes() == SHORT_KEY_BYTES)
+        && record.getVersionsList().stream().allMatch(this::isConsistent);
+  }
+
+  private boolean isConsistent(TransitKeyRecord.Version version) {
+    return isDerived(version) == isDerived() && materialOf(version).size() == keyBytes()
+        && version.getMaterial().size() + version.getDerivationMaterial().size()
+            + version.getImportedMaterial().size() == keyBytes();
+  }
+
+  /** The length of each version's material. Never changes. */
+  public int keyBytes() {
+    return materialOf(record.getVersions(0)).size();
   }
 
   /** Whether each context has its own key. Never changes. */
   public boolean isDerived() {
-    return record.getVersions(0).getMaterial().isEmpty();
+    return isDerived(record.getVersions(0));
+  }
+
+  private static boolean isDerived(TransitKeyRecord.Version version) {
+    return version.getImportedAsDerived() || !version.getDerivationMaterial().isEmpty();
+  }
+
+  /** Whether the version comes from Vault, so that its material is known outside. */
+  public boolean isImported(int version) {
+    return !version(version).getImportedMaterial().isEmpty();
+  }
+
+  /** The newest version from Vault; 0 if it has none. */
+  public int lastImportedVersion() {
+    return IntStream.rangeClosed(firstVersion(), latestVersion()).filter(this::isImported).max().orElse(0);
   }
 
   /** The feature level from which all nodes can use it. */
   public int minFeatureLevel() {
+    if (lastImportedVersion() != 0 || keyBytes() != Crypto.KEY_BYTES) {
+      return FeatureLevel.IMPORTED_TRANSIT_KEYS;
+    }
     return isDerived() ? FeatureLevel.DERIVED_KEYS : FeatureLevel.TRANSIT_KEYS;
   }
 
   /** A new key with one version. */
   public static TransitKey generate(long now, long autoRotatePeriod, boolean isDerived) {
     return addVersion(TransitKeyRecord.newBuilder().setMinDecryptionVersion(1).setAutoRotatePeriod(autoRotatePeriod),
-        now, isDerived);
+        now, isDerived, Crypto.KEY_BYTES);
+  }
+
+  /** Throws {@link IllegalArgumentException} if the request does not describe a consistent key. */
+  public static TransitKey imported(ImportTransitKeyRequest request) {
+    int first = request.minDecryptionVersion();
+    TransitKeyRecord.Builder key = TransitKeyRecord.newBuilder().setFollowsSource(true)
+        .setMinAvailableVersion(first == 1 ? 0 : first)
+        .setMinDecryptionVersion(first).setMinEncryptionVersion(request.minEncryptionVersion())
+        .setDeletionAllowed(request.deletionAllowed())
+        .setAutoRotatePeriod(TimeUnit.SECONDS.toNanos(request.autoRotateSeconds()));
+    request.versions()
+        .forEach(version -> key.addVersionsBuilder().setCreated(TimeUnit.SECONDS.toNanos(version.createdSeconds()))
+            .setImportedMaterial(UnsafeByteOperations.unsafeWrap(version.material()))
+            .setImportedAsDerived(request.derived()));
+    return of(key);
+  }
+
+  /**
+   * Adds the later versions of an {@link #imported} key that {@linkplain #sharesHistoryWith shares its history}. Also takes its
+   * settings and earlier versions, unless that would undo a change made here.
+   */
+  public TransitKey withImport(TransitKey source) {
+    TransitKey extended = withLaterVersionsOf(source);
+    if (!record.getFollowsSource()) {
+      return extended;
+    }
+    try (extended) {
+      return of(source.record.toBuilder()
+          .setMinAvailableVersion(Math.min(minAvailableVersion(), source.minAvailableVersion()))
+          .clearVersions()
+          .addAllVersions(IntStream.range(source.firstVersion(), firstVersion()).mapToObj(source::version).toList())
+          .addAllVersions(extended.record.getVersionsList()));
+    }
   }
 
   public TransitKey rotated(long now) {
-    return addVersion(record.toBuilder(), now, isDerived());
+    return addVersion(record.toBuilder(), now, isDerived(), keyBytes());
   }
 
-  private static TransitKey addVersion(TransitKeyRecord.Builder key, long now, boolean isDerived) {
-    byte[] material = Crypto.random(Crypto.KEY_BYTES);
+  private static TransitKey addVersion(TransitKeyRecord.Builder key, long now, boolean isDerived, int keyBytes) {
+    byte[] material = Crypto.random(keyBytes);
     try {
       TransitKeyRecord.Version.Builder version = key.addVersionsBuilder()
           .setId(ByteBuffer.wrap(Crypto.random(ID_BYTES)).getInt()).setCreated(now);
@@ -115,18 +177,19 @@ public final class TransitKey implements AutoCloseable {
   public TransitKey withExhausted(int version, long now) {
     TransitKeyRecord.Builder next = record.toBuilder();
     next.getVersionsBuilder(version - firstVersion()).setExhausted(true);
-    return version == latestVersion() ? addVersion(next, now, isDerived()) : of(next);
+    return version == latestVersion() ? addVersion(next, now, isDerived(), keyBytes()) : of(next);
   }
 
   public TransitKey with(Settings settings) {
     return of(record.toBuilder().setMinDecryptionVersion(settings.minDecryptionVersion)
         .setMinEncryptionVersion(settings.minEncryptionVersion).setDeletionAllowed(settings.deletionAllowed)
-        .setAutoRotatePeriod(settings.autoRotatePeriod));
+        .setAutoRotatePeriod(settings.autoRotatePeriod)
+        .setFollowsSource(record.getFollowsSource() && settings.equals(settings())));
   }
 
   /** Without the versions before {@code first}. */
   public TransitKey trimmed(int first) {
-    return of(record.toBuilder().setMinAvailableVersion(first).clearVersions()
+    return of(record.toBuilder().setMinAvailableVersion(first).clearVersions().clearFollowsSource()
         .addAllVersions(record.getVersionsList().subList(first - firstVersion(), versionCount())));
   }
 
@@ -198,24 +261,34 @@ public final class TransitKey implements AutoCloseable {
     return version(version).getExhausted();
   }
 
-  /** The version's ID, followed by AES-256-GCM under a random nonce: nonce, ciphertext, tag. */
+  /** What {@link #encrypt} adds to a plaintext. */
+  public int overheadBytes(int version) {
+    return idOf(version).length + Crypto.NONCE_BYTES + Crypto.TAG_BYTES;
+  }
+
+  /** Empty for an imported version, whose ciphertexts work in Vault too. */
+  private byte[] idOf(int version) {
+    return isImported(version) ? new byte[0] : ByteBuffer.allocate(ID_BYTES).putInt(version(version).getId()).array();
+  }
+
+  /** The version's ID, followed by AES-GCM under a random nonce: nonce, ciphertext, tag. */
   public byte[] encrypt(int version, byte[] context, byte[] associatedData, byte[] plaintext) {
     try (SecretBytes key = keyFor(version, context)) {
-      return ByteBuffer.allocate(OVERHEAD_BYTES + plaintext.length).putInt(version(version).getId())
+      return ByteBuffer.allocate(overheadBytes(version) + plaintext.length).put(idOf(version))
           .put(Crypto.encrypt(key, associatedData, plaintext)).array();
     }
   }
 
-  /** Whether {@code encrypted}, of at least {@link #OVERHEAD_BYTES}, begins with the ID of this version. */
+  /** Whether {@code encrypted}, of at least {@link #overheadBytes}, begins with the ID of this version. */
   public boolean hasIdOf(int version, byte[] encrypted) {
-    return ByteBuffer.wrap(encrypted).getInt() == version(version).getId();
+    return isImported(version) || ByteBuffer.wrap(encrypted).getInt() == version(version).getId();
   }
 
   /** Reverses {@link #encrypt}; the caller wipes the result. */
   public byte[] decrypt(int version, byte[] context, byte[] associatedData, byte[] encrypted)
       throws DecryptionException {
     try (SecretBytes key = keyFor(version, context)) {
-      return Crypto.decrypt(key, associatedData, encrypted, ID_BYTES);
+      return Crypto.decrypt(key, associatedData, encrypted, idOf(version).length);
     }
   }
 
@@ -224,6 +297,9 @@ public final class TransitKey implements AutoCloseable {
       return material(version);
     }
     try (SecretBytes material = material(version)) {
+      if (isImported(version)) {
+        return Crypto.derive(material, new byte[0], context, keyBytes());
+      }
       // HKDF pads a salt with zeros, so two contexts could otherwise share a key.
       return Crypto.derive(material, Crypto.sha256(context), Labels.TRANSIT_CONTEXT);
     }
@@ -233,8 +309,11 @@ public final class TransitKey implements AutoCloseable {
     return SecretBytes.copyAndWipe(materialOf(version(version)).toByteArray());
   }
 
-  private ByteString materialOf(TransitKeyRecord.Version version) {
-    return isDerived() ? version.getDerivationMaterial() : version.getMaterial();
+  private static ByteString materialOf(TransitKeyRecord.Version version) {
+    if (!version.getImportedMaterial().isEmpty()) {
+      return version.getImportedMaterial();
+    }
+    return isDerived(version) ? version.getDerivationMaterial() : version.getMaterial();
   }
 
   private TransitKeyRecord.Version version(int number) {

@@ -9,16 +9,20 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DerivedKeyFormatTest {
 
-  /** The file has a key's record, and a ciphertext that Node.js computed for it. */
-  @Test
-  void goldenCiphertextDecrypts() throws Exception {
-    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("derived-key.hex"))) {
+  /** Each file has a key's record and a ciphertext, which Node.js computed for the first and Vault for the second. */
+  @ParameterizedTest
+  @ValueSource(strings = {"derived-key.hex", "imported-key.hex"})
+  void goldenCiphertextDecrypts(String file) throws Exception {
+    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(file))) {
       List<byte[]> golden = new String(in.readAllBytes(), UTF_8).lines().map(HexFormat.of()::parseHex).toList();
       try (TransitKey key = TransitKey.decode(golden.getFirst())) {
-        assertThat(key.decrypt(1, "ann".getBytes(UTF_8), new byte[0], golden.getLast())).asString(UTF_8)
+        assertThat(key.decrypt(key.latestVersion(), "ann".getBytes(UTF_8), new byte[0], golden.getLast()))
+            .asString(UTF_8)
             .isEqualTo("hi");
       }
     }

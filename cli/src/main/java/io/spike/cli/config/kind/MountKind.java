@@ -1,6 +1,8 @@
 package io.spike.cli.config.kind;
 
+import io.spike.api.Mount;
 import io.spike.api.MountRequest;
+import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.config.model.Cluster;
@@ -15,8 +17,10 @@ import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A mount alias. It grants nothing, because policies apply to the path behind it. */
+/** A mount alias. Policies apply to the path behind it, so only a transit mount, which makes its keys usable, can widen access. */
 final class MountKind implements ObjectKind {
 
   @Override
@@ -26,16 +30,29 @@ final class MountKind implements ObjectKind {
 
   @Override
   public ObjectType type() {
-    return ObjectType.IN_TENANT.required(FieldType.TEXT, "name", "folder");
+    return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, "folder")
+        .optional(FieldType.oneOf("kv2", "kv1", "transit"), "type");
   }
 
   @Override
-  public Values validate(Values desired) {
-    return values(tenantOf(desired), desired.text("name"), desired.text("folder"));
+  public Values validate(Values desired) throws CommandException {
+    MountType type = typeOf(desired);
+    if (desired.text("folder").isEmpty() != (type == MountType.TRANSIT))
+      throw CommandException.usage(type == MountType.TRANSIT
+          ? "a transit mount has no folder; remove it."
+          : "folder is required; use / for the whole tenant.");
+    return values(tenantOf(desired), new Mount(desired.text("name"), desired.text("folder"), type));
   }
 
-  private static Values values(String tenant, String path, String folder) {
-    return new Values(Map.of("tenant", tenant, "name", withSlash(path), "folder", withSlash(folder)));
+  private static MountType typeOf(Values values) {
+    return values.text("type").isEmpty() ? MountType.KV2 : MountType.fromWire(values.text("type"));
+  }
+
+  private static Values values(String tenant, Mount mount) {
+    Values values = new Values(Map.of("tenant", tenant, "name", withSlash(mount.path())));
+    if (mount.type() != MountType.TRANSIT)
+      values = values.with("folder", withSlash(mount.folder()));
+    return mount.type() == MountType.KV2 ? values : values.with("type", mount.type().wire());
   }
 
   private static String withSlash(String path) {
@@ -44,8 +61,11 @@ final class MountKind implements ObjectKind {
 
   @Override
   public List<StoredObject> read(Cluster cluster, String tenant) {
-    return cluster.client().call(MountEndpoints.LIST_MOUNTS, new MountRequest(tenant, "")).mounts().stream()
-        .map(mount -> StoredObject.prunable(values(tenant, mount.path(), mount.folder()), 0)).toList();
+    return list(cluster, tenant).map(mount -> StoredObject.prunable(values(tenant, mount), 0)).toList();
+  }
+
+  private static Stream<Mount> list(Cluster cluster, String tenant) {
+    return cluster.client().call(MountEndpoints.LIST_MOUNTS, new MountRequest(tenant, "")).mounts().stream();
   }
 
   @Override
@@ -53,18 +73,24 @@ final class MountKind implements ObjectKind {
     try {
       cluster.check(change.tenant(), () -> put(cluster, change, true));
     } catch (SpikeException e) {
-      if (!String.valueOf(e.getMessage()).contains("overlaps the mount alias"))
-        throw e;
-      throw CommandException.usage(e.getMessage() + " with 'spike mount delete"
-          + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
-          + "', because --prune removes an alias only after all writes.");
+      Optional<Mount> overlapping = e.kind() == SpikeException.Kind.INVALID && change.isCreation()
+          && cluster.exists(change.tenant())
+              ? list(cluster, change.tenant()).filter(mount -> mount.overlaps(change.name())).findFirst()
+              : Optional.empty();
+      throw CommandException
+          .usage(change.name() + " overlaps the mount alias " + overlapping.orElseThrow(() -> e).path()
+              + ": delete that one first with 'spike mount delete"
+              + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
+              + "', because --prune removes an alias only after all writes.");
     }
-    return Step.of(change, () -> put(cluster, change, false)).wideningIf(false);
+    return Step.of(change, () -> put(cluster, change, false))
+        .wideningIf(typeOf(change.after()) == MountType.TRANSIT);
   }
 
   private static void put(Cluster cluster, ObjectChange change, boolean isDryRun) {
-    cluster.client().call(MountEndpoints.PUT_MOUNT, new PutMountRequest(change.tenant(), change.name(),
-        change.after().text("folder"), change.isCreation(), isDryRun));
+    PutMountRequest request = new PutMountRequest(change.tenant(), change.name(), change.after().text("folder"),
+        change.isCreation(), isDryRun, typeOf(change.after()));
+    cluster.client().call(MountEndpoints.toPut(request), request);
   }
 
   @Override

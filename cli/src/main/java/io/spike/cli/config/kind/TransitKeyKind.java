@@ -4,6 +4,7 @@ import io.spike.api.ConfigureTransitKeyRequest;
 import io.spike.api.CreateTransitKeyRequest;
 import io.spike.api.TransitKeyRequest;
 import io.spike.api.TransitKeyResponse;
+import io.spike.api.TransitPaths;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.cli.config.model.Cluster;
@@ -40,7 +41,7 @@ final class TransitKeyKind implements ObjectKind {
 
   @Override
   public Values validate(Values desired) throws CommandException {
-    String error = Validation.transitKeyName(desired.text("name"));
+    String error = TransitPaths.nameError(desired.text("name"));
     if (error == null)
       error = Validation.transitRotationPeriod(TimeUnit.SECONDS.toNanos(desired.number(PERIOD)));
     if (error != null)

@@ -3,9 +3,10 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.EmptyAnswer;
-import io.spike.api.Mount;
 import io.spike.api.MountsAnswer;
 import io.spike.api.PutMountAnswer;
+import io.spike.api.PutMountRequest;
+import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.mount.MountAliases;
@@ -22,12 +23,7 @@ public final class MountAliasRoutes {
 
   public static List<SpikeRoute<?>> of(MountAliases aliases) {
     return List.of(
-        route(MountEndpoints.PUT_MOUNT,
-            (call, request) -> aliases
-                .put(call, request.tenant(), request.path(), request.folder(), request.createOnly(), request.dryRun())
-                .map(changed -> new PutMountAnswer(changed, null)))
-            .authorizedOn(request -> resource(request.tenant()))
-            .validatedBy(request -> validationError(request.tenant())),
+        put(MountEndpoints.PUT_MOUNT, aliases), put(MountEndpoints.PUT_TYPED_MOUNT, aliases),
         route(MountEndpoints.LIST_MOUNTS,
             (call, request) -> aliases.list(call, request.tenant()).map(MountAliasRoutes::response))
             .authorizedOn(request -> resource(request.tenant()))
@@ -38,6 +34,16 @@ public final class MountAliasRoutes {
                 aliases.delete(call, request.tenant(), request.path())))
             .authorizedOn(request -> resource(request.tenant()))
             .validatedBy(request -> validationError(request.tenant())));
+  }
+
+  private static SpikeRoute<?> put(Endpoint<PutMountRequest, PutMountAnswer> endpoint, MountAliases aliases) {
+    return route(endpoint,
+        (call, request) -> aliases.put(call, request).map(changed -> new PutMountAnswer(changed, null)))
+        .authorizedOn(request -> resource(request.tenant()))
+        .validatedBy(
+            request -> endpoint.equals(MountEndpoints.PUT_MOUNT) && !endpoint.equals(MountEndpoints.toPut(request))
+                ? "this type needs ?action=put-typed"
+                : validationError(request.tenant()));
   }
 
   private static String resource(String tenant) {
@@ -52,7 +58,6 @@ public final class MountAliasRoutes {
   }
 
   private static MountsAnswer response(MountTable table) {
-    return new MountsAnswer(
-        table.folders().entrySet().stream().map(alias -> new Mount(alias.getKey(), alias.getValue())).toList(), null);
+    return new MountsAnswer(List.copyOf(table.aliases().values()), null);
   }
 }

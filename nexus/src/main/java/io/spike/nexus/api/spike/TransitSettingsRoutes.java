@@ -6,12 +6,14 @@ import io.spike.api.ConfigureTransitKeyRequest;
 import io.spike.api.ListTransitKeysResponse;
 import io.spike.api.TransitKeyRequest;
 import io.spike.api.TransitKeyResponse;
+import io.spike.api.TransitPaths;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.transit.TransitKeys;
 import io.spike.nexus.transit.TransitRules;
+import io.spike.nexus.transit.VaultKeyImports;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +21,19 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP routes for the settings of transit keys, with the same permissions as in the Vault API. */
+/** HTTP routes that import transit keys, and manage their settings with the same permissions as in the Vault API. */
 public final class TransitSettingsRoutes {
 
   private TransitSettingsRoutes() {}
 
-  public static List<SpikeRoute<?>> of(TransitKeys keys) {
+  public static List<SpikeRoute<?>> of(TransitKeys keys, VaultKeyImports imports) {
     return List.of(
+        route(CipherEndpoints.IMPORT_TRANSIT_KEY, imports::importKey)
+            .authorizedOn(request -> TransitAction.MANAGE.fullPath(request.tenant(), request.name()))
+            .validatedBy(request -> validationError(request.tenant(), request.name())),
         route(CipherEndpoints.LIST_TRANSIT_KEYS,
-            (call, request) -> keys.list(call, request.tenant()).map(names -> new ListTransitKeysResponse(names, null)))
+            (call, request) -> keys.listAll(call, request.tenant())
+                .map(names -> new ListTransitKeysResponse(names, null)))
             .authorizedOn(request -> TransitAction.LIST.fullPath(request.tenant(), ""))
             .validatedBy(request -> MountAliasRoutes.validationError(request.tenant())),
         route(CipherEndpoints.GET_TRANSIT_KEY, (call, request) -> get(keys, call, request))
@@ -60,7 +66,7 @@ public final class TransitSettingsRoutes {
 
   private static @Nullable String validationError(String tenant, String name) {
     String error = MountAliasRoutes.validationError(tenant);
-    return error == null ? TransitRules.nameError(name) : error;
+    return error == null ? TransitPaths.nameError(name) : error;
   }
 
   private static TransitKeyResponse response(TransitKeys.Description key) {

@@ -1,37 +1,36 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.MountType;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
-import io.spike.store.metadata.MountTable;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Rewrites a request to a mount alias (another mount path that maps to a folder) as the same request to
- * {@code secret/}.
- */
+/** Moves a route's match to where a mount alias leads. */
 final class AliasPaths {
-
   private AliasPaths() {}
 
-  /** Moves a match for {@code secret/} and the rest of the alias's path into the alias's folder. */
-  static RouteMatch<?> prependAliasFolder(RouteMatch<?> match, MountResolver.ResolvedAlias alias) throws Failure {
+  /** @param match for the rest of the alias's path, as if it were at {@code secret/} or {@code transit/} */
+  static RouteMatch<?> moveTo(MountResolver.ResolvedAlias alias, RouteMatch<?> match) throws Failure {
     Map<String, String> variables = new HashMap<>(match.variables());
-    String path = alias.folder() + variables.getOrDefault(VaultRequest.PATH, "");
-    MountRules.requireInsideTenant(alias.tenant(), path);
-    variables.put(VaultRequest.PATH, path);
+    if (alias.mount().type() == MountType.TRANSIT) {
+      variables.put(VaultRequest.TRANSIT_MOUNT, alias.mount().path());
+    } else {
+      String path = alias.mount().folder() + variables.getOrDefault(VaultRequest.PATH, "");
+      MountRules.requireInsideTenant(alias.tenant(), path);
+      variables.put(VaultRequest.PATH, path);
+    }
     return new RouteMatch<>(match.route(), variables);
   }
 
-  /** The equivalent of a decoded path such as {@code kv/data/db}; the path itself if it has none. */
-  static String toDefaultMountPath(MountTable aliases, String tenant, String path) {
-    return aliases.find(path).map(alias -> {
-      String[] parts = path.substring(alias.getKey().length()).split("/", 2);
-      return parts.length == 2 && MountRules.isInsideTenant(tenant, alias.getValue() + parts[1])
-          ? MountRoutes.DEFAULT_MOUNT + parts[0] + "/" + alias.getValue() + parts[1]
-          : path;
-    }).orElse(path);
+  /** The equivalent at {@code secret/} of a decoded path such as {@code data/db} below the alias; empty if it has none. */
+  static String toDefaultMountPath(MountResolver.ResolvedAlias alias, String path) {
+    String[] parts = path.split("/", 2);
+    String folder = alias.mount().folder();
+    return parts.length == 2 && MountRules.isInsideTenant(alias.tenant(), folder + parts[1])
+        ? MountRoutes.DEFAULT_MOUNT + parts[0] + "/" + folder + parts[1]
+        : "";
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.MountType;
 import io.spike.api.wire.RawJson;
 import io.spike.identity.Role;
 import io.spike.nexus.access.Operation;
@@ -17,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Vault's {@code sys/capabilities-self}, which tells callers what they may do on given paths. */
@@ -50,7 +53,7 @@ final class CapabilityRoutes {
     // Also for paths without an alias, because this waits for the latest policies.
     MountTable table = aliases.aliasTable(call.principal(), namespace, call.deadline());
     paths.forEach(
-        path -> found.put(path, capabilities(call, namespace, AliasPaths.toDefaultMountPath(table, namespace, path))));
+        path -> found.put(path, capabilities(call, namespace, table, path)));
     return VaultEnvelope.dataAndTopLevel(call, request, out -> {
       found.forEach((path, capabilities) -> {
         out.name(path).beginArray();
@@ -66,13 +69,37 @@ final class CapabilityRoutes {
   }
 
   /** Maps SPIKE permissions to Vault's capability names. */
-  private List<String> capabilities(Call call, String namespace, String path) {
+  private List<String> capabilities(Call call, String namespace, MountTable table, String path) {
     if (call.principal().has(Role.SUPERUSER)) {
       return List.of("root");
     }
-    if (TransitApi.handlesPath(path)) {
-      return TransitApi.capabilities(call, namespace, path, node.logState());
+    MountResolver.ResolvedAlias alias = MountResolver.ResolvedAlias.find(table, namespace, path).orElse(null);
+    if (TransitApi.handlesPath(path) && (alias == null || alias.mount().type() == MountType.KV2)) {
+      return TransitApi.capabilities(call, namespace, TransitApi.MOUNT, path.substring(TransitApi.MOUNT.length()),
+          node.logState());
     }
+    if (alias == null) {
+      return versionTwoCapabilities(call, namespace, path);
+    }
+    return switch (alias.mount().type()) {
+      case KV2 -> versionTwoCapabilities(call, namespace, AliasPaths.toDefaultMountPath(alias, alias.remainingPath()));
+      case KV1 -> versionOneCapabilities(call, alias);
+      case TRANSIT ->
+        TransitApi.capabilities(call, namespace, alias.mount().path(), alias.remainingPath(), node.logState());
+    };
+  }
+
+  private List<String> versionOneCapabilities(Call call, MountResolver.ResolvedAlias alias) {
+    Function<String, Stream<String>> under = prefix -> versionTwoCapabilities(call, alias.tenant(),
+        AliasPaths.toDefaultMountPath(alias, prefix + alias.remainingPath())).stream();
+    List<String> allowed = Stream
+        .concat(under.apply("data/").filter(Set.of("create", "delete", "read", "update")::contains),
+            under.apply("metadata/").filter("list"::equals))
+        .sorted().toList();
+    return allowed.isEmpty() ? List.of("deny") : allowed;
+  }
+
+  private List<String> versionTwoCapabilities(Call call, String namespace, String path) {
     String[] parts = path.startsWith(MountRoutes.DEFAULT_MOUNT)
         ? path.substring(MountRoutes.DEFAULT_MOUNT.length()).split("/", 2)
         : new String[0];

@@ -12,7 +12,6 @@ import io.spike.nexus.secret.MetadataRules;
 import io.spike.nexus.secret.MetadataUpdate;
 import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretDescription;
-import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionSelection;
@@ -30,8 +29,6 @@ final class MetadataRoutes {
   private static final long EXPIRY_DISABLED = -1;
   private static final String CAS_MANDATED_WARNING = "\"cas_required\" set to false, but is mandated by backend config. "
       + "This value will be ignored.";
-  private static final String OMITTED_PATHS_WARNING = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
-      + "clients cannot address them. See them with 'spike secret list'.";
 
   private final SecretService secrets;
 
@@ -41,10 +38,8 @@ final class MetadataRoutes {
 
   static Map<String, Map<String, Route<?>>> of(SecretService secrets, VaultIndexCheck index) {
     MetadataRoutes routes = new MetadataRoutes(secrets);
-    Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
-        index.requireIndexReached((call, request) -> routes.list(call, request, false)));
-    Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
-        index.requireIndexReached((call, request) -> routes.list(call, request, true)));
+    Route<?> list = ListRoute.of(secrets.names()::folder, false, index);
+    Route<?> scan = ListRoute.of(secrets.names()::folder, true, index);
     return Map.of(
         "metadata/{path...}", Map.of(
             "GET", VaultRequest.secretRoute(Operation.SECRET_METADATA, index.requireIndexReached(routes::read)),
@@ -224,23 +219,6 @@ final class MetadataRoutes {
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
       return lifetime.isPresent() ? next.withLifetime(now, Math.max(lifetime.getAsLong(), EXPIRY_DISABLED)) : next;
     }, requestDigest(request)));
-  }
-
-  private HttpResponse list(Call call, VaultRequest request, boolean recursive) throws Exception {
-    String folder = request.path().isEmpty() || request.path().endsWith("/") ? request.path() : request.path() + "/";
-    Result<SecretNames.Folder> found = secrets.names().folder(call, request.namespace(), folder, recursive,
-        request.queryText("after"), Math.clamp(request.queryNumber("limit"), 0, Integer.MAX_VALUE));
-    SecretNames.Folder listing = found.value();
-    if (listing.hasOmittedPaths()) {
-      request.warn(OMITTED_PATHS_WARNING);
-    }
-    if (listing.names().isEmpty()) {
-      if (listing.hasOmittedPaths()) {
-        return VaultEnvelope.warnings(404, call, found.position(), request.warnings());
-      }
-      throw Failure.notFound("no secrets found under this path");
-    }
-    return VaultEnvelope.data(call, request, found.position(), out -> writeKeys(out, listing.names()));
   }
 
   static void writeKeys(JsonOutput out, List<String> keys) {

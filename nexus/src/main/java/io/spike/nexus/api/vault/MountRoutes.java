@@ -1,5 +1,7 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.access.Operation;
@@ -7,9 +9,11 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.mount.MountResolver;
+import io.spike.nexus.mount.MountRules;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.tenant.TenantPath;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,14 +21,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Vault's {@code sys/mounts} routes. Besides {@code transit/}, every mount is KV version 2: {@code secret/}, and the namespace's aliases, which
- * are further mount paths that each map to a folder in it.
+ * Vault's {@code sys/mounts} routes, which describe {@code secret/}, {@code transit/} and the namespace's aliases, but change nothing.
  */
 final class MountRoutes {
 
-  static final String DEFAULT_MOUNT = "secret/";
+  static final String DEFAULT_MOUNT = MountRules.DEFAULT_MOUNT;
 
-  private static final long LEASE_TTL_SECONDS = 2_764_800;
+  static final long LEASE_TTL_SECONDS = 2_764_800;
+
+  private static final Mount BUILT_IN_KV = new Mount(DEFAULT_MOUNT, "");
+  private static final Mount BUILT_IN_TRANSIT = new Mount(TransitApi.MOUNT, "", MountType.TRANSIT);
   /** Values that mean "not set". */
   private static final Set<String> UNSET_VALUES = Set.of("", "false", "null", "[]", "{}");
 
@@ -53,15 +59,17 @@ final class MountRoutes {
   }
 
   private VaultEnvelope.FieldWriter visibleMounts(Call call, VaultRequest request) throws Exception {
-    List<String> visible = aliases.visibleMounts(call.principal(), request.namespace(), call.deadline());
-    boolean listsTransit = !visible.contains(TransitApi.MOUNT) && transit.isListed(call, request.namespace());
-    return out -> {
-      Stream.concat(Stream.of(DEFAULT_MOUNT), visible.stream())
-          .forEach(mount -> writeMountFields(out.name(mount).beginObject(), mount).endObject());
-      if (listsTransit) {
-        writeTransitFields(out.name(TransitApi.MOUNT).beginObject()).endObject();
-      }
-    };
+    String namespace = request.namespace();
+    Map<String, Mount> visible = new LinkedHashMap<>(Map.of(DEFAULT_MOUNT, BUILT_IN_KV));
+    aliases.aliasTable(call.principal(), namespace, call.deadline()).aliases().values().stream()
+        .filter(alias -> alias.type() == MountType.TRANSIT
+            ? transit.mayList(call, namespace, alias.path())
+            : alias.path().equals(DEFAULT_MOUNT) || aliases.hasAccess(call.principal(), namespace, alias.folder()))
+        .forEach(alias -> visible.put(alias.path(), alias));
+    if (transit.isListed(call, namespace)) {
+      visible.putIfAbsent(TransitApi.MOUNT, BUILT_IN_TRANSIT);
+    }
+    return out -> visible.forEach((path, mount) -> writeMountFields(out.name(path).beginObject(), mount).endObject());
   }
 
   private HttpResponse listForUi(Call call, VaultRequest request) throws Exception {
@@ -73,83 +81,94 @@ final class MountRoutes {
   }
 
   /** The mount that contains the request's path. */
-  private Optional<String> findMount(Call call, VaultRequest request) throws Exception {
-    String path = request.path() + "/";
-    return path.startsWith(DEFAULT_MOUNT)
-        ? Optional.of(DEFAULT_MOUNT)
-        : aliases.aliasTable(call.principal(), request.namespace(), call.deadline()).find(path).map(Map.Entry::getKey);
+  private Optional<Mount> findMount(Call call, VaultRequest request) throws Exception {
+    return findMount(call, request.namespace(), request.path() + "/");
+  }
+
+  private Optional<Mount> findMount(Call call, String namespace, String path) throws Exception {
+    // Clients remember the version of secret/, so it must not be guessed for a sealed tenant.
+    MountTable table = path.startsWith(DEFAULT_MOUNT)
+        ? aliases.requireAliasTable(call, namespace)
+        : aliases.aliasTable(call.principal(), namespace, call.deadline());
+    return table.find(path)
+        .or(() -> Stream.of(BUILT_IN_KV, BUILT_IN_TRANSIT).filter(mount -> path.startsWith(mount.path())).findFirst());
   }
 
   /** For a path that starts with its namespace, the mount with that prefix: the CLI inserts {@code data/} after it. */
-  private Optional<String> findMountWithNamespacePrefix(Call call, VaultRequest request) throws Exception {
+  private Optional<Mount> findMountWithNamespacePrefix(Call call, VaultRequest request) throws Exception {
     String[] parts = (request.path() + "/").split("/", 2);
     if (!VaultKvApi.namespace(request.http()).isEmpty() || !TenantPath.NAME.matcher(parts[0]).matches()
         || !(request.namespace().isEmpty() || request.namespace().equals(parts[0]))) {
       return Optional.empty();
     }
-    return (parts[1].startsWith(DEFAULT_MOUNT)
-        ? Optional.of(DEFAULT_MOUNT)
-        : aliases.aliasTable(call.principal(), parts[0], call.deadline()).find(parts[1]).map(Map.Entry::getKey))
-        .map(mount -> parts[0] + "/" + mount);
+    return findMount(call, parts[0], parts[1])
+        .map(mount -> new Mount(parts[0] + "/" + mount.path(), mount.folder(), mount.type()));
   }
 
   /** Clients assume KV version 1 if this returns 404. */
   private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
-    Optional<String> found = findMount(call, request);
-    return (found.isPresent() ? found : findMountWithNamespacePrefix(call, request))
+    Optional<Mount> found = findMount(call, request);
+    // A tenant can be named transit.
+    boolean isFinal = found.isPresent() && !found.get().equals(BUILT_IN_TRANSIT);
+    return (isFinal ? found : findMountWithNamespacePrefix(call, request).or(() -> found))
         .map(mount -> VaultEnvelope.data(call, request, null,
-            out -> writeMountFields(out.name("path").string(mount), mount)))
+            out -> writeMountFields(out.name("path").string(mount.path()), mount)))
         .orElseGet(() -> VaultFailures.error(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + request.path() + "/\""));
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
-    Optional<String> mount = findMount(call, request);
-    if (mount.isEmpty() && isMount(request, TransitApi.MOUNT)) {
-      return VaultEnvelope.dataAndTopLevel(call, request, MountRoutes::writeTransitFields);
-    }
+    Optional<Mount> mount = findMount(call, request);
     if (mount.isPresent() && isMount(request, mount.get())) {
       return VaultEnvelope.dataAndTopLevel(call, request, out -> writeMountFields(out, mount.get()));
     }
     return mount.isPresent() && isTune(request, mount.get())
         ? VaultEnvelope.dataAndTopLevel(call, request,
-            out -> out.name("default_lease_ttl").number(LEASE_TTL_SECONDS).name("max_lease_ttl")
-                .number(LEASE_TTL_SECONDS)
-                .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
-                .name("version").string("2").endObject())
+            out -> writeOptions(out, mount.get()).name("default_lease_ttl").number(LEASE_TTL_SECONDS)
+                .name("max_lease_ttl")
+                .number(LEASE_TTL_SECONDS).name("force_no_cache").bool(false).name("description").string(""))
         : badRequest("No secret engine mount at " + request.path().replaceFirst("/tune$", "") + "/");
   }
 
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
+    Mount mount = findMount(call, request).orElse(null);
     if (request.text("type").equals(Optional.of("transit"))) {
-      // Setup scripts enable the engine, which is always there.
-      return isMount(request, TransitApi.MOUNT)
-          ? VaultEnvelope.noContent(null)
-          : badRequest("transit cannot be mounted at another path: use transit/, with a namespace for each team");
+      // Setup scripts enable the engine, which is already there.
+      return isMount(request, BUILT_IN_TRANSIT)
+          || (mount != null && mount.type() == MountType.TRANSIT && isMount(request, mount))
+              ? VaultEnvelope.noContent(null)
+              : badRequest(
+                  "to mount transit at another path than transit/, first run 'spike mount put PATH --type transit'");
     }
-    Optional<String> mount = findMount(call, request);
-    if (mount.isEmpty()) {
+    if (mount == null) {
       return badRequest(
-          "cannot mount another secrets engine: besides transit/, only KV version 2 is supported, at secret/ and at "
+          "cannot mount another secrets engine: only KV and transit are supported, at secret/, transit/ and "
               + "aliases created with 'spike mount put'");
     }
-    if (!isTune(request, mount.get())) {
-      return badRequest("path is already in use at " + mount.get());
+    if (!isTune(request, mount)) {
+      return badRequest("path is already in use at " + mount.path());
     }
-    return onlySelectsKvVersionTwo(request)
+    return mount.type() == MountType.KV2 && onlySelectsKvVersionTwo(request)
         ? VaultEnvelope.noContent(null)
-        : badRequest(mount.get() + " cannot be tuned: write its settings to secret/config");
+        : badRequest(mount.path() + " cannot be tuned: " + switch (mount.type()) {
+          case KV2 -> "write its settings to secret/config";
+          case KV1 -> "change its version with 'spike mount'";
+          case TRANSIT -> "omit its description and other settings";
+        });
   }
 
   private HttpResponse disable(Call call, VaultRequest request) throws Exception {
-    return findMount(call, request).filter(mount -> isMount(request, mount))
-        .map(mount -> badRequest(mount.equals(DEFAULT_MOUNT)
-            ? "secret/ cannot be disabled"
-            : mount + " is a mount alias: delete it with 'spike mount delete'"))
-        .orElseGet(() -> isMount(request, TransitApi.MOUNT)
-            ? badRequest("transit/ cannot be disabled: delete its keys")
-            : VaultEnvelope.noContent(null));
+    Mount mount = findMount(call, request).filter(found -> isMount(request, found)).orElse(null);
+    if (mount == null) {
+      return VaultEnvelope.noContent(null);
+    }
+    if (mount.equals(BUILT_IN_TRANSIT)) {
+      return badRequest("transit/ cannot be disabled: delete its keys");
+    }
+    return badRequest(mount.path().equals(DEFAULT_MOUNT)
+        ? "secret/ cannot be disabled"
+        : mount.path() + " is a mount alias: delete it with 'spike mount delete'");
   }
 
   private static HttpResponse badRequest(String message) {
@@ -165,35 +184,39 @@ final class MountRoutes {
             .allMatch(field -> field.getKey().equals("options") || UNSET_VALUES.contains(field.getValue().text()));
   }
 
-  private static boolean isMount(VaultRequest request, String mount) {
-    return mount.equals(request.path()) || mount.equals(request.path() + "/");
+  private static boolean isMount(VaultRequest request, Mount mount) {
+    return mount.path().equals(request.path()) || mount.path().equals(request.path() + "/");
   }
 
-  private static boolean isTune(VaultRequest request, String mount) {
-    return request.path().equals(mount + "tune");
+  private static boolean isTune(VaultRequest request, Mount mount) {
+    return request.path().equals(mount.path() + "tune");
   }
 
-  private static JsonOutput writeTransitFields(JsonOutput out) {
-    return out.name("type").string("transit").name("options").beginObject().endObject().name("accessor")
-        .string("transit_spike").name("description").string("SPIKE transit keys").name("local").bool(false)
-        .name("seal_wrap").bool(false).name("uuid").string("5b1ce000-0000-4000-8000-000000000002").name("config")
-        .beginObject().name("default_lease_ttl").number(0).name("max_lease_ttl").number(0).endObject();
+  /** Clients compare the version as a string. */
+  private static JsonOutput writeOptions(JsonOutput out, Mount mount) {
+    out.name("options").beginObject();
+    if (mount.type() != MountType.TRANSIT) {
+      out.name("version").string(mount.type() == MountType.KV1 ? "1" : "2");
+    }
+    return out.endObject();
   }
 
-  /** The version is a string and the type is {@code kv}; clients compare both. */
-  private static JsonOutput writeMountFields(JsonOutput out, String mount) {
-    boolean isAlias = !mount.equals(DEFAULT_MOUNT);
+  private static JsonOutput writeMountFields(JsonOutput out, Mount mount) {
+    boolean isTransit = mount.type() == MountType.TRANSIT;
+    boolean isAlias = !mount.equals(BUILT_IN_KV) && !mount.equals(BUILT_IN_TRANSIT);
+    String type = isTransit ? "transit" : "kv";
     String uuid = isAlias
-        ? UUID.nameUUIDFromBytes(mount.getBytes(StandardCharsets.UTF_8)).toString()
-        : "5b1ce000-0000-4000-8000-000000000001";
-    return out.name("type").string("kv").name("options").beginObject().name("version").string("2").endObject()
-        .name("accessor").string(isAlias ? "kv_" + uuid.substring(0, 8) : "kv_spike").name("description")
-        .string(isAlias ? "SPIKE mount alias" : "SPIKE secrets").name("local").bool(false)
+        ? UUID.nameUUIDFromBytes(mount.path().getBytes(StandardCharsets.UTF_8)).toString()
+        : "5b1ce000-0000-4000-8000-00000000000" + (isTransit ? 2 : 1);
+    long ttl = isTransit ? 0 : LEASE_TTL_SECONDS;
+    return writeOptions(out.name("type").string(type), mount)
+        .name("accessor").string(type + "_" + (isAlias ? uuid.substring(0, 8) : "spike")).name("description")
+        .string(isTransit ? "SPIKE transit keys" : isAlias ? "SPIKE mount alias" : "SPIKE secrets").name("local")
+        .bool(false)
         .name("seal_wrap").bool(false).name("external_entropy_access").bool(false).name("uuid")
         .string(uuid).name("plugin_version").string("")
         .name("running_plugin_version").string("v0.20.0+builtin").name("running_sha256").string("")
         .name("deprecation_status").string("supported").name("config").beginObject().name("default_lease_ttl")
-        .number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS).name("force_no_cache").bool(false)
-        .endObject();
+        .number(ttl).name("max_lease_ttl").number(ttl).name("force_no_cache").bool(false).endObject();
   }
 }

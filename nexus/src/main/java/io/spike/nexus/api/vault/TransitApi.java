@@ -1,11 +1,12 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.TransitPaths;
+import io.spike.api.Validation;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.transit.TransitCipher;
 import io.spike.nexus.transit.TransitKeys;
-import io.spike.nexus.transit.TransitRules;
 import io.spike.store.log.LogState;
 import io.spike.store.transit.TransitAction;
 import java.util.HashMap;
@@ -15,12 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Vault's transit engine, at {@code transit/} in every namespace. None of its paths is a path of KV version 2, so it
- * coexists with a mount alias of the same name.
+ * Vault's transit engine, at {@code transit/} in every namespace and at its aliases. None of its paths is a path of KV version 2, so it
+ * coexists with such an alias of the same name.
  */
 public final class TransitApi {
 
-  static final String MOUNT = "transit/";
+  static final String MOUNT = TransitPaths.DEFAULT_MOUNT;
 
   private static final Pattern PATH = Pattern
       .compile(MOUNT + "(?:keys/?|keys/(?<managed>[^/]+)(?<change>/rotate|/config"
@@ -41,9 +42,13 @@ public final class TransitApi {
     return all;
   }
 
-  /** Whether {@code sys/mounts} lists the engine for this caller. */
+  /** Whether {@code sys/mounts} lists {@code transit/} for this caller, even without an alias. */
   boolean isListed(Call call, String namespace) {
     return keys.hasVisibleKeys(call, namespace);
+  }
+
+  boolean mayList(Call call, String namespace, String mount) {
+    return keys.mayList(call, namespace, mount);
   }
 
   /** Whether a path without its namespace is that of a supported operation. */
@@ -54,12 +59,13 @@ public final class TransitApi {
   /** A route whose path variable, if it has one, is the key's name. */
   static Route<VaultRequest> route(TransitAction action, Route.Handler<VaultRequest> handler) {
     return new Route<>(Operation.of(action), VaultRequest::read,
-        (VaultRequest request) -> action.fullPath(request.namespace(), request.path()), handler)
-        .validatedBy(request -> action == TransitAction.LIST ? null : TransitRules.nameError(request.path()));
+        (VaultRequest request) -> action.fullPath(request.namespace(), request.transitKey()), handler)
+        .validatedBy(request -> action == TransitAction.LIST ? null : Validation.transitKeyName(request.path()));
   }
 
-  /** Vault's names for what the caller may do on a path that this engine {@linkplain #handlesPath handles}. */
-  static List<String> capabilities(Call call, String namespace, String path, LogState state) {
+  /** Vault's names for what the caller may do on a path below a transit mount. */
+  static List<String> capabilities(Call call, String namespace, String mount, String remainingPath, LogState state) {
+    String path = MOUNT + remainingPath;
     Matcher parts = PATH.matcher(path);
     if (!parts.matches()) {
       return List.of(TransitRandomRoute.handlesPath(path) ? "update" : "deny");
@@ -78,7 +84,7 @@ public final class TransitApi {
     }
     List<String> allowed = required.entrySet().stream()
         .filter(each -> call.permissions().allows(Operation.of(each.getValue()),
-            each.getValue().fullPath(namespace, key), state))
+            each.getValue().fullPath(namespace, TransitPaths.qualifiedName(mount, key)), state))
         .map(Map.Entry::getKey).sorted().toList();
     return allowed.isEmpty() ? List.of("deny") : allowed;
   }

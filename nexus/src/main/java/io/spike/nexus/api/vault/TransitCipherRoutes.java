@@ -30,8 +30,6 @@ final class TransitCipherRoutes {
   private static final Set<Long> DATA_KEY_BITS = Set.of(128L, 256L, 512L);
   private static final Set<String> ITEM_FIELDS = Set.of("plaintext", "ciphertext", "associated_data", "key_version",
       "context", "nonce", "reference");
-  /** The audit outcome of a batch that has an error status although it returned results. */
-
   private final TransitCipher cipher;
 
   private TransitCipherRoutes(TransitCipher cipher) {
@@ -92,11 +90,11 @@ final class TransitCipherRoutes {
           .badRequest("derived is not supported here: send a context, or create the key at transit/keys first");
     }
     Input input = input(request, "plaintext", "encrypt", partialFailureStatus(request), 400);
-    cipher.createIfAllowed(call, request.namespace(), request.path(), () -> {
+    cipher.createIfAllowed(call, request.namespace(), request.transitKey(), () -> {
       input.requireContextInAllOrNone();
       return input.hasContext();
     });
-    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
+    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.transitKey()),
         (key, item, plaintexts) -> ciphertext(
             key.encrypt(item.keyVersion(), item.contextFor(key), item.associatedData(),
                 keep(item.base64("plaintext"), plaintexts))));
@@ -105,7 +103,7 @@ final class TransitCipherRoutes {
   private HttpResponse decrypt(Call call, VaultRequest request) throws Exception {
     Input input = input(request, "ciphertext", "decrypt", partialFailureStatus(request), 400)
         .withFailedItem(out -> out.name("plaintext").string(""));
-    return run(call, request, input, cipher.open(call, request.namespace(), request.path()),
+    return run(call, request, input, cipher.open(call, request.namespace(), request.transitKey()),
         (key, item, plaintexts) -> plaintext(
             keep(key.decrypt(item.text("ciphertext"), item.contextFor(key), item.associatedData()), plaintexts),
             plaintexts));
@@ -114,7 +112,7 @@ final class TransitCipherRoutes {
   /** As in Vault, a batch has status 200 whatever happens to its items. */
   private HttpResponse rewrap(Call call, VaultRequest request) throws Exception {
     Input input = input(request, "ciphertext", "decrypt", 200, 200);
-    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
+    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.transitKey()),
         (key, item, plaintexts) -> {
           byte[] associatedData = item.associatedData();
           return ciphertext(key.encrypt(item.keyVersion(), item.contextFor(key), associatedData,
@@ -128,7 +126,7 @@ final class TransitCipherRoutes {
       throw Failure.badRequest("invalid bit length: use 128, 256 or 512");
     }
     Input input = new Input(List.of(new TransitItem(request::field)), false, 400, 400);
-    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
+    return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.transitKey()),
         (key, item, plaintexts) -> {
           byte[] dataKey = keep(Crypto.random((int) bits / Byte.SIZE), plaintexts);
           FieldWriter wrapped = ciphertext(key.encrypt(item.keyVersion(), item.contextFor(key), new byte[0], dataKey));

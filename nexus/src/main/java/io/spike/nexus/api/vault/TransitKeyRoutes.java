@@ -42,7 +42,7 @@ final class TransitKeyRoutes {
   }
 
   private HttpResponse list(Call call, VaultRequest request) throws Exception {
-    Result<List<String>> names = keys.list(call, request.namespace());
+    Result<List<String>> names = keys.list(call, request.namespace(), request.transitMount());
     if (names.value().isEmpty()) {
       throw Failure.notFound("there are no transit keys");
     }
@@ -54,7 +54,7 @@ final class TransitKeyRoutes {
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
-    Result<Optional<Description>> found = keys.read(call, request.namespace(), request.path());
+    Result<Optional<Description>> found = keys.read(call, request.namespace(), request.transitKey());
     return describe(call, request, new Result<>(
         found.value().orElseThrow(() -> Failure.notFound("there is no such transit key")), found.position()));
   }
@@ -62,7 +62,7 @@ final class TransitKeyRoutes {
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
     requireSupportedKind(request);
     OptionalLong period = request.duration("auto_rotate_period");
-    Result<Description> key = keys.create(call, request.namespace(), request.path(), period.orElse(0),
+    Result<Description> key = keys.create(call, request.namespace(), request.transitKey(), period.orElse(0),
         request.booleanField("derived").orElse(false));
     if (period.isPresent() && period.getAsLong() != key.value().settings().autoRotatePeriod()) {
       request.warn("the key already exists and is unchanged: set auto_rotate_period in its config");
@@ -91,25 +91,25 @@ final class TransitKeyRoutes {
   }
 
   private HttpResponse rotate(Call call, VaultRequest request) throws Exception {
-    return describe(call, request, keys.rotate(call, request.namespace(), request.path()));
+    return describe(call, request, keys.rotate(call, request.namespace(), request.transitKey()));
   }
 
   private HttpResponse configure(Call call, VaultRequest request) throws Exception {
     requireNotExportable(request);
-    return describe(call, request, keys.configure(call, request.namespace(), request.path(),
+    return describe(call, request, keys.configure(call, request.namespace(), request.transitKey(),
         new TransitRules.SettingsChange(request.number("min_decryption_version"),
             request.number("min_encryption_version"), request.booleanField("deletion_allowed"),
             request.duration("auto_rotate_period"))));
   }
 
   private HttpResponse trim(Call call, VaultRequest request) throws Exception {
-    return describe(call, request, keys.trim(call, request.namespace(), request.path(),
+    return describe(call, request, keys.trim(call, request.namespace(), request.transitKey(),
         request.number("min_available_version")
             .orElseThrow(() -> Failure.badRequest("missing min_available_version"))));
   }
 
   private HttpResponse delete(Call call, VaultRequest request) throws Exception {
-    return VaultEnvelope.emptySuccess(call, request, keys.delete(call, request.namespace(), request.path()));
+    return VaultEnvelope.emptySuccess(call, request, keys.delete(call, request.namespace(), request.transitKey()));
   }
 
   private static HttpResponse describe(Call call, VaultRequest request, Result<Description> result) {
@@ -118,7 +118,9 @@ final class TransitKeyRoutes {
     return VaultEnvelope.transitData(200, call, request, result.position(), out -> {
       out.name("keys").beginObject();
       key.created().forEach((version, time) -> out.name(version.toString()).number(seconds(time)));
-      out.endObject().name("name").string(request.path()).name("type").string(KEY_TYPE)
+      out.endObject().name("name").string(request.path()).name("type")
+          .string("aes" + key.keyBytes() * Byte.SIZE + "-gcm96")
+          .name("imported_key").bool(key.hasImportedVersions())
           .name("latest_version").number(key.created().lastKey())
           .name("min_available_version").number(key.minAvailableVersion())
           .name("min_decryption_version").number(settings.minDecryptionVersion())
@@ -130,8 +132,7 @@ final class TransitKeyRoutes {
       if (key.isDerived()) {
         out.name("kdf").string("hkdf_sha256").name("convergent_encryption").bool(false);
       }
-      List.of("supports_signing", "exportable", "allow_plaintext_backup",
-          "imported_key").forEach(flag -> out.name(flag).bool(false));
+      List.of("supports_signing", "exportable", "allow_plaintext_backup").forEach(flag -> out.name(flag).bool(false));
     });
   }
 

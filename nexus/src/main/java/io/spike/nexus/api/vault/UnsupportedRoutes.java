@@ -34,7 +34,7 @@ enum UnsupportedRoutes {
   TRANSIT("transit", "this transit operation is not supported: use encrypt/KEY, decrypt/KEY, rewrap/KEY, "
       + "datakey/plaintext/KEY, datakey/wrapped/KEY, random, keys, keys/KEY, or keys/KEY/rotate, /config or /trim"),
   /** Other secrets engines. */
-  ENGINES("", "the only secrets engines are transit at transit/, and KV version 2 at secret/ and at the aliases that "
+  ENGINES("", "the only secrets engines are transit and KV, at transit/, secret/ and the aliases that "
       + "'spike mount list' shows");
 
   static final String LOGIN_HELP = "log in with a certificate at auth/cert/login, with a JWT-SVID at auth/jwt/login, or at"

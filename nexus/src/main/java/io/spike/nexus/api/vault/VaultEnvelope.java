@@ -1,6 +1,7 @@
 package io.spike.nexus.api.vault;
 
 import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.RawJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.store.log.LogPosition;
@@ -27,6 +28,12 @@ final class VaultEnvelope {
     JsonOutput out = begin(call).name("data").beginObject();
     data.accept(out);
     return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());
+  }
+
+  static HttpResponse leasedData(Call call, VaultRequest request, LogPosition position, long leaseSeconds,
+      RawJson data) {
+    return finish(200, position, request.warnings(),
+        begin(call, leaseSeconds).name("data").raw(data).name("auth").nullValue());
   }
 
   static HttpResponse transitData(int status, Call call, VaultRequest request, @Nullable LogPosition position,
@@ -75,8 +82,12 @@ final class VaultEnvelope {
   }
 
   private static JsonOutput begin(Call call) {
+    return begin(call, 0);
+  }
+
+  private static JsonOutput begin(Call call, long leaseSeconds) {
     return new JsonOutput().beginObject().name("request_id").string(call.requestId()).name("lease_id").string("")
-        .name("renewable").bool(false).name("lease_duration").number(0);
+        .name("renewable").bool(false).name("lease_duration").number(leaseSeconds);
   }
 
   private static HttpResponse finish(int status, @Nullable LogPosition position, List<String> warnings,

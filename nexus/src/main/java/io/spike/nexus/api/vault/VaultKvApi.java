@@ -26,6 +26,7 @@ import io.spike.nexus.token.Tokens;
 import io.spike.store.tenant.TenantPath;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * Vault's KV version 2 and transit APIs, for unmodified clients. A namespace is a tenant, and every KV mount but {@code secret/} is an
+ * Vault's KV and transit APIs, for unmodified clients. A namespace is a tenant, and every KV mount but {@code secret/} is an
  * alias for a folder in it. Order of checks: node readiness, namespace, path, method, and then the caller, as in every
  * API.
  */
@@ -48,6 +49,9 @@ public final class VaultKvApi implements Api {
   private static final String SPIKE_SDK_PATH = "/v1/auth/initialization";
   private static final Set<String> UNAUTHENTICATED_PATHS = Set.of("sys/health", "sys/seal-status", "sys/leader",
       "sys/init");
+  private static final Set<String> ROUTE_SEGMENTS = Set.of("secret", "sys", "auth", "transit", "data", "metadata",
+      "subkeys",
+      "delete", "undelete", "destroy", "config", "keys", "encrypt", "decrypt", "rewrap", "datakey", "random");
   private static final String NAMESPACE_HEADER = "X-Vault-Namespace";
   private static final String WRAP_TTL_HEADER = "X-Vault-Wrap-TTL";
   private static final Set<String> TRUE_VALUES = Set.of("1", "t", "T", "TRUE", "true", "True");
@@ -59,6 +63,7 @@ public final class VaultKvApi implements Api {
   private final AppRoleRoutes appRoles;
   private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
+  private final KvVersionOneRoutes kvVersionOne;
   /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
@@ -82,6 +87,7 @@ public final class VaultKvApi implements Api {
     this.routes = new PathTable<>(all);
     this.webhook = new ExternalSecretsWebhook(secrets, index);
     this.aliases = aliases;
+    this.kvVersionOne = new KvVersionOneRoutes(secrets, index);
     this.nativeApiSegments = Set.copyOf(nativeApiSegments);
   }
 
@@ -98,12 +104,24 @@ public final class VaultKvApi implements Api {
     return slash > 0 && !nativeApiSegments.contains(path.substring(ROOT.length(), slash));
   }
 
+  /** Also claims a list of a single segment, which is the root of a KV version 1 mount. */
+  @Override
+  public boolean handles(HttpRequest request) {
+    try {
+      return handlesPath(request.path())
+          || (handlesPath(request.path() + "/") && Set.of("LIST", "SCAN").contains(method(request)));
+    } catch (Failure _) {
+      return false;
+    }
+  }
+
   @Override
   public RouteMatch<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
     NamespacedPath address = parseNamespacedPath(request, notReady.isEmpty());
-    String path = address.path;
-    String namespace = address.namespace;
-    if (!namespace.isEmpty() && !TenantPath.NAME.matcher(namespace).matches()) {
+    String path = address.path();
+    String namespace = address.namespace();
+    boolean isValidNamespace = namespace.isEmpty() || TenantPath.NAME.matcher(namespace).matches();
+    if (!isValidNamespace && path.equals(sentPath(request))) {
       throw VaultFailures.NAMESPACE_NOT_FOUND;
     }
     if (isRelative(path)) {
@@ -116,6 +134,29 @@ public final class VaultKvApi implements Api {
       requireReady(notReady);
       return webhook.find(request, namespace);
     }
+    if (!isValidNamespace || needsAlias(request, address)) {
+      requireReady(notReady);
+      return matchAliasPath(request, isValidNamespace);
+    }
+    String sent = sentPath(request);
+    if (notReady.isPresent() || sent.startsWith("sys/") || sent.startsWith("auth/")) {
+      return matchBuiltIn(request, address, notReady);
+    }
+    // With a namespace in the path, there is none in the header.
+    AliasOverride override = new AliasOverride(aliases, sent.equals(path)
+        ? List.of(address)
+        : List.of(new NamespacedPath(authenticator.restrictedTenant(request), sent), address));
+    Optional<NamespacedPath> taken = override.find();
+    return taken.isEmpty()
+        ? override.confirmAbsence(matchBuiltIn(request, address, notReady))
+        : new RouteMatch<>(UnsupportedRoutes.route(sent), Map.of(),
+            (caller, deadline) -> matchAlias(request, override.resolve(taken.get(), caller, deadline)));
+  }
+
+  private RouteMatch<?> matchBuiltIn(HttpRequest request, NamespacedPath address, Optional<Failure> notReady)
+      throws Failure {
+    String path = address.path();
+    String namespace = address.namespace();
     Optional<RouteMatch<?>> login = method(request).equals("POST")
         ? issuerLogin.find(namespace, path)
         : Optional.empty();
@@ -126,10 +167,6 @@ public final class VaultKvApi implements Api {
     if (appRole.isPresent()) {
       return appRole.get();
     }
-    if (needsAlias(request, address)) {
-      requireReady(notReady);
-      return matchAliasPath(request, path);
-    }
     return match(request, address, notReady);
   }
 
@@ -139,7 +176,7 @@ public final class VaultKvApi implements Api {
 
   private static boolean needsAlias(HttpRequest request, NamespacedPath address) {
     return !ExternalSecretsWebhook.handlesPath(request.path())
-        && !isBuiltIn(address.path);
+        && !isBuiltIn(address.path());
   }
 
   /** Whether a path without its namespace needs no alias. */
@@ -147,23 +184,34 @@ public final class VaultKvApi implements Api {
     return MountRules.BUILT_IN_MOUNTS.contains(firstSegment(path)) || TransitApi.handlesPath(path);
   }
 
-  private RouteMatch<?> matchAliasPath(HttpRequest request, String path) {
+  /** @param isValidNamespace false if the path, unless an alias takes it, begins with a namespace that cannot exist */
+  private RouteMatch<?> matchAliasPath(HttpRequest request, boolean isValidNamespace) {
+    String path = sentPath(request);
     Route<?> unknown = UnsupportedRoutes.route(path);
     return new RouteMatch<>(unknown, Map.of(), (caller, deadline) -> {
       Optional<MountResolver.ResolvedAlias> found = aliases.resolve(caller, namespace(request), path, deadline);
-      if (found.isEmpty()) {
-        return new RouteMatch<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restrictedTenant()));
+      if (found.isPresent()) {
+        return matchAlias(request, found.get());
       }
-      MountResolver.ResolvedAlias alias = found.get();
-      return AliasPaths.prependAliasFolder(
-          match(request, new NamespacedPath(alias.tenant(), MountRoutes.DEFAULT_MOUNT + alias.remainingPath()),
-              Optional.empty()),
-          alias);
+      if (!isValidNamespace && !aliases.isSealed(namespace(request))) {
+        throw VaultFailures.NAMESPACE_NOT_FOUND;
+      }
+      return new RouteMatch<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restrictedTenant()));
+    });
+  }
+
+  private RouteMatch<?> matchAlias(HttpRequest request, MountResolver.ResolvedAlias alias) throws Failure {
+    String rest = alias.remainingPath();
+    return AliasPaths.moveTo(alias, switch (alias.mount().type()) {
+      case KV1 -> kvVersionOne.match(method(request), alias.tenant(), rest);
+      case KV2 ->
+        match(request, new NamespacedPath(alias.tenant(), MountRoutes.DEFAULT_MOUNT + rest), Optional.empty());
+      case TRANSIT -> match(request, new NamespacedPath(alias.tenant(), TransitApi.MOUNT + rest), Optional.empty());
     });
   }
 
   private RouteMatch<?> match(HttpRequest request, NamespacedPath address, Optional<Failure> notReady) throws Failure {
-    String path = address.path;
+    String path = address.path();
     Optional<PathTable.Found<Map<String, Route<?>>>> found = isFolder(path) && method(request).equals("GET")
         ? Optional.empty()
         : routes.find(path);
@@ -176,11 +224,11 @@ public final class VaultKvApi implements Api {
       Route<?> fallbackRoute = path.startsWith(MountRoutes.DEFAULT_MOUNT)
           ? InvalidKvPathRoutes.route(request, path)
           : UnsupportedRoutes.route(path);
-      return address.match(fallbackRoute, Map.of(VaultRequest.NAMESPACE, address.namespace));
+      return toMatch(path, fallbackRoute, Map.of(VaultRequest.NAMESPACE, address.namespace()));
     }
     Map<String, String> variables = new HashMap<>(found.get().variables());
-    variables.put(VaultRequest.NAMESPACE, address.namespace);
-    return address.match(route, variables);
+    variables.put(VaultRequest.NAMESPACE, address.namespace());
+    return toMatch(path, route, variables);
   }
 
   /** A folder is not a secret, and clients expect 404 when they read one. */
@@ -188,16 +236,16 @@ public final class VaultKvApi implements Api {
     return path.startsWith(MountRoutes.DEFAULT_MOUNT + "data/") && path.endsWith("/");
   }
 
-  /** A request's namespace and path. */
-  private record NamespacedPath(String namespace, String path) {
+  /** Status and login paths need no prior authentication. */
+  private static RouteMatch<?> toMatch(String path, Route<?> route, Map<String, String> variables) {
+    Route<?> chosen = UNAUTHENTICATED_PATHS.contains(path) || LoginRoutes.isLogin(path)
+        ? route.withoutAuthentication()
+        : route;
+    return new RouteMatch<>(chosen, variables);
+  }
 
-    /** Status and login paths need no prior authentication. */
-    RouteMatch<?> match(Route<?> route, Map<String, String> variables) {
-      Route<?> chosen = UNAUTHENTICATED_PATHS.contains(path) || LoginRoutes.isLogin(path)
-          ? route.withoutAuthentication()
-          : route;
-      return new RouteMatch<>(chosen, variables);
-    }
+  private static String sentPath(HttpRequest request) {
+    return request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
   }
 
   /**
@@ -207,7 +255,7 @@ public final class VaultKvApi implements Api {
    */
   private NamespacedPath parseNamespacedPath(HttpRequest request, boolean canReadTokens) throws Failure {
     boolean isWebhook = ExternalSecretsWebhook.handlesPath(request.path());
-    String path = request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
+    String path = sentPath(request);
     String namespace = isWebhook ? ExternalSecretsWebhook.tenant(request) : namespace(request);
     String firstSegment = firstSegment(path);
     if (!isWebhook && !isBuiltIn(path)
@@ -298,7 +346,10 @@ public final class VaultKvApi implements Api {
       return "/secrets";
     }
     String[] parts = request.path().split("/", 5);
-    return String.join("/", Arrays.copyOf(parts, Math.min(parts.length, 4)));
+    // In KV version 1, a secret's name follows the mount directly.
+    boolean isRoute = parts.length > 3
+        && (parts[2].equals("sys") || parts[2].equals("auth") || ROUTE_SEGMENTS.contains(parts[3]));
+    return String.join("/", Arrays.copyOf(parts, Math.min(parts.length, isRoute ? 4 : 3)));
   }
 
   @Override

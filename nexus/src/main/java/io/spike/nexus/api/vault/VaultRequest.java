@@ -1,5 +1,6 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.TransitPaths;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.access.Operation;
@@ -27,16 +28,19 @@ import org.jspecify.annotations.Nullable;
  * parameters its handler has read, so that the response warns about the others. Not thread-safe.
  *
  * @param namespace the tenant's name, empty for the system tenant
+ * @param transitMount the mount path of a transit request
  * @param path the secret's path or other suffix of the route's path, decoded once
  * @param unreadFields names in the body that the handler has not read
  * @param unreadQuery the same for the query
  * @param handlerWarnings warnings that the handler has added
  */
-record VaultRequest(HttpRequest http, String namespace, String path, RawJson body, Set<String> unreadFields,
+record VaultRequest(HttpRequest http, String namespace, String transitMount, String path, RawJson body,
+    Set<String> unreadFields,
     Set<String> unreadQuery, List<String> handlerWarnings) implements AutoCloseable {
 
   static final String NAMESPACE = "namespace";
   static final String PATH = "path";
+  static final String TRANSIT_MOUNT = "transitMount";
 
   private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
 
@@ -50,7 +54,8 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
       Set<String> query = new HashSet<>(http.queryParameters().keySet());
       // These were used to select the route.
       query.removeAll(Set.of("list", "scan"));
-      return new VaultRequest(http, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
+      return new VaultRequest(http, variables.getOrDefault(NAMESPACE, ""),
+          variables.getOrDefault(TRANSIT_MOUNT, TransitPaths.DEFAULT_MOUNT), variables.getOrDefault(PATH, ""), body,
           new HashSet<>(body.isObject() ? body.members().keySet() : Set.of()), query, new ArrayList<>());
     } catch (Failure e) {
       body.close();
@@ -96,6 +101,11 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
 
   private @Nullable String validationError() {
     return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.validationError(fullPath());
+  }
+
+  /** The qualified name of the transit key. */
+  String transitKey() {
+    return TransitPaths.qualifiedName(transitMount, path);
   }
 
   TenantPath secretPath() {

@@ -1,6 +1,8 @@
 package io.spike.nexus.inspect.query;
 
 import io.spike.api.LogEntry;
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
@@ -97,6 +99,7 @@ final class RecordChanges {
     TransitKey.Settings settings = key.settings();
     return (key.versionCount() == 1 ? "version " : "versions " + key.firstVersion() + " to ") + key.latestVersion()
         + (key.isDerived() ? ", derived" : "")
+        + (key.lastImportedVersion() > 0 ? ", from Vault up to version " + key.lastImportedVersion() : "")
         + (settings.minDecryptionVersion() > key.firstVersion()
             ? ", decrypts from " + settings.minDecryptionVersion()
             : "")
@@ -109,17 +112,19 @@ final class RecordChanges {
   }
 
   private List<Change> changedMounts(RecordName record, Header header) {
-    Map<String, String> old = mounts(header.previousSequence());
-    Map<String, String> next = mounts(header.sequence());
+    Map<String, Mount> old = mounts(header.previousSequence());
+    Map<String, Mount> next = mounts(header.sequence());
     return Stream.concat(old.keySet().stream(), next.keySet().stream()).distinct()
         .filter(path -> !Objects.equals(old.get(path), next.get(path)))
         .map(path -> compare("mount", path, record,
-            at -> Optional.ofNullable(mounts(at).get(path)).map(folder -> "folder /" + folder).orElse("")))
+            at -> Optional.ofNullable(mounts(at).get(path))
+                .map(alias -> (alias.type() == MountType.TRANSIT ? "" : "folder ") + MountTable.describe(alias))
+                .orElse("")))
         .toList();
   }
 
-  private Map<String, String> mounts(long sequence) {
-    return read(RecordKind.MOUNTS, sequence).orElse(MountTable.EMPTY).folders();
+  private Map<String, Mount> mounts(long sequence) {
+    return read(RecordKind.MOUNTS, sequence).orElse(MountTable.EMPTY).aliases();
   }
 
   private String groups(long sequence) {
