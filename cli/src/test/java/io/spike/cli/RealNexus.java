@@ -122,13 +122,13 @@ public final class RealNexus implements AutoCloseable {
   }
 
   /** Sends a request of a superuser to the Vault API, which must succeed; {@code '} stands for a double quote. */
-  void callVault(String method, String path, String body) {
+  public void callVault(String method, String path, String body) {
     HttpResponse<String> response = sendVault(method, path, body, "");
     assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
   }
 
   /** @param token empty to call as a superuser */
-  HttpResponse<String> sendVault(String method, String path, String body, String token) {
+  public HttpResponse<String> sendVault(String method, String path, String body, String token) {
     try (HttpClient http = HttpClient.newBuilder()
         .sslContext(Tls.client(identity(token.isEmpty() ? SUPERUSER : "presenter"), FakeNexus.NEXUS::equals)).build()) {
       HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve("/v1/" + path)).method(method,
