@@ -12,6 +12,9 @@ public final class Headers {
    */
   public static final String REQUEST_ID = "X-Spike-Request-Id";
 
+  /** With the value 2, makes {@code secret/} KV version 2 for one request, although an alias serves version 1 there. */
+  public static final String KV_VERSION = "X-Spike-Kv-Version";
+
   /**
    * Request header on secret reads (get, list, metadata): an {@link AsOf}, the point in time to read. Current
    * permissions apply.

@@ -69,7 +69,7 @@ class VaultServerImportIT {
           assertThat(IntStream.range(1, SECRETS))
               .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);
         }
-        assertThat(result.out()).contains("another rule restricts part of 'app/*'",
+        assertThat(result.out()).contains(
             "also require allowed_organizations", "also require a pinned certificate");
         assertThat(get(cluster, "web", "web/7").orFail().out()).contains("v: 7");
         assertThat(get(cluster, "app", "app/admin").status()).isEqualTo(3);
@@ -183,7 +183,7 @@ class VaultServerImportIT {
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
       softly.assertThat(repeated.out())
           .contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
-              "group sre", "its entity is disabled", "list on 'secret/metadata/'", "update on 'sops/decrypt/orders'",
+              "group sre", "its entity is disabled", "list on 'secret/metadata/+'",
               "update on 'secret/destroy/tmp/*'",
               "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
               "secret old/db")

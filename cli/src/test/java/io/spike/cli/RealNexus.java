@@ -140,6 +140,15 @@ public final class RealNexus implements AutoCloseable {
   }
 
   /** A new shell of a superuser. */
+  URI tokenListener() {
+    return URI.create("https://" + tokenListener);
+  }
+
+  /** For the token listener; its certificate has no rights. */
+  HttpClient httpClient() {
+    return HttpClient.newBuilder().sslContext(Tls.client(identity("presenter"), FakeNexus.NEXUS::equals)).build();
+  }
+
   Shell shell() {
     return shell(SUPERUSER);
   }

@@ -3,7 +3,7 @@ package io.spike.cli.config;
 import io.spike.cli.config.model.SecretSource;
 
 /** For commands that write nothing: the server's dry run needs a client secret, but not the real one. */
-final class PlaceholderSecrets implements SecretSource {
+public final class PlaceholderSecrets implements SecretSource {
 
   private static final String PLACEHOLDER = "placeholder";
 

@@ -6,13 +6,16 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Collects and prints what an import of secrets and policies, or its dry run, imported, found already present and left
- * out. Not thread-safe.
+ * out. Thread-safe.
  */
 final class ImportReport {
 
@@ -34,11 +37,15 @@ final class ImportReport {
   private final Count policies = new Count();
   private final Count mounts = new Count();
   private final Count appRoles = new Count();
+  private final Count jwtRoles = new Count();
+  private final Map<String, String> jwtRoleIds = new TreeMap<>();
   /** The SPIFFE IDs of the AppRole roles that were created or already present, by method and name. */
   private final Map<String, String> appRoleIds = new TreeMap<>();
   /** The paths of the mount aliases that were created or already present. */
   private final List<String> aliases = new ArrayList<>();
   private final List<Omission> omissions = new ArrayList<>();
+  private final List<Omission> steps = new ArrayList<>();
+  private final List<Omission> warnings = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
   private boolean complete;
   private String abortedBy = "";
@@ -48,57 +55,63 @@ final class ImportReport {
   }
 
   /** Counts an imported or existing version. */
-  void countVersion(boolean imported) {
+  synchronized void countVersion(boolean imported) {
     increment(versions, imported);
   }
 
   /** Records a version not imported. */
-  void skipVersion(String path, long version, String reason) {
+  synchronized void skipVersion(String path, long version, String reason) {
     versions.skipped++;
     omissions.add(new Omission("secret " + path + " version " + version, reason));
   }
 
   /** Records that a secret's versions, or a property of them, are unknown. */
-  void skipSecret(String path, String reason) {
+  synchronized void skipSecret(String path, String reason) {
     omissions.add(new Omission("secret " + path, reason));
   }
 
   /** Counts an imported or existing policy. */
-  void countPolicy(boolean imported) {
+  synchronized void countPolicy(boolean imported) {
     increment(policies, imported);
   }
 
   /** Records a policy not imported. */
-  void skipPolicy(String name, String reason) {
+  synchronized void skipPolicy(String name, String reason) {
     policies.skipped++;
     omissions.add(new Omission("policy " + name, reason));
   }
 
   /** Records that no policies could be read. */
-  void skipPolicies(String reason) {
+  synchronized void skipPolicies(String reason) {
     omissions.add(new Omission("policies", reason));
   }
 
   /** Counts a created or existing mount alias. */
-  void countMount(String path, boolean created) {
+  synchronized void countMount(String path, boolean created) {
     increment(mounts, created);
     aliases.add(path);
   }
 
   /** Records a mount without an alias. */
-  void skipMount(String path, String reason) {
+  synchronized void skipMount(String path, String reason) {
     mounts.skipped++;
     omissions.add(new Omission("mount alias " + path, reason));
   }
 
-  /** Counts a created or existing AppRole role. */
-  void countAppRole(String name, String spiffeId, boolean created) {
-    increment(appRoles, created);
-    appRoleIds.put(name, spiffeId);
+  /** Counts a created or existing role. */
+  synchronized void countRole(boolean isAppRole, String name, String spiffeId, boolean created) {
+    increment(isAppRole ? appRoles : jwtRoles, created);
+    (isAppRole ? appRoleIds : jwtRoleIds).put(name, spiffeId);
+  }
+
+  /** Records a Kubernetes, JWT or OIDC role not imported. */
+  synchronized void skipRole(String name, String reason) {
+    jwtRoles.skipped++;
+    omissions.add(new Omission("role " + name, reason));
   }
 
   /** Records an AppRole role not imported. */
-  void skipAppRole(String name, String reason) {
+  synchronized void skipAppRole(String name, String reason) {
     appRoles.skipped++;
     omissions.add(new Omission("AppRole role " + name, reason));
   }
@@ -112,54 +125,86 @@ final class ImportReport {
   }
 
   /** Adds counts of imported and existing versions. */
-  void countVersions(long imported, long alreadyPresent) {
+  synchronized void countVersions(long imported, long alreadyPresent) {
     versions.imported += imported;
     versions.alreadyPresent += alreadyPresent;
   }
 
   /** Adds counts of imported and existing policies. */
-  void countPolicies(long imported, long alreadyPresent) {
+  synchronized void countPolicies(long imported, long alreadyPresent) {
     policies.imported += imported;
     policies.alreadyPresent += alreadyPresent;
   }
 
   /** Records any other item not imported. */
-  void skip(String what, String reason) {
+  synchronized void skip(String what, String reason) {
     omissions.add(new Omission(what, reason));
   }
 
-  void addChange(String what, String action) {
+  /** Records what only the user can supply. */
+  synchronized void addStep(String what, String instruction) {
+    steps.add(new Omission(what, instruction));
+  }
+
+  /** Records a difference that does not affect the exit code. */
+  synchronized void warn(String what, String text) {
+    warnings.add(new Omission(what, text));
+  }
+
+  synchronized boolean mentions(String what) {
+    return omissions.stream().anyMatch(omission -> omission.what.equals(what));
+  }
+
+  synchronized void addChange(String what, String action) {
     changes.add(new Change(what, action));
   }
 
   /** Marks the run as finished. */
-  void markComplete() {
+  synchronized void markComplete() {
     complete = true;
   }
 
   /** Records which side aborted the run; only the first call counts. */
-  void markAborted(String failedSystem) {
+  synchronized void markAborted(String failedSystem) {
     abortedBy = abortedBy.isEmpty() ? failedSystem : abortedBy;
   }
 
   /** Whether the whole source was imported. */
-  boolean isFullyImported() {
-    return complete && omissions.isEmpty();
+  synchronized boolean isFullyImported() {
+    return complete && omissions.isEmpty() && steps.isEmpty();
   }
 
-  void print(PrintStream out, Format format) {
+  synchronized boolean isComplete() {
+    return complete;
+  }
+
+  synchronized void print(PrintStream out, Format format) {
     Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
         .add("policies", fields(policies)).add("mounts", fields(mounts).add("paths", aliases))
-        .add("appRoles", fields(appRoles).add("roles", appRoleIds.entrySet().stream()
-            .map(role -> new Fields().add("name", role.getKey()).add("spiffeId", role.getValue())).toList()))
-        .add("notCarried",
-            omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason))
-                .toList())
-        .add("endedBy", abortedBy);
+        .add("appRoles", fields(appRoles, appRoleIds));
+    if (!jwtRoleIds.isEmpty() || jwtRoles.skipped > 0)
+      document.add("jwtRoles", fields(jwtRoles, jwtRoleIds));
+    addOmissions(document).add("endedBy", abortedBy);
     if (!changes.isEmpty())
       document.add("changed",
           changes.stream().map(change -> new Fields().add("what", change.what).add("action", change.action)).toList());
     new Renderer(out, format).print(document, () -> printText(out));
+  }
+
+  /** Manual steps are also among what is not carried. */
+  synchronized Fields addOmissions(Fields document) {
+    document.add("notCarried", fields(Stream.concat(omissions.stream(), steps.stream())));
+    if (!steps.isEmpty())
+      document.add("manualSteps", fields(steps.stream()));
+    return warnings.isEmpty() ? document : document.add("warnings", fields(warnings.stream()));
+  }
+
+  private static List<Fields> fields(Stream<Omission> rows) {
+    return rows.map(omission -> new Fields().add("what", omission.what).add("why", omission.reason)).toList();
+  }
+
+  private static Fields fields(Count count, Map<String, String> ids) {
+    return fields(count).add("roles", ids.entrySet().stream().map(role -> new Fields().add("name", role.getKey()).add("spiffeId", role.getValue())).toList());
   }
 
   private static Fields fields(Count count) {
@@ -177,32 +222,35 @@ final class ImportReport {
     if (!appRoleIds.isEmpty() || appRoles.skipped > 0) {
       row(counts, "AppRole roles", appRoles);
     }
-    counts.print(out);
-    if (!appRoleIds.isEmpty()) {
-      out.print('\n');
-      Table roles = new Table("APPROLE ROLE", "SPIFFE ID");
-      appRoleIds.forEach((name, spiffeId) -> roles.row(name, spiffeId));
-      roles.print(out);
+    if (!jwtRoleIds.isEmpty() || jwtRoles.skipped > 0) {
+      row(counts, "JWT roles", jwtRoles);
     }
+    counts.print(out);
+    printTable(out, new Table("APPROLE ROLE", "SPIFFE ID"), appRoleIds.entrySet(), Map.Entry::getKey, Map.Entry::getValue);
+    printTable(out, new Table("JWT ROLE", "SPIFFE ID"), jwtRoleIds.entrySet(), Map.Entry::getKey, Map.Entry::getValue);
     if (!aliases.isEmpty()) {
       out.print('\n');
       out.println("Mount aliases: " + String.join(" ", aliases));
     }
-    if (!changes.isEmpty()) {
-      out.print('\n');
-      Table table = new Table("CHANGED", "ACTION");
-      changes.forEach(change -> table.row(change.what, change.action));
-      table.print(out);
-    }
-    if (!omissions.isEmpty()) {
-      out.print('\n');
-      Table table = new Table("NOT IMPORTED", "REASON");
-      omissions.forEach(omission -> table.row(omission.what, omission.reason));
-      table.print(out);
-    }
+    printTable(out, new Table(dryRun ? "TO CHANGE" : "CHANGED", "ACTION"), changes, Change::what, Change::action);
+    printOmissions(out);
     if (!complete)
       out.print("\nThe import did not finish" + (abortedBy.isEmpty() ? "" : ": " + abortedBy + " returned an error")
           + ".\n");
+  }
+
+  synchronized void printOmissions(PrintStream out) {
+    printTable(out, new Table("NOT IMPORTED", "REASON"), omissions, Omission::what, Omission::reason);
+    printTable(out, new Table("WARNING", "DETAIL"), warnings, Omission::what, Omission::reason);
+    printTable(out, new Table("MANUAL STEP", "INSTRUCTION"), steps, Omission::what, Omission::reason);
+  }
+
+  private static <T> void printTable(PrintStream out, Table table, Collection<T> rows, Function<T, String> first, Function<T, String> second) {
+    if (!rows.isEmpty()) {
+      out.print('\n');
+      rows.forEach(row -> table.row(first.apply(row), second.apply(row)));
+      table.print(out);
+    }
   }
 
   private static void row(Table table, String name, Count count) {

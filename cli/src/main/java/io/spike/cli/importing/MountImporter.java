@@ -1,31 +1,90 @@
 package io.spike.cli.importing;
 
-import io.spike.api.PutMountRequest;
-import io.spike.api.endpoint.MountEndpoints;
-import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
+import io.spike.api.MountType;
+import io.spike.api.TransitPaths;
+import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.config.model.Values;
+import io.spike.cli.importing.Provenance.Origin;
+import io.spike.cli.line.CommandException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/**
- * Creates mount aliases, so that Vault clients find each imported KV mount, now a folder, at its old path. Existing
- * aliases are not changed.
- */
-record MountImporter(SpikeClient client, String tenant, boolean dryRun, ImportReport report) {
+/** Creates mount aliases, so that Vault clients find each imported mount at its old path. Not thread-safe. */
+final class MountImporter {
+  private final ImportRun run;
+  private final Map<String, StoredObject> existing = new TreeMap<>();
+  private final Map<String, Values> wanted = new TreeMap<>();
 
-  /** Throws {@link SpikeException} for errors that affect all mounts. */
-  void createAlias(VaultMount mount) {
-    String folder = mount.targetPath("");
-    if (folder.isEmpty()) {
-      return;
+  MountImporter(ImportRun run) throws CommandException {
+    this.run = run;
+    run.target().read(Kinds.MOUNT).forEach(alias -> existing.put(alias.values().text("name"), alias));
+    for (VaultMount mount : run.scope().mounts()) {
+      String folder = mount.targetPath("");
+      Values alias = alias(mount.path()).with("folder", folder.isEmpty() ? "/" : folder);
+      if (!folder.isEmpty() || !mount.versioned())
+        wanted.put(mount.path(), mount.versioned() ? alias : alias.with("type", MountType.KV1.wire()));
     }
-    try {
-      report.countMount(mount.path(), client
-          .call(MountEndpoints.PUT_MOUNT, new PutMountRequest(tenant, mount.path(), folder, true, dryRun)).changed());
-    } catch (SpikeException e) {
-      switch (e.kind()) {
-        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.skipMount(mount.path(),
-            "rejected by this cluster: " + e.getMessage() + "; its secrets are at secret/" + folder);
-        case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
+    run.scope().transitKeys().keySet().stream().filter(path -> !path.equals(TransitPaths.DEFAULT_MOUNT))
+        .forEach(path -> wanted.put(path, alias(path).with("type", MountType.TRANSIT.wire())));
+  }
+
+  private Values alias(String path) {
+    return new Values(Map.of("tenant", run.target().tenant(), "name", path));
+  }
+
+  /** Of the KV mounts that were imported earlier. */
+  Set<String> existingFolders() {
+    return existing.entrySet().stream().filter(alias -> alias.getKey().equals(alias.getValue().values().text("folder")))
+        .map(Map.Entry::getKey).collect(Collectors.toSet());
+  }
+
+  void findDifferences() {
+    existing.forEach((path, stored) -> {
+      String content = contentOf(stored.values());
+      Origin origin = run.provenance().originOf(item(path), content);
+      boolean differs = run.scope().includesMount(path)
+          ? !contentOf(wanted.getOrDefault(path, Values.NONE)).equals(content)
+          : origin == Origin.UNCHANGED;
+      if (differs)
+        run.pruning().add(item(path), run.scope().includesMount(path) ? "it has another type or folder than the source's mount" : "the source no longer has this mount",
+            origin, new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
+              run.writes().remove(Kinds.MOUNT, stored);
+              run.provenance().removeContent(item(path), content);
+              run.provenance().remove(item(path));
+              if (run.writes().isEnabled())
+                existing.remove(path);
+            }));
+    });
+  }
+
+  /** @param obstacles by path, why a mount must not get an alias */
+  void createMissing(Map<String, String> obstacles) throws CommandException {
+    for (Map.Entry<String, Values> each : wanted.entrySet()) {
+      String path = each.getKey();
+      Values alias = each.getValue();
+      StoredObject stored = existing.get(path);
+      Optional<String> obstacle = stored != null
+          ? Optional.empty()
+          : Optional.ofNullable(obstacles.get(path)).or(() -> ImportTarget.attempt(() -> run.writes().put(Kinds.MOUNT, null, alias)));
+      if (obstacle.isPresent()) {
+        run.report().skipMount(path, obstacle.get() + (alias.text("folder").equals(path) ? "; its secrets are at secret/" + path : ""));
+      } else if (stored == null || contentOf(stored.values()).equals(contentOf(alias))) {
+        run.writes().keep(Kinds.MOUNT, alias);
+        run.provenance().add(path, item(path), contentOf(alias));
+        run.report().countMount(path, stored == null);
       }
     }
+  }
+
+  private static String item(String path) {
+    return "mount alias " + path;
+  }
+
+  private static String contentOf(Values alias) {
+    return alias.text("type") + " " + alias.text("folder");
   }
 }

@@ -33,21 +33,21 @@ public final class OperatorImport extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("import", "",
+    return Format.addTo(VaultImportCommand.addTo(Command.named("import", "",
         "Import secrets, their versions and policies from another SPIKE deployment or from Vault.",
         "Requires the superuser role in this cluster. A SPIKE source is read with the same identity, which must",
         "be a superuser there or have read access; a Vault source is read with VAULT_TOKEN. Version numbers and",
-        "timestamps are preserved. Existing data is not overwritten, so run the command again to resume.\n"
+        "timestamps are preserved. Only --prune changes existing data, so run the command again to resume.\n"
             + "Lists anything that could not be imported and then exits with 5." + "\n\nExamples:"
             + "\n  spike operator import --from https://old-nexus:8553 --dry-run"
-            + "\n  spike operator import --from-vault https://vault:8200 --mount secret")
+            + "\n  spike operator import --from-vault https://vault:8200 --mount secret"
+ + "\n  spike operator import --from-vault https://vault:8200 --verify")
         .with(Flag.value("URL", "address of a Nexus node in the source deployment; repeatable", FROM).repeatable())
         .with(Flag
             .value("ROOT", "comma-separated trust domains of the source Nexus, each with an optional path "
                 + "(default: this cluster's)",
                 SOURCE_TRUST_ROOT)
-            .commaSeparated())
-        .with(VaultImportCommand.URL).with(VaultImportCommand.MOUNT).with(VaultImportCommand.TENANT)
+            .commaSeparated()))
         .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN)));
   }
 
@@ -56,7 +56,7 @@ public final class OperatorImport extends ClusterVerb {
     parsed.arguments(0, 0);
     List<String> from = parsed.values(FROM);
     parsed.rejectTogether("--from-vault", FROM, SOURCE_TRUST_ROOT, GlobalOptions.REQUEST_ID);
-    parsed.rejectDependentsWithout("--from-vault", "--mount", "--to-tenant");
+    VaultImportCommand.rejectMisplacedFlags(parsed);
     if (parsed.has("--from-vault"))
       return VaultImportCommand.prepare(parsed, console, parsed.has(DRY_RUN));
     if (from.isEmpty())

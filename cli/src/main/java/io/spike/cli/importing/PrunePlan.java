@@ -56,9 +56,7 @@ final class PrunePlan {
 
   /** Shows the changes, and returns the IDs of the confirmed ones by chunk; empty if the user cancels the import. */
   Optional<Map<Long, List<String>>> confirm(ParsedArguments parsed, Console console) throws CommandException {
-    if (parsed.has(CONFIRM_DESTROY) && !parsed.value(CONFIRM_DESTROY, "").equals(tenant))
-      throw CommandException
-          .usage(CONFIRM_DESTROY + " must repeat the tenant's name, '" + tenant + "'; nothing was imported.");
+    requireTenantName(parsed, tenant);
     List<Change> changes = changesByChunk.values().stream().flatMap(List::stream).distinct().toList();
     if (changes.isEmpty())
       return Optional.of(Map.of());
@@ -67,13 +65,20 @@ final class PrunePlan {
     table.print(console.out());
     if (!Confirmation.confirm(parsed, console, "Import tenant " + tenant + " with these changes?"))
       return Optional.empty();
-    boolean mayDestroy = parsed.has(CONFIRM_DESTROY) || (changes.stream().anyMatch(Change::destroys)
-        && Confirmation.confirmByTyping(parsed, console,
-            "Permanent changes destroy values or keys. Type the tenant's name to apply them, or nothing to skip them",
-            tenant));
+    boolean mayDestroy = changes.stream().anyMatch(Change::destroys) && confirmPermanent(parsed, console, tenant);
     Map<Long, List<String>> approved = new TreeMap<>();
     changesByChunk.forEach((chunk, listed) -> approved.put(chunk,
         listed.stream().filter(change -> mayDestroy || !change.destroys()).map(Change::id).toList()));
     return Optional.of(approved);
+  }
+
+  static void requireTenantName(ParsedArguments parsed, String tenant) throws CommandException {
+    if (!parsed.value(CONFIRM_DESTROY, tenant).equals(tenant))
+      throw CommandException.usage(CONFIRM_DESTROY + " must repeat the tenant's name, '" + tenant + "'; nothing was imported.");
+  }
+
+  static boolean confirmPermanent(ParsedArguments parsed, Console console, String tenant) throws CommandException {
+    return parsed.has(CONFIRM_DESTROY) || Confirmation.confirmByTyping(parsed, console,
+        "Permanent changes destroy values or keys. Type the tenant's name to apply them, or nothing to skip them", tenant);
   }
 }

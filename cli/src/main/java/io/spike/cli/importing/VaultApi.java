@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
+import io.spike.cli.output.Renderer;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,7 +58,7 @@ final class VaultApi {
 
   /** The response's {@code data}, which the caller closes; empty if not found. */
   Optional<RawJson> read(String path) throws IOException, InterruptedException {
-    return call("GET", path, "");
+    return call("GET", path, "", "data");
   }
 
   /**
@@ -77,8 +79,18 @@ final class VaultApi {
         .map(keys -> keys.elements().stream().map(RawJson::text).toList()).orElse(List.of());
   }
 
+  /** The values of a version in a KV version 2 mount, which the caller closes; 0 for the latest. */
+  Optional<RawJson> readVersion(String mount, String name, long version) throws IOException, InterruptedException {
+    return read(encodePath(mount + "data/" + name) + "?version=" + version).map(response -> response.members().get("data")).filter(RawJson::isObject);
+  }
+
   void write(String path, String json) throws IOException, InterruptedException {
-    call("POST", path, json);
+    call("POST", path, json, "data");
+  }
+
+  /** Returns one member of the response. */
+  VaultFields post(String path, Map<String, Object> body, String member) throws IOException, InterruptedException {
+    return VaultFields.of(call("POST", path, new String(Renderer.json(body), UTF_8), member).orElse(RawJson.NULL));
   }
 
   static String encodePath(String path) {
@@ -86,7 +98,7 @@ final class VaultApi {
         .collect(Collectors.joining("/"));
   }
 
-  private Optional<RawJson> call(String method, String path, String json) throws IOException, InterruptedException {
+  private Optional<RawJson> call(String method, String path, String json, String member) throws IOException, InterruptedException {
     if (token != null) {
       token.renewIfDue();
     }
@@ -102,10 +114,10 @@ final class VaultApi {
       if (response.statusCode() != 200) {
         throw new StatusException(response.statusCode(), errors(body));
       }
-      if (token != null) {
-        token.recordReadablePath(path);
+      if (token != null && method.equals("GET")) {
+ token.recordReadablePath(path);
       }
-      return Optional.ofNullable(RawJson.parse(body).members().get("data"));
+      return Optional.ofNullable(RawJson.parse(body).members().get(member));
     } catch (BadMessageException e) {
       throw new IOException("the response is not from Vault: check the URL", e);
     } finally {

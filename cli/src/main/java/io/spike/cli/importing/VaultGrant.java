@@ -1,57 +1,63 @@
 package io.spike.cli.importing;
 
-import io.spike.api.PolicyDetails;
-import io.spike.api.PutPolicyRequest;
+import io.spike.cli.config.model.Values;
+import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.importing.acl.PathRange;
+import io.spike.cli.importing.acl.PathSet;
+import io.spike.store.policy.Permission;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A policy that the Vault importer writes: one role's permissions on one path or prefix.
+ * A policy in the form that the Vault importer writes.
  *
- * @param path a full path in this cluster
+ * @param paths full paths in this cluster
  */
-record VaultGrant(String policyName, String spiffeIdPattern, String path, boolean isPrefix, List<String> permissions) {
+record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> permissions) {
+  static final String NAME_PREFIX = "vault/";
 
-  private static final String NAME_PREFIX = "vault/";
-
-  static VaultGrant of(VaultRoles.Role role, String path, VaultPermissions.Grant grant) {
-    return new VaultGrant(NAME_PREFIX + role.name() + " " + path + (grant.isPrefix() ? "*" : ""),
-        role.spiffeIdPattern(),
-        path, grant.isPrefix(), grant.permissions());
+  /** Empty if its patterns are not of that form. */
+  static Optional<VaultGrant> of(Values policy) {
+    // An exclusion that someone added in another form only narrows the policy.
+    List<PathGlob> exclusions = policy.texts("excludePatterns").stream().flatMap(each -> PathGlob.ofRegex(each).stream()).toList();
+    return PathGlob.ofRegex(policy.text("pathPattern")).map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
+        new PathRange(glob, exclusions),
+        policy.texts("permissions").stream().map(each -> Permission.ofWireName(each).orElse(Permission.SUPER)).collect(Collectors.toSet())));
   }
 
-  /** Empty unless an import wrote the policy. */
-  static Optional<VaultGrant> of(PolicyDetails policy) {
-    String pattern = policy.pathPattern();
-    String path = pattern.replaceAll("^\\^|(\\.\\*)?\\$$", "").replaceAll("\\\\(.)", "$1");
-    VaultGrant grant = new VaultGrant(policy.name(), policy.spiffeIdPattern(), path, pattern.endsWith(".*$"),
-        policy.permissions());
-    return policy.name().startsWith(NAME_PREFIX) && grant.pathPattern().equals(pattern)
-        ? Optional.of(grant)
-        : Optional.empty();
+  /** Equal for policies that differ only in the order of their lists. */
+  static String contentOf(Values policy) {
+    return Stream.of(List.of(policy.text("spiffeidPattern")), List.of(policy.text("pathPattern")), policy.texts("permissions"), policy.texts("excludePatterns"))
+        .flatMap(texts -> texts.stream().sorted()).collect(Collectors.joining("\n"));
   }
 
-  PutPolicyRequest toPolicy() {
-    return new PutPolicyRequest(policyName, spiffeIdPattern, pathPattern(), permissions, OptionalLong.of(0));
+  Values toValues() {
+    return new Values(Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", paths.glob().toRegex(), "excludePatterns",
+        paths.exclusions().stream().map(PathGlob::toRegex).toList(), "permissions", permissions.stream().sorted().map(Permission::wireName).toList()));
   }
 
-  private String pathPattern() {
-    return "^" + VaultRoles.escapeRegex(path) + (isPrefix ? ".*$" : "$");
+  Optional<VaultGrant> without(Collection<PathGlob> excluded) {
+    return paths.without(excluded).map(this::on);
   }
 
-  boolean matches(String secret) {
-    return isPrefix ? secret.startsWith(path) : secret.equals(path);
+  VaultGrant on(PathRange other) {
+    return new VaultGrant(name, grantee, other, permissions);
   }
 
-  boolean reachesInto(String folder) {
-    return path.startsWith(folder) || matches(folder);
+  /** What it permits on some path where none of the others does. */
+  Set<Permission> excessOver(Collection<VaultGrant> others) {
+    // 'read' is no more than its two parts.
+    return Stream.of(Permission.values()).filter(each -> each != Permission.READ && permits(each))
+        .filter(each -> !new PathSet(others.stream().filter(other -> other.permits(each)).map(VaultGrant::paths).toList()).covers(paths))
+        .collect(Collectors.toSet());
   }
 
-  /** Whether it grants the same identities all that {@code other} does. */
-  boolean includes(VaultGrant other) {
-    return spiffeIdPattern.equals(other.spiffeIdPattern) && matches(other.path) && (isPrefix || !other.isPrefix)
-        && other.permissions.stream()
-            .allMatch(each -> permissions.contains(each) || (each.equals("put") && permissions.contains("write")));
+  private boolean permits(Permission permission) {
+    return permissions.stream().anyMatch(each -> each.includes(permission));
   }
 }

@@ -1,9 +1,16 @@
 package io.spike.cli.importing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.Headers;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.file.ConfigWriter;
 import io.spike.cli.connection.RawHttpClient;
+import io.spike.cli.io.OutputTarget;
+import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
@@ -17,8 +24,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,60 +34,110 @@ import org.jspecify.annotations.Nullable;
  */
 final class VaultImportCommand {
 
-  static final Flag URL = Flag.value("URL",
-      "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
-          + "VAULT_CLIENT_CERT, VAULT_CLIENT_KEY)",
-      "--from-vault");
-  static final Flag MOUNT = Flag.value("PATH", "Vault KV mount to import; repeatable (default: all)", "--mount")
-      .repeatable();
-  static final Flag TENANT = Flag
-      .value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)",
-          "--to-tenant")
-      .allowingEmpty();
+  static final String FROM_VAULT = "--from-vault";
 
+  private static final String MOUNT = "--mount";
+  private static final String TENANT = "--to-tenant";
+  private static final String VERIFY = "--verify";
+  private static final String PRUNE = "--prune";
+  private static final String CONFIG_OUTPUT = "--config-output";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private VaultImportCommand() {}
 
+  static Command addTo(Command command) {
+    return Confirmation.addTo(IssuerOverrides.addTo(command
+        .with(Flag.value("URL", "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
+            + "VAULT_CLIENT_CERT, VAULT_CLIENT_KEY)", FROM_VAULT))
+        .with(Flag.value("PATH", "Vault KV or transit mount to import; repeatable (default: all)", MOUNT).repeatable())
+        .with(Flag.value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)", TENANT).allowingEmpty()))
+        .with(Flag.value("FILE", "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them", CONFIG_OUTPUT))
+        .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
+        .with(Flag.toggle("also change and remove what an import from this Vault wrote, and Vault has since changed or removed", PRUNE))
+        .with(Flag.value("TENANT", "with --prune, also destroy values; 'system' if there is no destination tenant", PrunePlan.CONFIRM_DESTROY)));
+  }
+
+  static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
+    parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER, IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE);
+    parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
+    parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT);
+    parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);
+  }
+
   /** Validates the flags. The returned call runs the import and prints the report. */
   static ClusterVerb.Call prepare(ParsedArguments parsed, Console console, boolean dryRun) throws CommandException {
-    URI from = address(parsed.value("--from-vault", ""));
+    URI from = address(parsed.value(FROM_VAULT, ""));
     String token = console.variable("VAULT_TOKEN");
     if (token.isEmpty()) {
       throw CommandException.usage("VAULT_TOKEN is not set; set it to a token for the source Vault.");
     }
     String namespace = console.variable("VAULT_NAMESPACE").replaceAll("^/+|/+$", "");
-    String tenant = parsed.value("--to-tenant", namespace);
+    String tenant = parsed.value(TENANT, namespace);
     if (!tenant.isEmpty() && !Validation.isTenantName(tenant)) {
       throw CommandException
           .usage("'" + tenant + "' is not a valid tenant name (1 to 63 lowercase letters, digits and hyphens, "
               + "starting with a letter or digit); choose the destination with --to-tenant.");
     }
     HttpClient client = client(console, from);
-    List<String> mounts = parsed.values("--mount");
+    boolean verifies = parsed.has(VERIFY);
+    String file = parsed.value(CONFIG_OUTPUT, "");
+    if (file.equals("-"))
+      throw CommandException.usage(CONFIG_OUTPUT + " needs a file, because the report goes to standard output.");
+    VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT), IssuerOverrides.read(parsed, console),
+        !dryRun && !verifies && file.isEmpty());
+    Pruning.Approval approval = parsed.has(PRUNE) ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun) : null;
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);
+    VerifyReport differences = new VerifyReport(report);
     return target -> {
       try (RawHttpClient targetHttp = RawHttpClient.open(console, parsed)) {
-        VaultTransport sourceTransport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
-            VaultTransport.FIRST_BACKOFF);
-        VaultApi source = new VaultApi(sourceTransport, new VaultToken(sourceTransport, InstantSource.system()));
-        VaultApi destination = new VaultApi(new VaultTransport(targetHttp.client(), targetHttp.address(),
-            targetHttp.token().isEmpty()
-                ? headers("X-Vault-Request", "true", tenant)
-                : headers("X-Vault-Token", targetHttp.token(), tenant),
-            VaultTransport.FIRST_BACKOFF));
-        new VaultImporter(source, destination, target, tenant, dryRun, report, console).run(mounts);
+        VaultTransport transport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace), VaultTransport.FIRST_BACKOFF);
+        VaultImporter importer = new VaultImporter(new VaultApi(transport, new VaultToken(transport, InstantSource.system())),
+            ImportTarget.open(target, vaultApi(targetHttp, tenant), tenant, dryRun || verifies), options, report, console);
+        if (verifies)
+          importer.verify(differences);
+        else
+          importer.runImport(approval);
+        if (!file.isEmpty())
+          writeConfiguration(importer.configuration(), file, console, report);
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The import stopped: " + e.getMessage() + ".");
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new CommandException(ExitCode.UNAVAILABLE, "The import was interrupted.");
       } finally {
-        report.print(console.out(), format);
+        if (verifies)
+          differences.print(console.out(), format);
+        else
+          report.print(console.out(), format);
       }
-      return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;
+      return differences.isEqual() ? ExitCode.OK : ExitCode.CONFLICT;
     };
+  }
+
+  private static Pruning.Approval approval(ParsedArguments parsed, Console console, String tenant, boolean dryRun) throws CommandException {
+    PrunePlan.requireTenantName(parsed, tenant);
+    if (dryRun)
+      return (_, _) -> Optional.of(parsed.has(PrunePlan.CONFIRM_DESTROY) ? Pruning.Kind.PERMANENT : Pruning.Kind.DATA);
+    return (changes, hasPermanent) -> {
+      changes.print(console.out());
+      if (!Confirmation.confirm(parsed, console, "Import into tenant " + tenant + " with these changes?"))
+        return Optional.empty();
+      return Optional.of(hasPermanent && PrunePlan.confirmPermanent(parsed, console, tenant) ? Pruning.Kind.PERMANENT : Pruning.Kind.DATA);
+    };
+  }
+
+  private static void writeConfiguration(ConfigWrites writes, String file, Console console, ImportReport report) throws CommandException {
+    String text = file.endsWith(".json") ? ConfigWriter.json(writes.desired()) : ConfigWriter.yaml(writes.desired());
+    OutputTarget.writeAll(file, console, text.getBytes(UTF_8));
+    if (!writes.pending().isEmpty())
+      report.addStep("roles, policies and aliases", "they are only in the file; review it, and run 'spike config apply -f " + file + "'");
+  }
+
+  private static VaultApi vaultApi(RawHttpClient http, String tenant) {
+    Map<String, String> headers = http.token().isEmpty() ? headers("X-Vault-Request", "true", tenant) : headers("X-Vault-Token", http.token(), tenant);
+    headers.put(Headers.KV_VERSION, "2");
+    return new VaultApi(new VaultTransport(http.client(), http.address(), headers, VaultTransport.FIRST_BACKOFF));
   }
 
   private static Map<String, String> headers(String name, String value, String namespace) {

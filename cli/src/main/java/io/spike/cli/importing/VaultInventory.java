@@ -1,110 +1,97 @@
 package io.spike.cli.importing;
 
-import io.spike.api.Issuer;
-import io.spike.api.wire.RawJson;
+import io.spike.cli.importing.VaultIdentities.Entity;
+import io.spike.cli.importing.VaultIdentities.Group;
+import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.importing.acl.TransitAccess;
+import io.spike.cli.importing.acl.VaultRule;
+import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * Reports the engines, auth methods and identities that an import leaves behind.
- *
- * @param policies the rules of each policy
- */
-record VaultInventory(VaultListing source, VaultScope scope, Map<String, List<VaultRule>> policies,
-    ImportReport report) {
-
+/** What the source has, as far as an import covers it. */
+record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities identities, List<ConvertedMethod> methods) {
   private static final Set<String> BUILT_IN_ENGINES = Set.of("system", "identity", "cubbyhole", "agent_registry");
-  private static final String NEW_ISSUER = "create its equivalent with 'spike auth apply'";
+  private static final Set<String> BUILT_IN_POLICIES = Set.of("default", "default-ceiling");
 
-  void reportEngines() throws IOException, InterruptedException {
-    Map<String, String> engines = scope.isWhole() ? source.types("sys/mounts") : Map.of();
-    for (Map.Entry<String, String> engine : engines.entrySet()) {
-      String path = engine.getKey();
-      if (engine.getValue().equals("transit")) {
-        report.skip("mount " + path, "transit engines are not imported; this cluster has its own at transit/");
-        source.names(path + "keys").forEach(key -> report.skip("transit key " + path + key,
-            "only Vault can decrypt its ciphertexts; encrypt the data again here before you switch Vault off"));
-      } else if (!BUILT_IN_ENGINES.contains(engine.getValue())
-          && scope.mounts().stream().noneMatch(mount -> mount.path().equals(path))) {
-        report.skip("mount " + path, "SPIKE has no " + engine.getValue() + " engine; keep Vault for it");
-      }
+  /** The paths of Vault's own {@code default} policy, which concern only the caller's token and entity. */
+  private static final Pattern SELF_SERVICE = Pattern.compile("auth/token/(lookup|renew|revoke)-self|cubbyhole/\\*"
+      + "|identity/(entity/(id|name)/\\{\\{.*|oidc/provider/\\+/authorize)|sys/(capabilities-self|internal/ui/resultant-acl|renew|leases/(renew|lookup)"
+      + "|wrapping/(wrap|lookup|unwrap)|tools/(hash|random)(/\\*)?|control-group/request)");
+
+  /** Also reports all that has no equivalent here. */
+  static VaultInventory read(VaultListing source, VaultScope scope, IssuerOverrides overrides, ImportTarget target, ImportReport report)
+      throws IOException, InterruptedException, CommandException {
+    VaultPolicies policies = VaultPolicies.read(source, scope, report);
+    VaultIdentities identities = scope.isWhole() || !policies.all().isEmpty()
+        ? VaultIdentities.read(source)
+        : new VaultIdentities(List.of(), List.of(), false);
+    VaultInventory inventory = new VaultInventory(scope, policies, identities,
+        new VaultLogins(source, scope, policies, identities, target, report).convert(overrides));
+    if (scope.isWhole()) {
+      source.names("sys/namespaces")
+          .forEach(name -> report.skip("namespace " + name, "an import covers one namespace; set VAULT_NAMESPACE to import this one"));
+      scope.otherMounts().forEach((path, type) -> {
+        if (!BUILT_IN_ENGINES.contains(type))
+          report.skip("mount " + path, "SPIKE has no " + type + " engine; keep Vault for it");
+      });
     }
+    inventory.reportPolicies(inventory.reportIdentities(report), report);
+    return inventory;
   }
 
-  /** @param handled the roles, as {@code METHOD/NAME}, that are imported or already reported */
-  void reportLogins(Set<String> handled) throws IOException, InterruptedException {
-    if (!includesAny(policies.keySet()))
-      return;
-    for (Map.Entry<String, String> method : source.types("sys/auth").entrySet()) {
-      if (!method.getValue().equals(Issuer.APP_ROLE))
-        reportMethod(method.getKey(), method.getValue(), handled);
+  List<VaultRole> roles() {
+    return methods.stream().flatMap(method -> method.roles().stream()).toList();
+  }
+
+  /** Returns the policies that some imported login has. */
+  private Set<String> reportIdentities(ImportReport report) {
+    List<VaultRole> roles = roles();
+    Set<String> assigned = roles.stream().flatMap(role -> role.policies().stream()).collect(Collectors.toCollection(TreeSet::new));
+    for (Entity entity : identities.entities().stream().filter(each -> !each.isDisabled()).toList()) {
+      boolean isIdentified = roles.stream().anyMatch(role -> role.variablesOf(entity).isPresent());
+      if (isIdentified)
+        assigned.addAll(entity.policies());
+      if (counts(entity.policies()) && (!isIdentified
+          || roles.stream().anyMatch(role -> entity.aliasAt(role.method().accessor()).isPresent() && !role.aliasFields().containsKey("name"))))
+        report.skip("entity " + entity.name(), "its logins cannot be told from others here, so they lack its policies: " + String.join(", ", entity.policies()));
+      if (entity.aliases().size() > 1 && identities.possibleGroupsOf(entity).stream().anyMatch(group -> counts(group.policies())))
+        report.skip("groups of entity " + entity.name(), "here they apply only to logins through the method that supplies them");
     }
-    for (String id : source.names("identity/group/id")) {
-      Map<String, RawJson> group = source.fields("identity/group/id/" + id);
-      if (includesAny(VaultRoles.strings(group, "policies")))
-        report.skip("group " + nameOf(group, id),
-            "groups are not imported; grant its access with 'spike policy create'");
-    }
+    Predicate<Group> isImported = group -> roles.stream().anyMatch(role -> role.hasGroups() && role.method().accessor().equals(group.accessor()));
+    identities.groups().stream().filter(isImported).forEach(group -> assigned.addAll(group.policies()));
+    identities.groups().stream().filter(group -> !isImported.test(group) && counts(group.policies())).forEach(group -> report.skip("group " + group.name(),
+        group.alias().isEmpty()
+            ? "SPIKE has no internal groups; its present members get its policies directly"
+            : "no imported role reads the groups of its auth method"));
+    return assigned;
   }
 
-  private void reportMethod(String path, String type, Set<String> handled) throws IOException, InterruptedException {
-    List<String> folders = switch (type) {
-      case "cert" -> List.of("certs");
-      case "token" -> List.of("roles");
-      case "userpass", "radius" -> List.of("users");
-      case "ldap", "okta" -> List.of("users", "groups");
-      case "jwt", "oidc", "kubernetes", "aws", "azure", "gcp" -> List.of("role");
-      default -> List.of();
-    };
-    // This cluster has tokens and certificate logins of its own. Nothing shows whom an unknown type admits.
-    if (folders.isEmpty() || (scope.isWhole() && !type.equals("token") && !type.equals("cert")))
-      report.skip("auth method " + path, "methods of type " + type + " are not imported; " + NEW_ISSUER);
-    for (String folder : folders) {
-      for (String name : source.names("auth/" + path + folder)) {
-        String role = "auth/" + path + folder + "/" + name;
-        if (!handled.contains(path + name) && (scope.isWhole() || mayReachScope(type, source.fields(role))))
-          report.skip(role, "only AppRole roles and roles that name SPIFFE IDs are imported; " + NEW_ISSUER);
-      }
-    }
+  private void reportPolicies(Set<String> assigned, ImportReport report) {
+    policies.all().forEach((name, rules) -> {
+      if (assigned.contains(name) && scope.isWhole())
+        rules.stream().filter(rule -> rule.isGranting() && !isServed(rule)).forEach(rule -> report.skip("rule of policy " + name,
+            rule + ": only its access to KV secrets and to encryption with transit keys is imported"));
+      else if (!assigned.contains(name) && !BUILT_IN_POLICIES.contains(name) && counts(List.of(name)))
+        report.skipPolicy(name, "no imported role, group or entity has it; if tokens get it directly, give their users a role");
+    });
   }
 
-  /** Vault creates an entity for each login, so only changed ones count. Returns the disabled aliases, as {@code auth/METHOD/NAME}. */
-  Set<String> reportEntities() throws IOException, InterruptedException {
-    Set<String> disabledAliases = new HashSet<>();
-    for (String id : includesAny(policies.keySet()) ? source.names("identity/entity/id") : List.<String>of()) {
-      Map<String, RawJson> entity = source.fields("identity/entity/id/" + id);
-      List<String> assigned = VaultRoles.strings(entity, "policies");
-      RawJson aliases = entity.getOrDefault("aliases", RawJson.NULL);
-      if (VaultRoles.text(entity, "disabled").equals("true") && aliases.isArray()) {
-        aliases.elements().stream().map(RawJson::members)
-            .forEach(
-                alias -> disabledAliases.add(VaultRoles.text(alias, "mount_path") + VaultRoles.text(alias, "name")));
-        report.skip("entity " + nameOf(entity, id),
-            "it is disabled in the source; check that no imported policy names its SPIFFE ID");
-      } else if (!assigned.isEmpty() && includesAny(assigned)) {
-        report.skip("entity " + nameOf(entity, id),
-            "an entity's own policies are not imported: " + String.join(", ", assigned));
-      }
-    }
-    return disabledAliases;
+  private boolean isServed(VaultRule rule) {
+    PathGlob paths = rule.reach();
+    return ((rule.policy().equals("default") || rule.path().endsWith("-self")) && SELF_SERVICE.matcher(rule.path()).matches())
+        || scope.transitKeys().keySet().stream().anyMatch(mount -> TransitAccess.serves(mount, paths))
+        || scope.mounts().stream().anyMatch(mount -> (PathGlob.below(mount.path()).covers(paths) || mount.path().equals(rule.path() + "/"))
+            && !(mount.versioned() && rule.path().equals(mount.path() + "config")));
   }
 
-  private boolean mayReachScope(String type, Map<String, RawJson> role) {
-    List<String> allowed = VaultRoles.strings(role, "allowed_policies");
-    return includesAny(VaultRoles.policies(role)) || (type.equals("token")
-        && (allowed.isEmpty() || includesAny(allowed) || !VaultRoles.strings(role, "allowed_policies_glob").isEmpty()));
-  }
-
-  private static String nameOf(Map<String, RawJson> fields, String id) {
-    return fields.containsKey("name") ? VaultRoles.text(fields, "name") : id;
-  }
-
-  private boolean includesAny(Collection<String> policyNames) {
-    return scope
-        .includesPolicy(policyNames.stream().flatMap(name -> policies.getOrDefault(name, List.of()).stream()).toList());
+  private boolean counts(Collection<String> policyNames) {
+    return scope.isWhole() ? !policyNames.isEmpty() : !policies.rulesInScope(policyNames).isEmpty();
   }
 }

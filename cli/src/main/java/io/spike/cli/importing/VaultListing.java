@@ -2,12 +2,26 @@ package io.spike.cli.importing;
 
 import io.spike.api.wire.RawJson;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Reads the source's configuration. What the token may not see is reported, because it may be anything. */
-record VaultListing(VaultApi source, ImportReport report) {
+/** Lists and reads what the source has. What the token may not see is reported, because it may be anything. Not thread-safe. */
+final class VaultListing {
+  private final VaultApi source;
+  private final ImportReport report;
+  private final Set<String> unknownPaths = new HashSet<>();
+
+  VaultListing(VaultApi source, ImportReport report) {
+    this.source = source;
+    this.report = report;
+  }
 
   List<String> names(String folder) throws IOException, InterruptedException {
     try {
@@ -18,28 +32,61 @@ record VaultListing(VaultApi source, ImportReport report) {
     }
   }
 
-  Map<String, RawJson> fields(String path) throws IOException, InterruptedException {
+  VaultFields fields(String path) throws IOException, InterruptedException {
     try {
-      return source.read(VaultApi.encodePath(path)).orElse(RawJson.NULL).members();
+      return VaultFields.of(source.read(VaultApi.encodePath(path)).orElse(RawJson.NULL));
     } catch (VaultApi.StatusException e) {
       reportUnknown(path, e);
-      return Map.of();
+      return VaultFields.NONE;
     }
   }
 
-  /** The entries of {@code sys/mounts} or {@code sys/auth}: the type at each path, without a namespace's prefix. */
-  Map<String, String> types(String table) throws IOException, InterruptedException {
-    Map<String, String> types = new TreeMap<>();
-    fields(table).forEach((path, entry) -> {
-      if (entry.isObject())
-        types.put(path, VaultRoles.text(entry.members(), "type").replaceFirst("^ns_", ""));
-    });
-    return types;
+  /** For what an import can do without. */
+  VaultFields fieldsIfPermitted(String path) throws IOException, InterruptedException {
+    return new VaultListing(source, new ImportReport(true)).fields(path);
+  }
+
+  boolean mayHaveNames(String folder) throws IOException, InterruptedException {
+    VaultListing silent = new VaultListing(source, new ImportReport(true));
+    return !silent.names(folder).isEmpty() || !silent.isComplete("");
+  }
+
+  /** The objects in a folder, by name. */
+  SortedMap<String, VaultFields> objects(String folder) throws IOException, InterruptedException {
+    SortedMap<String, VaultFields> objects = new TreeMap<>();
+    for (String name : names(folder)) {
+      objects.put(name, fields(folder + "/" + name));
+    }
+    return objects;
+  }
+
+  NavigableSet<String> secrets(VaultMount mount) throws IOException, InterruptedException {
+    NavigableSet<String> secrets = new TreeSet<>();
+    Deque<String> folders = new ArrayDeque<>(List.of(""));
+    while (!folders.isEmpty()) {
+      String folder = folders.pop();
+      for (String name : names(mount.path() + (mount.versioned() ? "metadata/" : "") + folder)) {
+        // Servers and proxies merge repeated slashes, so listing such a folder would never end.
+        if (name.equals("/"))
+          report.skip("folder " + mount.path() + folder + name, "Vault's API cannot address an empty path segment");
+        else if (name.endsWith("/"))
+          folders.push(folder + name);
+        else
+          secrets.add(folder + name);
+      }
+    }
+    return secrets;
+  }
+
+  /** Whether the token could see all that was requested below this path so far. */
+  boolean isComplete(String prefix) {
+    return unknownPaths.stream().noneMatch(path -> path.startsWith(prefix));
   }
 
   private void reportUnknown(String path, VaultApi.StatusException e) throws VaultApi.StatusException {
     if (!e.isItemSpecific())
       throw e;
-    report.skip("contents of " + path, "unknown, because the source " + e.getMessage());
+    if (unknownPaths.add(path))
+      report.skip("contents of " + path, "unknown, because the source " + e.getMessage());
   }
 }

@@ -6,8 +6,10 @@ import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,13 @@ record VaultMetadataDiff(SortedMap<String, RawJson> differences, boolean existsI
       }
     }
     return new VaultMetadataDiff(differences, !target.isEmpty());
+  }
+
+  /** Also those that only this cluster sets. */
+  static Set<String> differingFields(VaultMount mount, Map<String, RawJson> source, Map<String, RawJson> target) {
+    Set<String> fields = new TreeSet<>(of(mount, source, target).differences.keySet());
+    FIELDS.stream().filter(name -> isDefault(source.getOrDefault(name, RawJson.NULL)) && !isDefault(target.getOrDefault(name, RawJson.NULL))).forEach(fields::add);
+    return fields;
   }
 
   /** Whether the source sets a value that this cluster does not have. */

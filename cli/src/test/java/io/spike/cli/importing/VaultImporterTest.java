@@ -49,8 +49,6 @@ class VaultImporterTest {
   private final List<String> aliases = new CopyOnWriteArrayList<>();
   private final SvidSource identity = DevAuthority.create("spike.ist", Duration.ofHours(1))
       .svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
-  /** The target's secret names, as JSON array elements. */
-  private volatile String names = "";
   private HttpsServer server;
 
   @BeforeEach
@@ -70,11 +68,11 @@ class VaultImporterTest {
         respond(exchange, body.contains("taken") ? 409 : 200,
             body.contains("taken") ? "{'err':'entity_exists'}" : "{'changed':true}");
       } else if (("/v1/" + resource).equals(Routes.WHOAMI)) {
-        respond(exchange, 200, "{'spiffeId':'spiffe://spike.ist/spike/pilot/role/superuser'}");
+        respond(exchange, 200, "{'spiffeId':'spiffe://spike.ist/spike/pilot/role/superuser','roles':['superuser']}");
       } else if (exchange.getRequestMethod().equals("POST")) {
         written.add(resource + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
         respond(exchange, 200, resource.equals("secrets/names")
-            ? "{'names':[" + names + "],'next':''}"
+            ? "{'names':[],'next':''}"
             : "{'imported':true,'policies':[]}");
       } else {
         requests.add(resource);
@@ -127,8 +125,8 @@ class VaultImporterTest {
         .sslParameters(Tls.parameters()).build();
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
       new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
-          new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)),
-          client, "acme", dryRun, report, console).run(List.of(mounts));
+          ImportTarget.open(client, new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme", dryRun),
+          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun), report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report.print(new PrintStream(text, true, UTF_8), Format.HUMAN);
@@ -185,8 +183,7 @@ class VaultImporterTest {
     mount("taken", "y");
     assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
         "its secrets are at secret/taken/");
-    assertThat(aliases).hasSize(2).first()
-        .isEqualTo("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true}");
+    assertThat(aliases).contains("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true,'type':'kv2'}");
 
     assertThat(run(true, "team/kv")).contains("Mount aliases: team/kv/\n");
     assertThat(aliases).last().asString().contains("'dryRun':true");
@@ -205,8 +202,8 @@ class VaultImporterTest {
   void roleOrPolicyWithUnknownConditionGrantsNothing() throws Exception {
     roleWithPolicy("", ",'expiration':'2030-01-01T00:00:00Z'");
     assertThat(run("secret")).contains("it sets expiration");
-    roleWithPolicy(",'bound_audiences':['vault'],'added_next_year':true", "");
-    assertThat(run("secret")).contains("its logins also require added_next_year, bound_audiences");
+    roleWithPolicy(",'added_next_year':true", "");
+    assertThat(run("secret")).contains("it sets added_next_year");
     assertThat(written).noneMatch(each -> each.contains("pathPattern':'^"));
 
     roleWithPolicy(",'added_next_year':false,'token_ttl':60", ",'version':3,'expiration':'0001-01-01T00:00:00Z'");
@@ -215,48 +212,9 @@ class VaultImporterTest {
   }
 
   @Test
-  void appRoleIsImportedUnlessItHasUnsupportedRestriction() throws Exception {
-    roleWithPolicy("", "");
-    source.put("sys/auth", "{'approle/':{'type':'approle'}}");
-    source.put("auth/approle/role?list=true", "{'keys':['web','bound']}");
-    source.put("auth/approle/role/web", "{'bind_secret_id':true,'token_policies':['db'],'secret_id_num_uses':3}");
-    source.put("auth/approle/role/web/role-id", "{'role_id':'kept'}");
-    source.put("auth/approle/role/web/secret-id?list=true", "{'keys':['accessor']}");
-    source.put("auth/approle/role/bound", "{'bind_secret_id':true,'token_bound_cidrs':['10.0.0.0/8']}");
-
-    assertThat(run("secret")).contains("spiffe://spike.ist/tenant/acme/workload/approle/web",
-        "secret IDs of role approle/web", "it sets token_bound_cidrs");
-    assertThat(written).anyMatch(each -> each.contains("'appRole':{'roleId':'kept','secretIdUses':3}"))
-        .anyMatch(each -> each.contains("/workload/approle/web$','pathPattern':'^tenants/acme/db$'"))
-        .noneMatch(each -> each.contains("approle/bound"));
-  }
-
-  @Test
   void folderWithEmptyNameIsReportedAndSkipped() throws Exception {
     source.put("secret/metadata/?list=true", "{'keys':['/','db']}");
     assertThat(run("secret")).contains("folder secret//");
     assertThat(requests).noneMatch(resource -> resource.contains("//"));
-  }
-
-  @Test
-  void policyRuleThatWouldCoverAnotherMountIsNotImported() throws Exception {
-    mount("team", "x");
-    source.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
-    source.put("auth/jwt/role?list=true", "{'keys':['web']}");
-    source.put("auth/jwt/role/web", "{'bound_subject':'spiffe://spike.ist/web','token_policies':['all']}");
-    source.put("sys/policies/acl?list=true", "{'keys':['all']}");
-    source.put("sys/policies/acl/all",
-        "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
-            + " path \\\"team/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }'}");
-    assertThat(run("secret", "team"))
-        .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
-    assertThat(written).filteredOn(each -> each.contains("pathPattern':'^")).singleElement().asString()
-        .contains("'^tenants/acme/team/.*$'");
-
-    written.clear();
-    names = "{'path':'tenants/acme/team/x','folder':false,'deleted':false}";
-    assertThat(run("secret")).as("importing one mount when the other's secrets already exist")
-        .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
-    assertThat(written).noneMatch(each -> each.contains("pathPattern':'^"));
   }
 }

@@ -9,7 +9,7 @@ import io.spike.cli.line.CommandException;
 import java.util.List;
 
 /** Converts between an issuer and its fields in a configuration, which hold no secret, block or internal ID. */
-final class IssuerFields {
+public final class IssuerFields {
 
   static final String SECRET = "clientSecret";
   static final String SECRET_FILE = "clientSecretFile";
@@ -35,7 +35,7 @@ final class IssuerFields {
 
   private IssuerFields() {}
 
-  static Values of(Issuer issuer) {
+  public static Values of(Issuer issuer) {
     return Values.of(Issuer.class,
         issuer.with(issuer.roles().stream().map(role -> role.withId(0)).toList(), 0).withBlocks(List.of()));
   }

@@ -10,11 +10,14 @@ public final class Kinds {
 
   public static final ObjectKind TENANT = new TenantKind();
   public static final ObjectKind AUDIT = new AuditKind();
+  public static final ObjectKind MOUNT = new MountKind();
+  public static final ObjectKind TRANSIT_KEY = new TransitKeyKind();
+  public static final ObjectKind POLICY = new PolicyKind();
+  public static final ObjectKind ISSUER = new IssuerKind();
   /** In the order of writing. */
   public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), AUDIT,
       new NonSecretKeysKind(),
-      new MountKind(),
-      new TransitKeyKind(), new PolicyKind(), new RotationKind(), new IssuerKind());
+      MOUNT, TRANSIT_KEY, POLICY, new RotationKind(), ISSUER);
 
   private Kinds() {}
 

@@ -139,7 +139,8 @@ public final class VaultKvApi implements Api {
       return matchAliasPath(request, isValidNamespace);
     }
     String sent = sentPath(request);
-    if (notReady.isPresent() || sent.startsWith("sys/") || sent.startsWith("auth/")) {
+    boolean wantsBuiltIn = path.startsWith(MountRoutes.DEFAULT_MOUNT) && request.header(Headers.KV_VERSION).equals(Optional.of("2"));
+ if (notReady.isPresent() || wantsBuiltIn || sent.startsWith("sys/") || sent.startsWith("auth/")) {
       return matchBuiltIn(request, address, notReady);
     }
     // With a namespace in the path, there is none in the header.

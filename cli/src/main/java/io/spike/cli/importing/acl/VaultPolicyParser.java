@@ -1,4 +1,4 @@
-package io.spike.cli.importing;
+package io.spike.cli.importing.acl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

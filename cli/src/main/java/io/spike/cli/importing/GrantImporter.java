@@ -1,0 +1,131 @@
+package io.spike.cli.importing;
+
+import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.importing.GrantPlan.Planned;
+import io.spike.cli.importing.Provenance.Origin;
+import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.line.CommandException;
+import io.spike.store.policy.Permission;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the planned policies with those of earlier imports, and writes them. Not thread-safe. */
+final class GrantImporter {
+  private final ImportRun run;
+  private final GrantPlan plan;
+  private final Map<String, StoredObject> existing = new TreeMap<>();
+  private final Map<String, List<VaultGrant>> earlierByGrantee;
+
+  GrantImporter(ImportRun run, GrantPlan plan) throws CommandException {
+    this.run = run;
+    this.plan = plan;
+    Kinds.POLICY.read(run.target().cluster(), "").stream().filter(policy -> policy.values().text("name").startsWith(VaultGrant.NAME_PREFIX))
+        .forEach(policy -> existing.put(policy.values().text("name"), policy));
+    earlierByGrantee = existingGrants().collect(Collectors.groupingBy(VaultGrant::grantee));
+  }
+
+  private Stream<VaultGrant> existingGrants() {
+    return existing.values().stream().flatMap(policy -> VaultGrant.of(policy.values()).stream());
+  }
+
+  private MountBoundaries.Confined confine(Planned planned, MountBoundaries boundaries) {
+    return boundaries.confine(planned, earlierByGrantee.getOrDefault(planned.grant().grantee(), List.of()));
+  }
+
+  /** @param isInScope for a path inside the tenant; decides for the policies of which no import is on record */
+  void findDifferences(MountBoundaries boundaries, Predicate<String> isInScope) {
+    existing.forEach((name, stored) -> {
+      String content = VaultGrant.contentOf(stored.values());
+      Origin origin = run.provenance().originOf(item(name), content);
+      Optional<Planned> planned = plan.named(name);
+      Optional<VaultGrant> wanted = planned.flatMap(each -> confine(each, boundaries).grant());
+      Optional<VaultGrant> old = VaultGrant.of(stored.values());
+      boolean isWider = old.map(each -> !each.excessOver(plan.grantsOf(each.grantee(), _ -> true)).isEmpty()).orElse(true);
+      Pruning.Kind kind = isWider ? Pruning.Kind.ACCESS : Pruning.Kind.DATA;
+      if (wanted.isPresent() && !VaultGrant.contentOf(wanted.get().toValues()).equals(content)) {
+        run.pruning().add(item(name), isWider ? "it grants more than the source" : "it differs from the source", origin,
+            new Pruning.Change(kind, "replace it", () -> put(planned.orElseThrow(), wanted.get(), stored)));
+      } else if (wanted.isEmpty() && switch (origin) {
+        case UNCHANGED, CHANGED -> true;
+        case UNRECORDED -> isWider && old.flatMap(this::pathInTenant).filter(isInScope).isPresent();
+        case ELSEWHERE -> false;
+      }) {
+        run.pruning().add(item(name), "an earlier import wrote it, but this one did not find that access in the source", origin,
+            new Pruning.Change(kind, "delete it", () -> {
+              run.writes().remove(Kinds.POLICY, stored);
+              run.provenance().removeContent(item(name), content);
+              run.provenance().remove(item(name));
+              existing.remove(name);
+            }));
+      }
+    });
+  }
+
+  private Optional<String> pathInTenant(VaultGrant grant) {
+    String root = run.target().fullPath("");
+    return Optional.of(grant.paths().glob().literalPrefix()).filter(path -> root.isEmpty() ? !path.startsWith("tenants/") : path.startsWith(root))
+        .map(path -> path.substring(root.length()));
+  }
+
+  /** Names a policy of an earlier import that lets its callers read or write these paths of the mount, although the source does not. */
+  Function<PathGlob, Optional<String>> findExcess(VaultMount mount) {
+    List<VaultGrant> suspects = existingGrants().filter(old -> exceedsSource(old, mount)).toList();
+    return paths -> suspects.stream().filter(old -> old.paths().within(paths).filter(part -> exceedsSource(old.on(part), mount)).isPresent())
+        .map(VaultGrant::name).findFirst();
+  }
+
+  private boolean exceedsSource(VaultGrant old, VaultMount mount) {
+    return !Collections.disjoint(old.excessOver(plan.grantsOf(old.grantee(), mount.path()::equals)), Set.of(Permission.GET, Permission.PUT));
+  }
+
+  /** @param isImported whether a role's SPIFFE IDs stand for the same callers here */
+  void createMissing(MountBoundaries boundaries, Predicate<VaultRole> isImported) throws CommandException {
+    for (Planned planned : plan.all().stream().filter(each -> each.grantee().roles().stream().anyMatch(isImported)).toList()) {
+      MountBoundaries.Confined confined = confine(planned, boundaries);
+      if (!confined.lost().isEmpty())
+        run.report().skipPolicy(planned.grant().name(), confined.lost().stream().map(paths -> "'" + paths + "'").collect(Collectors.joining(", "))
+            + " would also grant access to paths that were not imported from this mount, and is left out; to avoid that, use --to-tenant");
+      if (confined.grant().isPresent())
+        create(planned, confined.grant().get());
+    }
+  }
+
+  private void create(Planned planned, VaultGrant grant) throws CommandException {
+    StoredObject stored = existing.get(grant.name());
+    String content = VaultGrant.contentOf(grant.toValues());
+    Optional<String> rejection = stored == null ? ImportTarget.attempt(() -> put(planned, grant, null)) : Optional.empty();
+    if (rejection.isPresent()) {
+      run.report().skipPolicy(grant.name(), rejection.get());
+      return;
+    }
+    run.writes().keep(Kinds.POLICY, grant.toValues());
+    if (stored == null || VaultGrant.contentOf(stored.values()).equals(content)) {
+      run.provenance().add(planned.mount(), item(grant.name()), content);
+      run.report().countPolicy(stored == null);
+    } else if (!run.report().mentions(item(grant.name()))) {
+      run.report().skipPolicy(grant.name(), "a different policy with this name already exists in this cluster");
+    }
+  }
+
+  private void put(Planned planned, VaultGrant grant, @Nullable StoredObject stored) throws CommandException {
+    run.writes().put(Kinds.POLICY, stored, grant.toValues());
+    if (stored != null)
+      run.provenance().removeContent(item(grant.name()), VaultGrant.contentOf(stored.values()));
+    run.provenance().add(planned.mount(), item(grant.name()), VaultGrant.contentOf(grant.toValues()));
+    existing.put(grant.name(), StoredObject.prunable(grant.toValues(), 0));
+  }
+
+  private static String item(String name) {
+    return "policy " + name;
+  }
+}

@@ -1,0 +1,71 @@
+package io.spike.cli.importing;
+
+import io.spike.api.Issuer;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What the user says about auth methods because Vault does not know it. Each map is by the method's name. */
+record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Map<String, String> audiences) {
+  static final String ISSUER = "--issuer";
+  static final String KEYS = "--keys";
+  static final String AUDIENCE = "--audience";
+
+  static Command addTo(Command command) {
+    return command.with(Flag.value("METHOD=ISS", "the 'iss' claim of a Vault auth method's JWTs, if Vault has none; repeatable", ISSUER).repeatable())
+        .with(Flag.value("METHOD=SOURCE", "a file or URL with the signing keys of a Vault auth method; repeatable", KEYS).repeatable())
+        .with(Flag.value("METHOD=AUD", "the audience for a method's roles that bind none; repeatable (default for Kubernetes: the issuer)", AUDIENCE).repeatable());
+  }
+
+  static IssuerOverrides read(ParsedArguments parsed, Console console) throws CommandException {
+    Map<String, String> keys = byMethod(parsed, KEYS);
+    for (Map.Entry<String, String> each : keys.entrySet()) {
+      if (!isUrl(each.getValue()))
+        each.setValue(TextFile.read(each.getValue(), console).strip().replace("\r\n", "\n"));
+      if (each.getValue().isEmpty())
+        throw CommandException.usage("the file with the keys of " + each.getKey() + " is empty; it must hold a JWK set or public keys in PEM.");
+    }
+    return new IssuerOverrides(byMethod(parsed, ISSUER), keys, byMethod(parsed, AUDIENCE));
+  }
+
+  private static Map<String, String> byMethod(ParsedArguments parsed, String flag) throws CommandException {
+    Map<String, String> values = new TreeMap<>();
+    for (String pair : parsed.values(flag)) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length < 2 || parts[1].isBlank() || values.put(parts[0].replaceAll("^auth/|/$", ""), parts[1].strip()) != null)
+        throw CommandException.usage(flag + " takes METHOD=VALUE, once for each auth method, as in " + flag + " kubernetes=...");
+    }
+    return values;
+  }
+
+  private static boolean isUrl(String text) {
+    return text.startsWith("https://") || text.startsWith("http://");
+  }
+
+  void requireAmong(Set<String> methods) throws CommandException {
+    for (String name : Stream.of(issuers, keys, audiences).flatMap(each -> each.keySet().stream()).toList()) {
+      if (!methods.contains(name))
+        throw CommandException.usage("the source shows no Kubernetes, JWT or OIDC method '" + name + "'; see 'vault auth list'.");
+    }
+  }
+
+  /** Empty if the issuer still lacks its name in JWTs, or its keys. */
+  Optional<Issuer> applyTo(Issuer fromVault) {
+    Issuer.Builder builder = fromVault.toBuilder().issuer(issuers.getOrDefault(fromVault.name(), fromVault.issuer()));
+    String given = keys.get(fromVault.name());
+    if (given != null)
+      builder.discoveryUrl("").jwksUrl(isUrl(given) ? given : "").keys(isUrl(given) ? "" : given);
+    Issuer issuer = builder.build();
+    return issuer.issuer().isEmpty() || (issuer.discoveryUrl() + issuer.jwksUrl() + issuer.keys()).isEmpty()
+        ? Optional.empty()
+        : Optional.of(issuer.keys().isEmpty() ? issuer : builder.caBundle("").build());
+  }
+}

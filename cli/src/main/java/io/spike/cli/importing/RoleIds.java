@@ -1,0 +1,42 @@
+package io.spike.cli.importing;
+
+import io.spike.api.EscapedIds;
+import io.spike.cli.importing.acl.PathGlob;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The SPIFFE IDs of an imported role: a start, and then one escaped segment for each variable.
+ *
+ * @param examples of the start
+ */
+record RoleIds(String startPattern, List<String> examples, List<String> variables) {
+  /** The values that escaping leaves as they are, so that they can be compared with a segment of a path. */
+  static final String PLAIN_VALUE = "[A-Za-z0-9.-]+";
+
+  static RoleIds of(String start, Collection<String> variables) {
+    return new RoleIds(PathGlob.escapeRegex(start), List.of(start), List.copyOf(variables));
+  }
+
+  static String reference(String variable) {
+    return "{{" + variable + "}}";
+  }
+
+  String pattern(Map<String, String> values, Set<String> captured) {
+    return variables.stream().map(name -> {
+      String value = values.get(name);
+      if (value != null)
+        return "/" + PathGlob.escapeRegex(EscapedIds.escape(value));
+      return captured.contains(name) ? "/(?P<" + name + ">" + PLAIN_VALUE + ")" : "/[^/]+";
+    }).collect(Collectors.joining("", "^" + startPattern, "$"));
+  }
+
+  /** Gives each variable without a value its own name. */
+  List<String> idsWith(Map<String, String> values) {
+    String rest = variables.stream().map(name -> "/" + EscapedIds.escape(values.getOrDefault(name, name))).collect(Collectors.joining());
+    return examples.stream().map(start -> start + rest).toList();
+  }
+}

@@ -1,0 +1,81 @@
+package io.spike.cli.importing;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRequest;
+import io.spike.api.IssuerRole;
+import io.spike.api.PutIssuerRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.config.kind.IssuerFields;
+import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** The destination's issuers, as an import changes them, or would in a dry run. Not thread-safe. */
+final class TargetIssuers {
+  private final ImportRun run;
+  private final Map<String, Issuer> stored = new HashMap<>();
+  private final Map<String, Issuer> current = new TreeMap<>();
+
+  TargetIssuers(ImportRun run) {
+    this.run = run;
+    ImportTarget target = run.target();
+    if (target.cluster().exists(target.tenant()))
+      target.client().call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(target.tenant(), "")).issuers().stream()
+          .filter(issuer -> issuer.tenant().equals(target.tenant())).forEach(issuer -> stored.put(issuer.name(), issuer));
+    current.putAll(stored);
+  }
+
+  List<Issuer> all() {
+    return List.copyOf(current.values());
+  }
+
+  Optional<Issuer> find(String name) {
+    return Optional.ofNullable(current.get(name));
+  }
+
+  Issuer get(String name) {
+    return find(name).orElseThrow();
+  }
+
+  /** Why the cluster would reject a role, whatever other roles the issuer has. */
+  Optional<String> check(Issuer issuer, IssuerRole role) {
+    // Under a name that no issuer has, so that no rule about changes applies.
+    Issuer alone = IssuerParts.withRoles(issuer, List.of(role)).toBuilder().name("vault-import-check").build();
+    return ImportTarget.attempt(() -> run.target().cluster().check(issuer.tenant(),
+        () -> run.target().client().call(AuthEndpoints.CHECK_ISSUER, new PutIssuerRequest(alone, OptionalLong.empty()))));
+  }
+
+  void put(Issuer issuer) throws CommandException {
+    Issuer old = stored.get(issuer.name());
+    if (old != null && !old.audiences().containsAll(issuer.audiences())
+        && issuer.roles().stream().anyMatch(role -> !role.boundClaims().containsKey(ClaimRole.AUDIENCE)))
+      throw new CommandException(ExitCode.CONFLICT, "the issuer's other roles would accept further audiences too; to allow that, give it "
+          + String.join(", ", issuer.audiences()) + " with 'spike auth issuer update'");
+    run.writes().put(Kinds.ISSUER, old == null ? null : toStored(old), IssuerFields.of(issuer));
+    Issuer written = issuer;
+    if (run.writes().isEnabled()) {
+      written = run.target().client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(issuer.tenant(), issuer.name())).issuers().getFirst();
+      stored.put(issuer.name(), written);
+    }
+    current.put(issuer.name(), written);
+  }
+
+  void remove(String name) throws CommandException {
+    if (!get(name).roles().isEmpty())
+      throw new CommandException(ExitCode.CONFLICT, "it still has roles");
+    run.writes().remove(Kinds.ISSUER, toStored(Objects.requireNonNull(stored.get(name))));
+    current.remove(name);
+  }
+
+  private static StoredObject toStored(Issuer issuer) {
+    return StoredObject.prunable(IssuerFields.of(issuer), issuer.version());
+  }
+}

@@ -1,0 +1,60 @@
+package io.spike.cli.importing;
+
+import io.spike.api.TransitPaths;
+import io.spike.cli.config.kind.Kinds;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The transit keys of all imported mounts, and those that the destination has besides. Not thread-safe. */
+final class TransitMounts {
+  private final ImportRun run;
+  private final Set<String> existing = new TreeSet<>();
+  private final Set<String> foreign = new TreeSet<>();
+  private final List<TransitImporter.Difference> differences = new ArrayList<>();
+
+  /** Compares the keys that both sides have. */
+  TransitMounts(ImportRun run) throws IOException, InterruptedException {
+    this.run = run;
+    ImportTarget.attempt(() -> run.target().read(Kinds.TRANSIT_KEY).forEach(key -> existing.add(key.values().text("name"))))
+        .filter(_ -> !run.scope().transitKeys().isEmpty()).ifPresent(reason -> run.report().skip("this cluster's transit keys", "their listing was " + reason));
+    foreign.addAll(existing);
+    for (String mount : run.scope().transitKeys().keySet()) {
+      TransitImporter.Verification verification = importer(mount).verify();
+      verification.matchingKeys().forEach(key -> foreign.remove(TransitPaths.qualifiedName(mount, key)));
+      differences.addAll(verification.differences());
+    }
+  }
+
+  private TransitImporter importer(String mount) {
+    return new TransitImporter(run.source(), run.target().client(), run.report(), run.target().tenant(), run.target().dryRun(), mount);
+  }
+
+  /** The qualified names of the destination's keys that lack Vault's key material. */
+  Set<String> foreignKeys() {
+    return foreign;
+  }
+
+  List<TransitImporter.Difference> differences() {
+    return differences;
+  }
+
+  /** Never pruned, because nothing shows whether clients here have encrypted with them. */
+  void reportRemoved() {
+    existing.stream().filter(key -> run.provenance().originOf(item(key)) == Provenance.Origin.CHANGED)
+        .filter(key -> !run.scope().transitKeys().getOrDefault(TransitPaths.mountOf(key), List.of()).contains(TransitPaths.keyOf(key)))
+        .forEach(key -> run.report().skip(item(key), "an earlier import wrote it, but the source no longer has it; delete it yourself once no ciphertext needs it"));
+  }
+
+  void importKeys() throws IOException, InterruptedException {
+    for (String mount : run.scope().transitKeys().keySet()) {
+      importer(mount).importKeys().forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
+    }
+  }
+
+  private static String item(String key) {
+    return "transit key " + TransitPaths.mountOf(key) + TransitPaths.keyOf(key);
+  }
+}

@@ -1,0 +1,97 @@
+package io.spike.cli.importing;
+
+import io.spike.api.Issuer;
+import io.spike.cli.line.CommandException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Reads the source's auth methods, and converts or reports each of them. */
+record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies, VaultIdentities identities, ImportTarget target,
+    ImportReport report) {
+  private static final Set<String> JWT_TYPES = Set.of("jwt", "oidc", "kubernetes");
+
+  List<ConvertedMethod> convert(IssuerOverrides overrides) throws IOException, InterruptedException, CommandException {
+    VaultFields table = source.fields("sys/auth");
+    List<VaultAuthMethod> methods = table.names().stream().filter(path -> !table.object(path).isEmpty())
+        .map(path -> new VaultAuthMethod(path.replaceFirst("/$", ""), table.object(path))).toList();
+    overrides.requireAmong(methods.stream().filter(method -> JWT_TYPES.contains(method.type())).map(VaultAuthMethod::name).collect(Collectors.toSet()));
+    List<ConvertedMethod> converted = new ArrayList<>();
+    for (VaultAuthMethod method : methods) {
+      if (method.type().equals(Issuer.APP_ROLE))
+        converted.add(new AppRoleConverter(source, identities, target, report).convert(method, readRoles(method)));
+      else if (counts(policies.all().keySet()))
+        convert(method, overrides).ifPresent(converted::add);
+    }
+    return converted;
+  }
+
+  private Optional<ConvertedMethod> convert(VaultAuthMethod method, IssuerOverrides overrides) throws IOException, InterruptedException {
+    if (method.type().equals("cert"))
+      return Optional.of(convertCertificateRoles(method));
+    if (!JWT_TYPES.contains(method.type())) {
+      reportUnsupported(method);
+      return Optional.empty();
+    }
+    SortedMap<String, VaultFields> roles = readRoles(method);
+    if (roles.values().stream().noneMatch(role -> counts(method, role))) {
+      if (scope.isWhole())
+        report.skip("auth method " + method.name() + "/", "it has no roles");
+      return Optional.empty();
+    }
+    VaultFields config = source.fields(method.path("config"));
+    return Optional.of(method.type().equals("kubernetes")
+        ? new KubernetesConverter(overrides, identities, target, report).convert(method, config, roles)
+        : new JwtConverter(overrides, identities, policies, target, report).convert(method, config, roles));
+  }
+
+  private SortedMap<String, VaultFields> readRoles(VaultAuthMethod method) throws IOException, InterruptedException {
+    SortedMap<String, VaultFields> roles = source.objects(method.path(method.roleFolders().getFirst()));
+    // The listing has reported them.
+    roles.values().removeIf(VaultFields::isEmpty);
+    return roles;
+  }
+
+  private ConvertedMethod convertCertificateRoles(VaultAuthMethod method) throws IOException, InterruptedException {
+    List<VaultRole> converted = new ArrayList<>();
+    readRoles(method).forEach((name, role) -> {
+      Optional<String> obstacle = SvidRoles.findObstacle(method, role, identities);
+      if (obstacle.isEmpty())
+        converted.add(SvidRoles.convert(method, name, role));
+      else if (counts(method, role))
+        report.skipPolicy("of role " + method.name() + "/" + name, obstacle.get() + "; create the policy with 'spike policy create'");
+    });
+    return new ConvertedMethod(method, null, converted, "", List.of());
+  }
+
+  private void reportUnsupported(VaultAuthMethod method) throws IOException, InterruptedException {
+    String reason = "SPIKE has no such " + method.type() + " logins; give their users an SVID, a JWT or an AppRole role";
+    // This cluster has tokens of its own. Nothing shows whom an unknown type admits.
+    if (method.roleFolders().isEmpty() || (scope.isWhole() && !method.type().equals("token")))
+      report.skip("auth method " + method.name() + "/", reason);
+    for (String folder : method.roleFolders()) {
+      for (String name : source.names(method.path(folder))) {
+        String role = method.path(folder + "/" + name);
+        if (scope.isWhole() || counts(method, source.fields(role)))
+          report.skip(role, reason);
+      }
+    }
+  }
+
+  private boolean counts(VaultAuthMethod method, VaultFields role) {
+    List<String> allowed = role.texts("allowed_policies");
+    return counts(VaultPolicies.ofRole(role))
+        || identities.groupsAt(method.accessor()).stream().anyMatch(group -> counts(group.policies()))
+        || identities.entitiesAt(method.accessor()).stream().anyMatch(entity -> counts(entity.policies()))
+        || (method.type().equals("token") && (allowed.isEmpty() || counts(allowed) || !role.texts("allowed_policies_glob").isEmpty()));
+  }
+
+  private boolean counts(Collection<String> policyNames) {
+    return scope.isWhole() || !policies.rulesInScope(policyNames).isEmpty();
+  }
+}

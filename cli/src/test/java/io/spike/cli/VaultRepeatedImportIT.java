@@ -1,0 +1,181 @@
+package io.spike.cli;
+
+import static io.spike.cli.VaultMove.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.VaultMove.Session;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pruning, verification and review of imports from a real Vault that keeps changing. */
+@ExtendWith(RealNexus.Shared.class)
+@Tag("clients")
+class VaultRepeatedImportIT {
+  private static final String OMITTED = "notCarried";
+  private static final String JWT_ROLE = "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','token_policies':'web'";
+
+  @Test
+  void pruneRevokesWhatVaultRevokedAndDestroysOnlyOnRequest(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "pruned", home); TestProvider provider = new TestProvider()) {
+      move.mount("old", 1);
+      move.put("secret/data/web/db", "secret/data/web/db", "secret/data/web/admin", "secret/data/gone", "old/x");
+      move.appRole("web", "secret/data/web/* read");
+      move.appRole("retired", "secret/data/* read");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + "}");
+      move.runCleanly();
+      move.runCleanly("--verify");
+      Session web = move.spike.logInWithAppRole("web").orElseThrow();
+      Session retired = move.spike.logInWithAppRole("retired").orElseThrow();
+
+      move.policy("web", "secret/data/web/* read", "secret/data/web/admin deny");
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + ",'bound_subject':'main'}");
+      move.vault.write("secret/data/web/admin", "{'data':{'v':'rotated'}}");
+      Stream.of("auth/approle/role/retired", "sys/policies/acl/retired", "secret/metadata/gone", "secret/data/web/db", "sys/mounts/old")
+          .forEach(path -> move.vault.call("DELETE", path, ""));
+      assertThat(move.run().out()).contains("AppRole role approle/retired", "role jwt/ci", "secret gone", "mount alias old/", "it grants more than the source");
+      assertThat(web.call("GET", "secret/data/web/admin", "")).as("no new value under a revoked policy").doesNotContain("rotated");
+      assertThat(rows(move.run("--prune", "--dry-run"), "changed")).contains("secret gone | delete version 1");
+      assertThat(retired.read("secret/data/gone")).isEqualTo(200);
+
+      assertThat(rows(move.run("--prune", "--yes"), OMITTED)).hasSize(2).allMatch(row -> row.contains("--confirm-destroy"));
+      assertThat(List.of(retired.read("secret/data/web/admin"), web.read("secret/data/web/admin"))).containsOnly(403);
+      assertThat(List.of(web.read("secret/data/web/db"), web.read("secret/data/web/db?version=1"), move.spike.read("secret/data/gone"))).containsExactly(404, 200, 404);
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("fork", Map.of()))).isEmpty();
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("main", Map.of()))).isPresent();
+      assertThat(move.spike.call("GET", "secret/metadata/gone", "")).contains("\"destroyed\":false");
+
+      move.runCleanly("--prune", "--yes", "--confirm-destroy", "pruned");
+      assertThat(move.spike.call("GET", "secret/metadata/gone", "")).contains("\"destroyed\":true");
+      move.runCleanly("--verify");
+    }
+  }
+
+  @Test
+  void pruneKeepsLocalChangesOtherSourcesAndWhatTheTokenCannotList(RealNexus nexus, @TempDir Path home, @TempDir Path otherHome) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "kept", home); VaultMove other = new VaultMove(nexus, "kept", otherHome)) {
+      String[] prune = {"--prune", "--yes", "--confirm-destroy", "kept"};
+      move.put("secret/data/edited", "secret/data/hidden/db");
+      move.appRole("web", "secret/data/hidden/* read");
+      move.runCleanly();
+      other.put("secret/data/others");
+      other.runCleanly(prune);
+      Session web = move.spike.logInWithAppRole("web").orElseThrow();
+
+      move.spike.write("secret/data/edited", "{'data':{'v':'local'}}");
+      move.vault.call("DELETE", "secret/metadata/edited", "");
+      assertThat(rows(move.run(prune), OMITTED)).isNotEmpty().allMatch(row -> row.startsWith("secret edited") && row.contains("changed here"));
+
+      move.policy("importer", "* read list sudo", "secret/metadata/hidden* deny");
+      move.useToken(VaultMove.json(move.vault.write("auth/token/create", "{'policies':['importer']}"), "auth", "client_token").text());
+      assertThat(move.run(prune).out()).contains("contents of secret/metadata/hidden/", "--prune needs a token");
+      assertThat(move.run("--verify").exitCode()).isEqualTo(5);
+      assertThat(List.of(web.read("secret/data/hidden/db"), move.spike.read("secret/data/others"), move.spike.read("secret/data/edited?version=1"))).containsOnly(200);
+    }
+  }
+
+  @Test
+  void verifyFindsChangedValuesAndWiderAccess(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "verified", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/web/db", "secret/data/pay/db");
+      move.appRole("web", "secret/data/web/* read");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + "}");
+      assertThat(move.run("--verify").exitCode()).as("before the import").isEqualTo(5);
+      assertThat(move.run("--config-output", "review.yaml").out()).contains("spike config apply -f review.yaml");
+      assertThat(move.spike.logInWithAppRole("web")).isEmpty();
+      assertThat(rows(move.run("--verify"), "differences")).anyMatch(row -> row.startsWith("missing | Issuer 'jwt'"));
+      nexus.run("config apply -f " + home.resolve("review.yaml"));
+      String tokens = move.vault.call("LIST", "auth/token/accessors", "");
+      Shell.Result equal = move.run("--verify");
+      assertThat(equal.exitCode()).as(equal.out()).isZero();
+      assertThat(VaultMove.json(equal.out(), "callersAskedOfVault").text()).isEqualTo("2");
+      assertThat(move.vault.call("LIST", "auth/token/accessors", "")).contains(VaultMove.json(tokens, "data").text());
+
+      move.vault.write("secret/data/web/db", "{'data':{'v':'rotated'}}");
+      move.policy("web", "secret/data/web/* read create update");
+      nexus.run("policy create --name one-job --spiffeid-pattern ^spiffe://spike\\.ist/tenant/verified/vault/jwt/ci/nightly$"
+          + " --path-pattern ^tenants/verified/pay/.*$ --permissions get");
+      Shell.Result changed = move.run("--verify");
+      assertThat(rows(changed, "differences")).contains("different | secret secret/web/db | the values of the latest version | []",
+          "narrower | role approle/web | update | [\"secret/data/web/db\"]")
+          .filteredOn(row -> row.startsWith("wider")).singleElement().asString().contains("role jwt/ci", "one-job", "secret/data/pay/db");
+      assertThat(changed.toString()).doesNotContain("rotated");
+    }
+  }
+
+  @Test
+  void loginsThatVaultRejectsAreRejectedHere(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "rejected", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/db");
+      move.policy("web", "secret/data/db read");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/staff", JWT_ROLE + ",'groups_claim':'groups'}");
+      move.vault.write("auth/jwt/role/other", JWT_ROLE.replace("'vault'", "'other'") + "}");
+      move.vault.write("auth/jwt/role/star", JWT_ROLE + ",'bound_claims':{'sub':'*'}}");
+      move.withAlias("entity", "{'name':'left','disabled':true}", "jwt", "bob");
+      Map<String, Object> staff = Map.of("groups", List.of("staff"));
+      assertThat(rows(move.run(), "manualSteps")).singleElement().asString().contains("spike auth block", "bob");
+      assertThat(move.spike.logIn("jwt", "staff", provider.jwt("bob", staff))).isEmpty();
+      assertThat(nexus.shell().run("auth block --tenant rejected jwt:bob --yes").exitCode()).as("blocked, but never seen").isEqualTo(9);
+      assertThat(rows(move.run(), OMITTED)).singleElement().asString().contains("role jwt/star");
+
+      for (Session side : List.of(move.vault, move.spike)) {
+        assertThat(side.logIn("jwt", "staff", provider.jwt("ann", staff)).orElseThrow().read("secret/data/db")).isEqualTo(200);
+        assertThat(List.of(side.logIn("jwt", "staff", provider.jwt("bob", staff)), side.logIn("jwt", "staff", provider.jwt("eve", Map.of())),
+            side.logIn("jwt", "other", provider.jwt("ann", staff)), side.logIn("jwt", "star", provider.jwt("ann", staff)))).allMatch(Optional::isEmpty);
+      }
+    }
+  }
+
+  @Test
+  void versionOneAtSecretFollowsChangedValuesBesideVersionTwo(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "version-one", home)) {
+      move.vault.call("DELETE", "sys/mounts/secret", "");
+      move.mount("secret", 1);
+      move.mount("kv", 2);
+      move.vault.write("secret/db", "{'password':'first'}");
+      move.runCleanly();
+      move.vault.write("secret/db", "{'password':'second'}");
+      move.put("kv/data/new");
+      move.vault.write("kv/metadata/new", "{'custom_metadata':{'owner':'web'}}");
+      move.runCleanly();
+      move.runCleanly();
+      move.runCleanly("--verify");
+      assertThat(VaultMove.json(move.spike.call("GET", "secret/db", ""), "data", "password").text()).isEqualTo("second");
+      assertThat(move.spike.call("GET", "kv/metadata/new", "")).contains("\"owner\":\"web\"");
+
+      move.spike.write("secret/db", "{'password':'local'}");
+      assertThat(move.run().exitCode()).isEqualTo(5);
+      assertThat(move.spike.call("GET", "secret/db", "")).contains("local");
+    }
+  }
+
+  @Test
+  void appRoleKeepsItsLimitsAndReachesOnlyItsOwnMount(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "confined", home)) {
+      move.spike.write("secret/data/local", "{'data':{'v':'1'}}");
+      move.mount("team", 2);
+      move.put("secret/data/db", "team/data/db");
+      move.appRole("web", "secret/* read list", "secret/data/secret-id:approle/web create update");
+      move.vault.write("auth/approle/role/web", "{'secret_id_num_uses':3}");
+      move.vault.write("auth/approle/role/web/secret-id", "{}");
+      move.vault.write("auth/approle/role/bound", "{'token_bound_cidrs':'10.0.0.0/8'}");
+      assertThat(move.run("--mount", "secret").out()).contains("secret IDs of role approle/web", "it sets token_bound_cidrs", "confined/local' would also grant");
+      Session web = move.spike.logInWithAppRole("web").orElseThrow();
+      assertThat(move.run("--mount", "team").out()).doesNotContain("secret IDs of role");
+
+      assertThat(move.spike.call("GET", "auth/approle/role/web", "")).contains("\"secret_id_num_uses\":3");
+      assertThat(List.of(web.read("secret/data/db"), move.spike.read("team/data/db"))).containsOnly(200);
+      assertThat(List.of(web.read("secret/data/local"), web.read("team/data/db"), web.read("secret/data/team/db"))).containsOnly(403);
+      assertThat(List.of(web.logInWithAppRole("web"), move.spike.logInWithAppRole("bound"))).allMatch(Optional::isEmpty);
+    }
+  }
+}
