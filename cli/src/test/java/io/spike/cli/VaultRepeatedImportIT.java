@@ -122,9 +122,9 @@ class VaultRepeatedImportIT {
       move.vault.write("auth/jwt/role/star", JWT_ROLE + ",'bound_claims':{'sub':'*'}}");
       move.withAlias("entity", "{'name':'left','disabled':true}", "jwt", "bob");
       Map<String, Object> staff = Map.of("groups", List.of("staff"));
-      assertThat(rows(move.run(), "manualSteps")).singleElement().asString().contains("spike auth block", "bob");
+      assertThat(rows(move.run(), "manualSteps")).singleElement().asString().contains("spike auth block tenants/rejected/jwt:SUBJECT", "bob");
       assertThat(move.spike.logIn("jwt", "staff", provider.jwt("bob", staff))).isEmpty();
-      assertThat(nexus.shell().run("auth block --tenant rejected jwt:bob --yes").exitCode()).as("blocked, but never seen").isEqualTo(9);
+      assertThat(nexus.shell().run("auth block tenants/rejected/jwt:bob").exitCode()).as("blocked, but never seen").isEqualTo(9);
       assertThat(rows(move.run(), OMITTED)).singleElement().asString().contains("role jwt/star");
 
       for (Session side : List.of(move.vault, move.spike)) {

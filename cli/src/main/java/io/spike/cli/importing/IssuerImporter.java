@@ -126,7 +126,7 @@ final class IssuerImporter {
       boolean hasRoles = issuers.find(name).filter(issuer -> !issuer.roles().isEmpty()).isPresent();
       if (!subjects.isEmpty() && (hasRoles || wanted.containsKey(name))) {
         report.addStep("disabled entities of auth method " + name + "/", (hasRoles ? "they can log in here" : "it gets no roles until they are blocked")
-            + "; run 'spike auth block" + run.target().tenantFlag() + " " + name + ":SUBJECT' for " + String.join(", ", subjects) + ", and import again");
+            + "; run 'spike auth block " + run.target().qualifiedIssuer(name) + ":SUBJECT' for " + String.join(", ", subjects) + ", and import again");
         canLogIn |= hasRoles;
       }
     }

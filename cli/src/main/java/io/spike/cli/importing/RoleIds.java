@@ -17,6 +17,9 @@ record RoleIds(String startPattern, List<String> examples, List<String> variable
   /** The values that escaping leaves as they are, so that they can be compared with a segment of a path. */
   static final String PLAIN_VALUE = "[A-Za-z0-9.-]+";
 
+  /** Stands for the values that no path or entity has. */
+  static final String OTHER_VALUE = "any-other";
+
   static RoleIds of(String start, Collection<String> variables) {
     return new RoleIds(PathGlob.escapeRegex(start), List.of(start), List.copyOf(variables));
   }
@@ -34,9 +37,8 @@ record RoleIds(String startPattern, List<String> examples, List<String> variable
     }).collect(Collectors.joining("", "^" + startPattern, "$"));
   }
 
-  /** Gives each variable without a value its own name. */
-  List<String> idsWith(Map<String, String> values) {
-    String rest = variables.stream().map(name -> "/" + EscapedIds.escape(values.getOrDefault(name, name))).collect(Collectors.joining());
+    List<String> idsWith(Map<String, String> values) {
+    String rest = variables.stream().map(name -> "/" + EscapedIds.escape(values.getOrDefault(name, OTHER_VALUE))).collect(Collectors.joining());
     return examples.stream().map(start -> start + rest).toList();
   }
 }

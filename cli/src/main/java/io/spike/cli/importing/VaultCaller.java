@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param entity null for a login that Vault has not seen
  * @param groups its external groups, by their names at the provider
  * @param rules of {@code policies}
+ * @param others the variables of the entities, which are callers of their own
  */
-record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<String> groups, Set<String> policies, List<VaultRule> rules) {
+record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<String> groups, Set<String> policies, List<VaultRule> rules, Set<Map<String, String>> others) {
 
   /** Each role by itself, with each group, with all groups, and as each entity that differs from the others. */
   static List<VaultCaller> allOf(VaultInventory inventory, Predicate<VaultRole> isImported) {
@@ -46,7 +47,8 @@ record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<St
     policies.addAll(entity == null ? Set.of() : entity.policies());
     groups.forEach(group -> policies.addAll(group.policies()));
     return new VaultCaller("role " + role.fullName() + detail, role, entity, groups.stream().map(Group::alias).collect(Collectors.toSet()),
-        policies, inventory.policies().rulesInScope(policies));
+        policies, inventory.policies().rulesInScope(policies),
+ entity != null ? Set.of() : inventory.identities().identifiedBy(role).stream().flatMap(each -> role.variablesOf(each).stream()).collect(Collectors.toSet()));
   }
 
   boolean hasTemplates() {
@@ -58,14 +60,14 @@ record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<St
     Map<String, String> known = entity == null ? Map.of() : role.variablesOf(entity).orElseThrow();
     List<Map<String, String>> combinations = List.of(known);
     for (String variable : hasTemplates() ? new TemplateValues(role, entity, known, true).variablesIn(rules) : Set.<String>of()) {
-      combinations = combinations.stream().flatMap(values -> Stream.of((path + "/any-other").split("/", -1)).distinct()
+      combinations = combinations.stream().flatMap(values -> Stream.of((path + "/" + RoleIds.OTHER_VALUE).split("/", -1)).distinct()
           .filter(segment -> segment.matches(RoleIds.PLAIN_VALUE)).map(segment -> {
             Map<String, String> more = new TreeMap<>(values);
             more.put(variable, segment);
             return more;
           })).toList();
     }
-    return combinations;
+    return combinations.stream().filter(values -> values.isEmpty() || others.stream().noneMatch(other -> values.entrySet().containsAll(other.entrySet()))).toList();
   }
 
   VaultAcl acl(Map<String, String> variables) {
