@@ -379,6 +379,7 @@ public final class NexusNode implements AutoCloseable {
       components.<AutoCloseable>add(reloading::stop);
     });
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
+        auth.loopbackLogins(),
         auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader), CipherFeature.transit(node),
         spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));

@@ -224,8 +224,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   /** Also advances the clock of tokens, logins and audit records. */
   void advanceAllClocks(Duration time) {
-    nodeClockOffset = nodeClockOffset.plus(time);
+    advanceLoginClock(time);
     advanceClock(time);
+  }
+
+  void advanceLoginClock(Duration time) {
+    nodeClockOffset = nodeClockOffset.plus(time);
   }
 
   /** Sets the free disk space that nodes started from now on require. */

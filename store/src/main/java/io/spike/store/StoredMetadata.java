@@ -144,4 +144,9 @@ public final class StoredMetadata {
   public byte[] tokenMac(byte[] claims) {
     return SealManager.requireKeys(sealManager.requireUnsealed(), SYSTEM).tokenMac(claims);
   }
+
+  /** A 32-byte MAC with which any node can continue an OIDC login. */
+  public byte[] oidcLoginMac(byte[] text) {
+    return SealManager.requireKeys(sealManager.requireUnsealed(), SYSTEM).oidcLoginMac(text);
+  }
 }

@@ -9,6 +9,7 @@ import io.spike.nexus.api.spike.TokenRoutes;
 import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
+import io.spike.nexus.auth.LoopbackLogins;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.incident.Incidents;
 import io.spike.nexus.incident.LoginBlocks;
@@ -45,6 +46,7 @@ public final class AuthFeature {
   private final KnownCallers callers;
   private final AuthenticatorChain chain;
   private final OidcCodeFlow codeFlow;
+  private final LoopbackLogins loopbackLogins;
   final IssuerHistory history;
   private final boolean lite;
 
@@ -65,6 +67,7 @@ public final class AuthFeature {
         roles, secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
+    loopbackLogins = new LoopbackLogins(logins, codeFlow, node.store(), node.clock());
     history = new IssuerHistory(node.store(), node.writer(), registry, node.clock());
     lite = node.config().isLite();
   }
@@ -104,6 +107,10 @@ public final class AuthFeature {
 
   public Logins logins() {
     return logins;
+  }
+
+  public LoopbackLogins loopbackLogins() {
+    return loopbackLogins;
   }
 
   public AuthenticatorChain chain() {

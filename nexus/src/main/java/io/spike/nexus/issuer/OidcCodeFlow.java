@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Signs users in to the web console, through the OAuth authorization code grant with PKCE. The node calls the provider,
  * so that the page needs no other origin. The browser keeps the state and the verifier, so any node can finish a login.
- * It also redeems the CLI's codes if the client secret is confidential.
+ * It also redeems the CLI's codes if the client secret is confidential, and those of Vault's clients.
  * Thread-safe.
  */
 public final class OidcCodeFlow {
@@ -61,14 +61,24 @@ public final class OidcCodeFlow {
     return withProvider(issuer, provider -> {
       String redirect = redirectUri(console, issuer,
           needsMixUpDefense && !Boolean.TRUE.equals(provider.metadata().get(MixUpDefense.ISS_SUPPORTED)));
-      URI page = provider.discover("authorization_endpoint");
-      String scope = Stream.concat(Stream.of("openid"), issuer.scopes().stream()).distinct()
-          .collect(Collectors.joining(" "));
-      return page + (page.getRawQuery() == null ? "?" : "&")
-          + formEncode(Map.of("response_type", "code", "client_id", issuer.clientId(), "scope", scope, "redirect_uri",
-              redirect, "state", state, "nonce", challenge, "code_challenge", challenge, "code_challenge_method",
-              "S256"));
+      return signInPage(provider, issuer, redirect, state, challenge);
     });
+  }
+
+  /** The same for a redirect URI that the caller has checked, without a mix-up defense. */
+  public String authorizationUrlFor(Issuer issuer, String redirect, String state, String challenge) throws Failure {
+    return withProvider(issuer, provider -> signInPage(provider, issuer, redirect, state, challenge));
+  }
+
+  private static String signInPage(IssuerClient provider, Issuer issuer, String redirect, String state,
+      String challenge) throws IOException {
+    URI page = provider.discover("authorization_endpoint");
+    String scope = Stream.concat(Stream.of("openid"), issuer.scopes().stream()).distinct()
+        .collect(Collectors.joining(" "));
+    return page + (page.getRawQuery() == null ? "?" : "&")
+        + formEncode(Map.of("response_type", "code", "client_id", issuer.clientId(), "scope", scope, "redirect_uri",
+            redirect, "state", state, "nonce", challenge, "code_challenge", challenge, "code_challenge_method",
+            "S256"));
   }
 
   /** Redeems a code for an ID token, which the caller must verify. */
@@ -77,17 +87,20 @@ public final class OidcCodeFlow {
       throw Failure.badRequest("the authorization code may be from another provider, so it was not used; reload the"
           + " console and sign in again, and if this recurs, tell the cluster's administrator");
     }
-    String verifier = login.codeVerifier();
-    String redirect = redirectUri(issuer, login);
+    return redeemFor(issuer, redirectUri(issuer, login), login.code(), login.codeVerifier());
+  }
+
+  /** The same for a login that {@link #authorizationUrlFor} started. */
+  public String redeemFor(Issuer issuer, String redirect, String code, String verifier) throws Failure {
     return withProvider(issuer, provider -> {
       URI endpoint = provider.discover("token_endpoint");
       HttpResponse<String> response = postAsClient(provider, endpoint, issuer,
-          Map.of("grant_type", "authorization_code", "code", login.code(), "redirect_uri", redirect, "code_verifier",
+          Map.of("grant_type", "authorization_code", "code", code, "redirect_uri", redirect, "code_verifier",
               verifier));
       try {
         Map<String, Object> fields = JSONObjectUtils.parse(response.body());
         if (fields.get("error") instanceof String error && response.statusCode() < 500) {
-          logRejection(issuer, login, fields);
+          logRejection(List.of(issuer.clientSecret(), code, verifier), fields);
           throw Failure.badRequest("the identity provider rejected the authorization code"
               + (error.matches("[a-z_]{1,40}") ? " with " + error : "")
               + "; sign in again, and check that the client is public or the issuer has its current secret");
@@ -141,10 +154,10 @@ public final class OidcCodeFlow {
   }
 
   /** The description names a wrong registration, but some providers repeat the request's credentials in it. */
-  private static void logRejection(Issuer issuer, CodeLoginRequest login, Map<String, Object> response) {
+  private static void logRejection(List<String> secrets, Map<String, Object> response) {
     if (response.get("error_description") instanceof String description) {
       String text = description;
-      for (String secret : List.of(issuer.clientSecret(), login.code(), login.codeVerifier())) {
+      for (String secret : secrets) {
         text = secret.isEmpty() ? text : text.replace(secret, "***").replace(URLEncoder.encode(secret, UTF_8), "***");
       }
       LOG.warn("an identity provider rejected an authorization code: {}",
@@ -163,7 +176,7 @@ public final class OidcCodeFlow {
     // Only a superuser can set a discovery URL, so a tenant cannot make nodes call a host of its choice.
     KeyLocation location = KeyLocation.of(issuer).filter(found -> found.jwksUrl().isEmpty()).orElse(null);
     if (location == null || issuer.clientId().isEmpty()) {
-      throw Failure.badRequest("to sign in to the console, the issuer needs a client ID and OpenID Connect discovery "
+      throw Failure.badRequest("to sign in this way, the issuer needs a client ID and OpenID Connect discovery "
           + "instead of static keys or a JWKS URL");
     }
     if (!permits.tryAcquire()) {

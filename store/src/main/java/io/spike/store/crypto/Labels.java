@@ -32,6 +32,8 @@ public enum Labels {
   JOURNAL("spike/v1/journal"),
   /** HMAC, name key of the system tenant: tokens of callers; not part of the log. */
   TOKEN("spike/v1/token"),
+  /** HMAC, name key of the system tenant: the state and PKCE verifier of an OIDC login; not part of the log. */
+  OIDC_LOGIN("spike/v1/oidc-login"),
   /** HMAC, name key: names and the key of rows in a node's own index; not part of the log. */
   INDEX("spike/v1/index"),
   /** HPKE info, with the cluster ID: records of a sealed node; not part of the log. */

@@ -122,6 +122,11 @@ public final class TenantKeys implements AutoCloseable {
     return Crypto.hmac(nameKey, Labels.TOKEN.bytes(), claims);
   }
 
+  /** HMAC(name key, OIDC login ‖ text), 32 bytes. */
+  public byte[] oidcLoginMac(byte[] text) {
+    return Crypto.hmac(nameKey, Labels.OIDC_LOGIN.bytes(), text);
+  }
+
   /** Encrypts the tenant's audit records until they are in the log; usable until this object is closed. */
   public JournalCipher journalCipher() {
     return journalCipher;

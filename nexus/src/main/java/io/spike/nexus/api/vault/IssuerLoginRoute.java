@@ -127,7 +127,7 @@ final class IssuerLoginRoute {
   }
 
   /** Unlike other denials, a rejected login says why. */
-  private static HttpResponse renderFailure(Failure failure) {
+  static HttpResponse renderFailure(Failure failure) {
     String message = String.valueOf(failure.message());
     if (message.equals(Logins.REJECTED_PREFIX + SecretIds.INVALID)
         || message.startsWith(Logins.REJECTED_PREFIX + SecretIds.WRONG_ADDRESS)) {

@@ -7,6 +7,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
+import io.spike.nexus.auth.LoopbackLogins;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.cluster.NodeState;
@@ -56,6 +57,7 @@ public final class VaultKvApi implements Api {
   private final PathTable<Map<String, Route<?>>> routes;
   private final AuthenticatorChain authenticator;
   private final IssuerLoginRoute issuerLogin;
+  private final OidcLoginRoutes oidcLogin;
   private final AppRoleRoutes appRoles;
   private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
@@ -63,6 +65,7 @@ public final class VaultKvApi implements Api {
   private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
+      LoopbackLogins loopbackLogins,
       Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, TransitApi transit,
       Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
@@ -78,6 +81,7 @@ public final class VaultKvApi implements Api {
     all.putAll(LoginRoutes.of(tokens, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
+    this.oidcLogin = new OidcLoginRoutes(logins, loopbackLogins);
     this.appRoles = new AppRoleRoutes(issuers, secretIds);
     this.routes = new PathTable<>(all);
     this.webhook = new ExternalSecretsWebhook(secrets, index);
@@ -125,6 +129,10 @@ public final class VaultKvApi implements Api {
     Optional<RouteMatch<?>> appRole = appRoles.find(method(request), namespace, path);
     if (appRole.isPresent()) {
       return appRole.get();
+    }
+    Optional<RouteMatch<?>> oidc = oidcLogin.find(method(request), namespace, path);
+    if (oidc.isPresent()) {
+      return oidc.get();
     }
     if (needsAlias(request, address)) {
       requireReady(notReady);
