@@ -75,7 +75,7 @@ final class ChainCheck {
     }
   }
 
-  private void check(BackupCatalog catalog, Optional<BackupName> newest, long term)
+  void check(BackupCatalog catalog, Optional<BackupName> newest, long term)
       throws IOException, InterruptedException {
     long start = newest.map(backup -> backup.position().sequence()).orElse(0L);
     long uploaded = progress.state().uploaded();
