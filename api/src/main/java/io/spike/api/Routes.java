@@ -89,6 +89,8 @@ public final class Routes {
   public static final String BACKUP_SAVE = "/v1/operator/backup/save";
   /** {@code POST}, extension: restores the next chunk of a backup into an empty cluster. Requires the restore role. */
   public static final String BACKUP_RESTORE = "/v1/operator/backup/restore";
+  /** {@code POST}, extension: identifies the backup of an unfinished restore. */
+  public static final String BACKUP_RESTORE_PROGRESS = BACKUP_RESTORE + "/progress";
   /** {@code POST}, extension: like {@link #BACKUP_RESTORE}, and makes the cluster a rehearsal. */
   public static final String BACKUP_REHEARSE = "/v1/operator/backup/rehearse";
   /** {@code POST}, extension: deletes another history's scheduled backups. For superuser pilots. */

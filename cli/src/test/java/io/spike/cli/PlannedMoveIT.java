@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,11 +72,7 @@ class PlannedMoveIT {
   @Tag("nightly")
   void copyOfTargetIsNoProofOfFreeze() throws Exception {
     discarding.respond(Routes.BACKUP_RESTORE, 200, "{}");
-    try (RealNexus old = new RealNexus(directory.resolve("old"),
-        Map.of("SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(target()).toString(), "SPIKE_BACKUP_CONTINUOUS",
-            "true"),
-        true)) {
-      old.shell(ROLE + "recover").run("operator recover --dir " + directory.resolve("shards"));
+    try (RealNexus old = startOld()) {
       String position = start(old);
       RestoreFromTargetIT.copy(target(), directory.resolve("copy"));
       old.run(CANCEL, "secret put db password=later");
@@ -84,6 +83,63 @@ class PlannedMoveIT {
       assertThat(result.out()).contains("has not confirmed").doesNotContain("No write is lost");
       assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
     }
+  }
+
+  @Test
+  void startFailsWhileAnObjectIsMissing() throws Exception {
+    try (RealNexus old = startOld()) {
+      start(old);
+      assertStartFailsWithout(old, files(".increment").getLast(), ExitCode.NOT_READY, "the target lacks entry");
+      old.run(CANCEL);
+      assertStartFailsWithout(old, files(".backup").getLast(), ExitCode.CONFLICT, "no verified full backup");
+      assertThat(old.admin.cluster().frozenAt()).isNull();
+    }
+  }
+
+  private void assertStartFailsWithout(RealNexus old, Path object, int exitCode, String message) throws IOException {
+    Path aside = Files.move(object, directory.resolve("aside"));
+    assertFails(old.shell().run(START), exitCode, message);
+    Files.move(aside, object);
+  }
+
+  @Test
+  void interruptedUploadResumesAfterMoreAuditRecords() throws Exception {
+    try (RealNexus old = startOld(); RealNexus successor = new RealNexus(directory.resolve("new"), Map.of(), false)) {
+      old.run("secret put db password=moved");
+      String position = start(old);
+      // Without the target, the upload stops before its last chunk.
+      Path link = Files.createSymbolicLink(directory.resolve("link"), target());
+      Shell interrupted = new Shell(
+          (_, _) -> successor.client(ROLE + "restore", (_, _, _, _) -> link.toFile().delete()));
+      assertFails(
+          interrupted
+              .run("operator backup restore --from " + link + " --temp-dir " + directory + " --final " + position),
+          ExitCode.UNAVAILABLE, "was not completed");
+
+      int shipped = files(".increment").size();
+      // Sealing ships the audit records at once.
+      old.run("secret get db", "operator seal --yes");
+      Awaitility.await().atMost(InProcessCluster.TIMEOUT).until(() -> files(".increment").size() > shipped);
+
+      Shell restorer = successor.shell(ROLE + "restore");
+      Shell.Result resumed = restore(restorer, position);
+      assertThat(resumed.out()).as(resumed.err()).contains("No write is lost");
+      assertThat(resumed.err()).contains("resuming");
+      restorer.input = Files.readAllBytes(directory.resolve("shard"));
+      assertThat(restorer.run("operator restore").exitCode()).isZero();
+      assertThat(successor.run("secret get db").out()).contains("moved");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void cancellationOutlastsTheAttemptTimeout() {
+    discarding.respond(Routes.MOVE_CANCEL, 200, "{'wasFrozen':true}");
+    // Like a node whose target hangs, which takes five seconds.
+    discarding.onRequest(_ -> new CompletableFuture<>().completeOnTimeout("", 5, TimeUnit.SECONDS).join());
+
+    assertThat(discarding.shell().run(CANCEL + " --force").out()).contains("The move is canceled");
+    assertThat(discarding.requests).hasSize(1);
   }
 
   private static void assertReadOnly(RealNexus frozen) throws Exception {
@@ -169,5 +225,20 @@ class PlannedMoveIT {
   private static void assertFails(Shell.Result result, int exitCode, String message) {
     assertThat(result.err()).contains(message);
     assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  private RealNexus startOld() throws Exception {
+    RealNexus old = new RealNexus(directory.resolve("old"), Map.of("SPIKE_NEXUS_BACKUP_TARGET",
+        Files.createDirectory(target()).toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true);
+    old.exportShard(directory.resolve("shard"));
+    return old;
+  }
+
+  /** Oldest first. */
+  private List<Path> files(String suffix) throws IOException {
+    Path folder = suffix.equals(".increment") ? target().resolve("increments") : target();
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
+    }
   }
 }

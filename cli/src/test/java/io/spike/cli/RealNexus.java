@@ -6,6 +6,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.RecoveryText;
+import io.spike.client.CallObserver;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Roles;
@@ -117,8 +118,12 @@ public final class RealNexus implements AutoCloseable {
 
   /** A client with this path in its SPIFFE ID, which the caller closes. */
   public SpikeClient client(String path) {
+    return client(path, CallObserver.NONE);
+  }
+
+  SpikeClient client(String path, CallObserver observer) {
     return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals)
-        .withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
+        .withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT), observer);
   }
 
   /** Sends a request of a superuser to the Vault API, which must succeed; {@code '} stands for a double quote. */

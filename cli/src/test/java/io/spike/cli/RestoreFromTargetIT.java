@@ -63,7 +63,7 @@ class RestoreFromTargetIT {
     }
   }
 
-  private static void writeSafely(RealNexus nexus, String value) {
+  static void writeSafely(RealNexus nexus, String value) {
     nexus.run("secret put db password=" + value, "secret get db");
     InProcessCluster.await("the write is safe", () -> nexus.run("status").out().contains("no later changes"));
   }

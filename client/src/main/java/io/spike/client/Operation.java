@@ -1,6 +1,7 @@
 package io.spike.client;
 
 import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.OperatorEndpoints;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,11 @@ record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body,
 
   Operation(Endpoint<?, ?> endpoint, byte @Nullable [] body) {
     this(endpoint, endpoint.target(), body, null);
+  }
+
+  /** Whether a healthy node may need longer than the attempt timeout, because it waits for the backup target. */
+  boolean isSlow() {
+    return endpoint.equals(OperatorEndpoints.START_MOVE) || endpoint.equals(OperatorEndpoints.CANCEL_MOVE);
   }
 
   /** Shows only the target, because the body may contain a secret. */

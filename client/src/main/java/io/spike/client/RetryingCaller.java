@@ -341,6 +341,8 @@ final class RetryingCaller implements AutoCloseable {
 
     /** The timeout of an attempt; a streamed body is given more time. */
     private long attemptTimeoutNanos() {
+      if (operation.isSlow())
+        return remainingNanos();
       return operation.streamed() != null && operation.streamed().isLarge()
           ? CallOptions.MAX_DEADLINE.toNanos()
           : Math.min(remainingNanos(), settings.attemptTimeout().toNanos());

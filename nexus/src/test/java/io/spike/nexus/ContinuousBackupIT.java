@@ -7,14 +7,20 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.Routes;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.backup.ChainReplay;
+import io.spike.nexus.backup.Increments;
+import io.spike.nexus.backup.Shipping;
 import io.spike.nexus.backup.TargetHistory;
+import io.spike.nexus.config.NexusConfig;
 import io.spike.store.EventStore;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
@@ -24,13 +30,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -192,6 +201,84 @@ class ContinuousBackupIT {
     long beforeSeal = put("tenants/acme/sealed");
     admin().ok(Routes.OPERATOR_SEAL, "{}");
     await(() -> history().end() >= beforeSeal);
+  }
+
+  @Test
+  void nothingIsSafeAcrossTwoRootKeyRotations() throws Exception {
+    start(1, "24h");
+    // Without its spool, the node can take no full backup.
+    Path spool = cluster.config(0).dataDirectory().resolve("backup");
+    FileTrees.delete(spool);
+    rotateRootKey();
+    awaitSafe(put("tenants/acme/once"));
+
+    rotateRootKey();
+    assertThat(status().safePosition()).isNull();
+    assertThat(status().problem()).contains("two root key rotations");
+  }
+
+  private void rotateRootKey() throws Exception {
+    admin().ok(Routes.OPERATOR_ROTATE, "{'key':'root'}");
+    await(() -> cluster.leaderStore().state().requireCluster().shardsDistributed());
+    exportShards();
+    await(() -> cluster.leaderStore().state().requireCluster().rotation() == null);
+  }
+
+  @Test
+  void historyWithRecentIncrementsIsDeletedOnlyByForce() throws Exception {
+    target = Files.createDirectory(data.resolve("target"));
+    cluster = TestCluster.uninitialized(data.resolve("cluster"), 1,
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "1s"));
+    // A younger cluster deletes nothing without force.
+    cluster.advanceClock(Duration.ofDays(-2));
+    cluster.bootstrap(false).run();
+    cluster.advanceClock(Duration.ofDays(2));
+    await(() -> admin().client().get(Routes.CLUSTER).body().contains("verified 2"));
+    Increments own = history().increments();
+    Increments other = new Increments(own.target(), own.cluster(), "0123456789abcdef");
+    Files.createFile(target.resolve(own.cluster() + ".0123456789abcdef-20200101T000000Z-1.5.backup"));
+    String request = "{'history':'0123456789abcdef'";
+    other.upload(other.nameOf(6, 6, Instant.now().minus(Duration.ofHours(25))), new byte[1]);
+    admin().ok(Routes.BACKUP_DELETE, request + ",'dryRun':true}");
+
+    other.upload(other.nameOf(7, 7, Instant.now()), new byte[1]);
+    assertThat(admin().post(Routes.BACKUP_DELETE, request + "}").header("X-Spike-Message")).contains("the last day");
+    assertThat(other.listAfter(0)).hasSize(2);
+
+    admin().ok(Routes.BACKUP_DELETE, request + ",'force':true}");
+    assertThat(other.listAfter(0)).isEmpty();
+  }
+
+  @Test
+  @Tag("nightly")
+  void repairBackupsBackOffIfOnlyOneIsKept() throws Exception {
+    cluster = TestCluster.ready(data.resolve("cluster"), 1);
+    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+    List<BackupName> checked = new CopyOnWriteArrayList<>();
+    Shipping alwaysBroken = new Shipping() {
+      @Override
+      public boolean isActive() {
+        return false;
+      }
+
+      @Override
+      public boolean isBrokenAfter(BackupName backup) {
+        return checked.add(backup);
+      }
+
+      @Override
+      public boolean awaitUpload(long sequence, Instant deadline) {
+        return false;
+      }
+    };
+    EventStore store = cluster.leaderStore();
+    NexusConfig.Backups settings = new NexusConfig.Backups(Files.createDirectory(data.resolve("target")).toString(),
+        Duration.ofDays(1), 1, "us-east-1", "", "", "auto");
+    try (BackupTask _ = new BackupTask(store, cluster.node(0).raft(), BackupSpool.open(data.resolve("spool"), store, 0),
+        settings, data.resolve("known"), alwaysBroken)) {
+      await(() -> checked.size() >= 7);
+      assertThat(Set.copyOf(checked)).hasSize(3);
+    }
   }
 
   private List<Path> filesContaining(byte[] bytes) throws IOException {

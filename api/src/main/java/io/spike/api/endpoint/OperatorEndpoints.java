@@ -15,6 +15,7 @@ import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreAnswer;
+import io.spike.api.RestoreProgressResponse;
 import io.spike.api.RestoreRequest;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
@@ -141,6 +142,10 @@ public final class OperatorEndpoints {
    */
   public static final Endpoint<byte[], EmptyAnswer> RESTORE_BACKUP = Endpoint
       .write(Routes.BACKUP_RESTORE, byte[].class, EmptyAnswer.class, "backup restore");
+
+  /** Identify the backup whose upload was interrupted. */
+  public static final Endpoint<EmptyRequest, RestoreProgressResponse> RESTORE_PROGRESS = Endpoint
+      .read(Routes.BACKUP_RESTORE_PROGRESS, EmptyRequest.class, RestoreProgressResponse.class, "backup restore");
 
   /**
    * Upload the next chunk of a backup for a rehearsal. It works like a restore, but the cluster will contact no rotation

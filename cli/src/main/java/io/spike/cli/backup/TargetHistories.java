@@ -10,13 +10,16 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.IncrementName;
 import io.spike.nexus.backup.TargetHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The histories at a backup target, the most recently written last; never empty. */
@@ -92,11 +95,38 @@ record TargetHistories(List<TargetHistory> all) {
                 + "; this restore has none of its changes, revocations or destructions"));
   }
 
+  /** Warns of deleted objects that are later than the history's end, and returns those of that history. */
+  Optional<TargetHistory> findDeletedAfter(TargetHistory history, Console console) throws CommandException {
+    List<TargetHistory> deleted;
+    try {
+      deleted = history.listDeleted();
+    } catch (IOException e) {
+      // Not every store has versions, and a recovery must work with the credentials at hand.
+      console.notice("warning: cannot tell whether newer objects were deleted; in a versioned bucket, grant "
+          + "s3:ListBucketVersions (" + BackupTarget.describe(e) + ")");
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      throw failure(e);
+    }
+    deleted.stream()
+        .filter(
+            other -> other.epoch() > history.epoch() && all.stream().noneMatch(each -> each.id().equals(other.id())))
+        .forEach(other -> console.notice("warning: delete markers hide the backups of the later history " + other.id()
+            + ", written until " + other.newestTime()));
+    Optional<TargetHistory> own = deleted.stream()
+        .filter(each -> each.id().equals(history.id()) && each.end() > history.end()).findFirst();
+    own.ifPresent(hidden -> Stream
+        .concat(hidden.backups().stream().filter(name -> name.position().sequence() > history.end())
+            .map(BackupName::file), hidden.chain().stream().map(IncrementName::file))
+        .forEach(file -> console.notice("warning: " + file + " was deleted; remove its delete marker to get it back")));
+    return own;
+  }
+
   private static String fullName(TargetHistory history) {
     return history.increments().cluster() + "." + history.id();
   }
 
-  void print(Console console, Format format) {
+  void print(Console console, Format format) throws CommandException {
     Table table = new Table("CLUSTER", "HISTORY", "BACKUP", "POSITION", "VERIFIED", "REACHES", "UNTIL");
     List<Map<String, Object>> rows = new ArrayList<>();
     for (TargetHistory history : all) {
@@ -117,6 +147,7 @@ record TargetHistories(List<TargetHistory> all) {
         console.notice(
             "warning: history " + history.id() + " has entries up to " + history.end() + " (" + history.newestTime()
                 + ") that no full backup reaches");
+      var _ = findDeletedAfter(history, console);
     }
     new Renderer(console.out(), format).print(rows, () -> table.print(console.out()));
   }

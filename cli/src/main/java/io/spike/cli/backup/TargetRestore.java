@@ -1,18 +1,22 @@
 package io.spike.cli.backup;
 
+import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
 import io.spike.store.files.FileTrees;
+import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores from a backup target: joins a full backup and its increments into one file, and uploads that. */
 final class TargetRestore {
+
+  private static final int SEQUENCE_OFFSET = LogChunk.ID_BYTES - Long.BYTES;
 
   private final RestoreJob job;
   private final ParsedArguments parsed;
@@ -45,7 +51,7 @@ final class TargetRestore {
               .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
           : other.findHistory(histories);
       history.ifPresent(chosen -> histories.warnOfSuccessors(chosen, console));
-      backup = join(history, other, file);
+      backup = join(histories, history, other, file);
       move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
       if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
           && !parsed.has(BackupRestore.DRY_RUN))
@@ -64,17 +70,23 @@ final class TargetRestore {
     if (to != null)
       return new EarlierRestore(client, backup, to, job).run(file, history);
     if (!parsed.has(BackupRestore.DRY_RUN))
-      return move.isPresent() ? move.get().upload(client, file) : BackupUpload.run(client, file.toString(), job);
+      return move.isPresent()
+          ? completeMove(client, move.get(), history.orElseThrow(), backup, file)
+          : BackupUpload.run(client, file.toString(), job);
     console.out()
         .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");
     return ExitCode.OK;
   }
 
-  private Backup join(Optional<TargetHistory> history, @Nullable SurvivorLog survivor, Path file)
+  private Backup join(TargetHistories histories, Optional<TargetHistory> history, @Nullable SurvivorLog survivor,
+      Path file)
       throws IOException, InterruptedException, CommandException {
     Path directory = job.tempPath("chain");
     long end = history.map(TargetHistory::end).orElse(0L);
+    Optional<TargetHistory> newest = history.isEmpty()
+        ? history
+        : histories.findDeletedAfter(history.get(), console).or(() -> history);
     try (EventStore chain = history.isEmpty()
         ? null
         : new ChainLoader(history.get(), job.shards, console).load(end, directory).orElse(null)) {
@@ -86,12 +98,48 @@ final class TargetRestore {
             "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged.");
       // A longer survivor is no substitute, because its last entries may never have been committed.
       LogState verified = chain == null ? log.state() : chain.state();
-      if (verified.sequence() < end)
-        requireConsent(verified, history.orElseThrow());
-      // The state root as the ID lets a second run resume the upload.
-      return BackupUpload.prepare(log, log.state().root(), file, console);
+      if (newest.isPresent() && verified.sequence() < newest.get().end())
+        requireConsent(verified, newest.get());
+      return BackupUpload.prepare(log, uploadId(log.state()), file, console);
     } finally {
       FileTrees.delete(directory);
+    }
+  }
+
+  /** Depends only on the log, and ends with its last sequence, so that a second run can resume the upload. */
+  private static byte[] uploadId(LogState state) {
+    return ByteBuffer.wrap(state.root().clone()).putLong(SEQUENCE_OFFSET, state.sequence()).array();
+  }
+
+  /** A frozen cluster keeps shipping audit records, so an interrupted upload may be of a shorter log. */
+  private int completeMove(SpikeClient client, MoveRestore move, TargetHistory history, Backup latest, Path file)
+      throws CommandException {
+    try {
+      return move.upload(client, file);
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.CONFLICT)
+        throw e;
+      byte[] id = client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId();
+      long end = id.length == LogChunk.ID_BYTES ? ByteBuffer.wrap(id).getLong(SEQUENCE_OFFSET) : 0;
+      if (end < latest.cluster().frozenSequence() || end >= latest.position().sequence())
+        throw e;
+      console.notice("resuming the interrupted upload, without the audit records after entry " + end);
+      // The target is read again, so it must prove the same again.
+      if (prepareUpTo(history, end, file).filter(earlier -> earlier.key().equals(latest.key())
+          && earlier.cluster().frozenSequence() == latest.cluster().frozenSequence()).isEmpty())
+        throw e;
+      return move.upload(client, file);
+    }
+  }
+
+  private Optional<Backup> prepareUpTo(TargetHistory history, long end, Path file) throws CommandException {
+    try (EventStore chain = new ChainLoader(history, job.shards, console).load(end, job.tempPath("chain"))
+        .orElse(null)) {
+      return chain == null
+          ? Optional.empty()
+          : Optional.of(BackupUpload.prepare(chain.log(), uploadId(chain.state()), file, console));
+    } catch (IOException | InterruptedException e) {
+      throw TargetHistories.failure(e);
     }
   }
 

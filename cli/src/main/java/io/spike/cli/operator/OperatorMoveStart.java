@@ -9,6 +9,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -16,11 +17,15 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
+import io.spike.client.CallOptions;
+import java.time.Duration;
 
 /** The {@code spike operator move start} command. */
 final class OperatorMoveStart extends ClusterVerb {
 
   private static final String FORCE = "--force";
+  /** The node lists the target twice. */
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
   OperatorMoveStart() {
     super(/* write= */ true);
@@ -32,8 +37,14 @@ final class OperatorMoveStart extends ClusterVerb {
         .named("start", "", "Stop writes for a move to a new cluster. Prompts for confirmation.",
             "This freezes the cluster, waits until continuous backup has shipped every change, and prints the final",
             "position for 'spike operator backup restore'. Reads keep working. Each run prints a new position.",
+            "The default --timeout is one minute.",
             "\nExample:\n  spike operator move start --yes")
         .with(Flag.toggle("freeze even while a credential is being rotated", FORCE))));
+  }
+
+  @Override
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) {
+    return parsed.has(GlobalOptions.TIMEOUT) ? common : common.withDeadline(DEFAULT_TIMEOUT);
   }
 
   @Override

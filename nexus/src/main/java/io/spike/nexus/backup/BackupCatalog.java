@@ -128,6 +128,20 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     return Arrays.equals(tag, target.getBytes(name.marker(), tag.length + 1, MARKER_TIMEOUT));
   }
 
+  /** Lists the target, and says in a clause why its newest verified backup and the increments do not reach this entry. */
+  public Optional<String> findGapUpTo(long sequence) throws IOException, InterruptedException {
+    Optional<BackupName> base = list().verified().stream().filter(name -> name.history().equals(history)).findFirst();
+    if (base.isEmpty()) {
+      return Optional.of("the target has no verified full backup");
+    }
+    if (!isUnchanged(base.get())) {
+      return Optional.of(base.get().file() + " has changed at the target");
+    }
+    long start = base.get().position().sequence();
+    long reached = IncrementName.reach(start, increments().listAfter(start).keySet());
+    return reached < sequence ? Optional.of("the target lacks entry " + (reached + 1)) : Optional.empty();
+  }
+
   /**
    * Deletes the oldest backups after {@code name} was added, with the increments that only they needed. Returns false if
    * the target retains versions of deleted files.

@@ -2,6 +2,7 @@ package io.spike.nexus.backup;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
+import io.spike.api.RestoreProgressResponse;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -108,6 +109,11 @@ public final class BackupRequests {
       LOG.warn("restored the cluster from a backup at position {}", store.state().position());
     }
     return store.state().position();
+  }
+
+  /** From this node's state, which is enough because the log checks the ID of each chunk. */
+  public Result<RestoreProgressResponse> restoreProgress() {
+    return new Result<>(new RestoreProgressResponse(store.log().unfinishedRestoreId()), store.state().position());
   }
 
   /** A node on an older version would reject what the others accept, and diverge. */

@@ -56,6 +56,11 @@ public interface BackupTarget {
     return List.copyOf(listTags(prefix, "").keySet());
   }
 
+  /** Like {@link #listTags}, for the names that delete markers hide in a versioned bucket. */
+  default List<String> listDeleted(String prefix, String after) throws IOException, InterruptedException {
+    return List.of();
+  }
+
   /** Throws if it is known without a request that this process cannot write here. */
   default void requireWritable() throws IOException {}
 

@@ -58,6 +58,8 @@ public final class BackupTask implements AutoCloseable {
   private final Shipping shipping;
   private volatile @Nullable Warnings warnings;
   private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
+  /** Includes what retention has deleted, so that repairs back off however few backups are kept. */
+  private volatile VerifiedBackups recent = VerifiedBackups.NONE;
   private volatile boolean isRehearsal;
   private volatile List<String> claims = List.of();
   private long nextListingNanos = System.nanoTime();
@@ -146,6 +148,7 @@ public final class BackupTask implements AutoCloseable {
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
     report = new Report(listing.verifiedUpTo(Instant.now()), missing, listing.others(),
         Clocks.instant(store.log().historyStartTime()));
+    recent = report.verified.including(recent, Instant.now().minus(interval()));
   }
 
   private long epoch() {
@@ -236,7 +239,7 @@ public final class BackupTask implements AutoCloseable {
   private boolean isRepairDue() {
     return newestVerified().filter(shipping::isBrokenAfter).isPresent()
         && store.state().requireCluster().rotation() == null
-        && report.verified.allowsExtraBackup(Instant.now(), interval());
+        && recent.allowsExtraBackup(Instant.now(), interval());
   }
 
   /** A newer backup by another node ends them. */

@@ -73,6 +73,16 @@ final class BucketTarget implements BackupTarget {
   }
 
   @Override
+  public List<String> listDeleted(String prefix, String after) throws IOException, InterruptedException {
+    return client.call("list versions", s3 -> s3
+        .listObjectVersionsPaginator(
+            request -> request.bucket(bucket).prefix(folder + prefix)
+                .keyMarker(after.isEmpty() ? null : folder + after))
+        .deleteMarkers().stream().filter(marker -> Boolean.TRUE.equals(marker.isLatest()))
+        .map(marker -> marker.key().substring(folder.length())).toList());
+  }
+
+  @Override
   public void put(String name, Path file) throws IOException, InterruptedException {
     try (FileChannel channel = FileChannel.open(file)) {
       client.call("upload " + name, s3 -> {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,10 +30,23 @@ public record TargetHistory(Increments increments, List<BackupName> backups, Set
    */
   public static List<TargetHistory> list(BackupTarget target, Consumer<String> onUnknown)
       throws IOException, InterruptedException {
+    // In this order, so that a new backup is never ahead of the listed increments.
+    return parse(target, Set.copyOf(target.list("")), target.list(IncrementName.FOLDER), onUnknown);
+  }
+
+  /** What delete markers hide: this history's increments after its end, and the backups of all its cluster's histories. */
+  public List<TargetHistory> listDeleted() throws IOException, InterruptedException {
+    BackupTarget target = increments.target();
+    String cluster = increments.cluster();
+    return parse(target, Set.copyOf(target.listDeleted(cluster, "")),
+        target.listDeleted(IncrementName.prefix(cluster, id()), IncrementName.prefix(cluster, id(), end() + 1)),
+        _ -> {});
+  }
+
+  private static List<TargetHistory> parse(BackupTarget target, Set<String> files, List<String> incrementFiles,
+      Consumer<String> onUnknown) {
     Map<Increments, List<BackupName>> backups = new HashMap<>();
     Map<Increments, List<IncrementName>> chains = new HashMap<>();
-    // In this order, so that a new backup is never ahead of the listed increments.
-    Set<String> files = new HashSet<>(target.list(""));
     for (String file : files.stream().filter(name -> name.endsWith(".backup")).toList()) {
       BackupName.parse(file).ifPresentOrElse(
           name -> backups
@@ -43,7 +55,7 @@ public record TargetHistory(Increments increments, List<BackupName> backups, Set
           () -> onUnknown.accept(file));
     }
     for (String file : Stream
-        .concat(target.list(IncrementName.FOLDER).stream(), files.stream().filter(name -> name.contains(".increment")))
+        .concat(incrementFiles.stream(), files.stream().filter(name -> name.contains(".increment")))
         .toList()) {
       IncrementName.parseLeniently(file).ifPresentOrElse(
           name -> chains.computeIfAbsent(new Increments(target, name.cluster(), name.history()), _ -> new ArrayList<>())

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,13 @@ record VerifiedBackups(List<BackupName> entries) {
     Rotation rotation = cluster.rotation();
     return takenSince(rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(BackupName::time)
         .findFirst();
+  }
+
+  /** Adds those of {@code earlier} that were taken after {@code since}, whether or not the target still has them. */
+  VerifiedBackups including(VerifiedBackups earlier, Instant since) {
+    return new VerifiedBackups(
+        Stream.concat(entries.stream(), earlier.entries.stream().filter(backup -> backup.time().isAfter(since)))
+            .distinct().sorted(BackupName.NEWEST_FIRST).toList());
   }
 
   /** Backs off from the third backup within an interval, because each one displaces the oldest. */

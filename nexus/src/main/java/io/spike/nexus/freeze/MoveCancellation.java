@@ -19,10 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +38,8 @@ public record MoveCancellation(EventStore store, LogReader reader, LogWriter wri
       return new Result<>(new CancelMoveResponse(false, List.of(), null), store.state().position());
     }
     Caller caller = call.permissions().authorize(store.state());
-    Optional<String> risk = excludeRestoresInTime(freeze, request.force());
+    Optional<String> risk = TargetCheck.run("a restore", TARGET_TIMEOUT,
+        () -> excludeRestores(freeze, request.force()));
     if (risk.isPresent() && !request.force()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "the cluster stays frozen: " + risk.get()
           + "; make sure that no new cluster runs or is being restored, then add --force");
@@ -56,19 +53,6 @@ public record MoveCancellation(EventStore store, LogReader reader, LogWriter wri
           "the cluster stays frozen: another request has restarted the move; check 'spike status'");
     }
     return new Result<>(new CancelMoveResponse(true, risk.stream().toList(), null), store.state().position());
-  }
-
-  private Optional<String> excludeRestoresInTime(long freeze, boolean force) throws InterruptedException {
-    FutureTask<Optional<String>> task = new FutureTask<>(() -> excludeRestores(freeze, force));
-    Thread.ofPlatform().daemon().name("move-cancel").start(task);
-    try {
-      return task.get(TARGET_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("cannot check the backup target for a restore: {}", e.toString());
-      return Optional.of("the backup target cannot be checked for a restore (this node's log has the cause)");
-    } finally {
-      task.cancel(true);
-    }
   }
 
   /** Returns why another cluster may have taken over; empty if no restore of this freeze can complete any more. */

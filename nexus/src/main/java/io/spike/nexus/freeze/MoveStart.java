@@ -1,5 +1,6 @@
 package io.spike.nexus.freeze;
 
+import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
 import io.spike.api.Reason;
@@ -18,6 +19,7 @@ import io.spike.store.EventStore;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +36,19 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
 
   private static final Logger LOG = LoggerFactory.getLogger(MoveStart.class);
   private static final Duration RESPONSE_TIME = Duration.ofMillis(500);
+  /** A day of constant changes takes over 40 requests to list. */
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(20);
   private static final String OPEN_ROOT_ROTATION = "a root key rotation is in progress; complete it as 'spike status' shows";
 
   public Result<StartMoveResponse> start(Call call, StartMoveRequest request) throws Exception {
     reader.catchUp(call.deadline());
-    Optional<String> obstacle = findObstacle(request.force());
-    if (obstacle.isPresent()) {
-      throw failure(obstacle.get());
-    }
-    Position position = freeze(call);
+    requireNone(findObstacle(request.force()));
+    requireNone(
+        findGapUpTo(backup.status().map(ContinuousBackupStatus::safePosition).map(Position::sequence).orElse(0L)));
+    // The listing may have outlasted the call's deadline, and a rotation may have started meanwhile.
+    Instant deadline = Call.deadlineFromNow();
+    requireNone(findObstacle(request.force()));
+    Position position = freeze(call, deadline);
     List<String> warnings = new ArrayList<>();
     journals.flushAll().forEach(node -> warnings.add("node " + node
         + " could not commit its pending audit records, so the new cluster may lack them"));
@@ -51,7 +57,7 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
       warnings.add("unfinished rotations: " + unfinished + "; their published credentials may not work until the new "
           + "cluster resumes them or you cancel the move; see 'spike secret rotation list'");
     }
-    awaitSafe(call);
+    awaitSafe(deadline);
     if (store.state().requireCluster().frozenSequence() != position.sequence()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "another request has canceled or restarted the move; check 'spike status'");
@@ -73,9 +79,9 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
   }
 
   /** Also if the cluster is frozen: a new position outdates the marker of a cancellation that did not finish. */
-  private Position freeze(Call call) throws Exception {
+  private Position freeze(Call call, Instant deadline) throws Exception {
     Caller caller = call.permissions().authorize(store.state());
-    Outcome outcome = writer.submitControlEntry(() -> store.controlProposals().freeze(caller), call.deadline());
+    Outcome outcome = writer.submitControlEntry(() -> store.controlProposals().freeze(caller), deadline);
     if (!(outcome instanceof Outcome.Accepted accepted)) {
       throw failure("a key rotation has just started; check 'spike status'");
     }
@@ -84,11 +90,25 @@ public record MoveStart(EventStore store, LogReader reader, LogWriter writer, Co
     return new Position(accepted.clusterEpoch(), accepted.sequence());
   }
 
-  private void awaitSafe(Call call) throws Exception {
+  private void awaitSafe(Instant deadline) throws Exception {
     // Includes the records that other nodes have just committed.
-    reader.catchUpNow(call.deadline());
-    if (!backup.awaitSafe(store.state().sequence(), call.deadline().minus(RESPONSE_TIME))) {
+    reader.catchUpNow(deadline);
+    long sequence = store.state().sequence();
+    if (!backup.awaitSafe(sequence, deadline.minus(RESPONSE_TIME))) {
       throw failure(backup.problem().orElse("the upload did not finish in time"));
+    }
+    requireNone(findGapUpTo(sequence));
+  }
+
+  /** The leader's last check can be minutes old. */
+  private Optional<String> findGapUpTo(long sequence) throws InterruptedException {
+    return TargetCheck.run("missing objects", LISTING_TIMEOUT, () -> backup.catalog().findGapUpTo(sequence)
+        .map(gap -> gap + "; put the object back, or wait until 'spike status' shows a new full backup"));
+  }
+
+  private void requireNone(Optional<String> obstacle) throws Failure {
+    if (obstacle.isPresent()) {
+      throw failure(obstacle.get());
     }
   }
 

@@ -80,7 +80,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
   }
 
   /** Cached, because finding the history searches the log, and an initialized store never gets another one. */
-  private BackupCatalog catalog() {
+  public BackupCatalog catalog() {
     BackupCatalog known = catalog;
     if (known == null) {
       known = BackupCatalog.of(target.orElseThrow(), store.log(), settings.keep()).orElseThrow();

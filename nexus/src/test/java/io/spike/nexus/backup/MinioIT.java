@@ -6,12 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
-import io.spike.identity.dev.HeldPorts;
 import io.spike.identity.dev.IssuedSvid;
 import io.spike.nexus.TestCluster;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.store.log.LogPosition;
-import io.spike.testkit.Prerequisites;
+import io.spike.testkit.MinioServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,8 +43,7 @@ class MinioIT {
 
   @TempDir
   static Path directory;
-  private static final HeldPorts PORTS = new HeldPorts();
-  private static @Nullable Process minio;
+  private static @Nullable MinioServer minio;
   private static String endpoint;
   private static Path keys;
   private static Path ca;
@@ -61,26 +59,19 @@ class MinioIT {
     pem(certificates.resolve("public.crt"), "CERTIFICATE", server.chain().getFirst().getEncoded());
     pem(certificates.resolve("private.key"), "PRIVATE KEY", server.key().getEncoded());
     ca = pem(directory.resolve("ca.pem"), "CERTIFICATE", authority.x509Bundle().getFirst().getEncoded());
-    keys = Files.writeString(directory.resolve("keys"), "testkey1\ntestsecret1\n");
-    int port = PORTS.next();
-    endpoint = "https://localhost:" + port;
-    ProcessBuilder command = new ProcessBuilder("minio", "server", "--quiet", "--address", "127.0.0.1:" + port,
-        "--certs-dir", certificates.toString(), directory.resolve("data").toString()).redirectErrorStream(true)
-        .redirectOutput(directory.resolve("minio.log").toFile());
-    command.environment().putAll(Map.of("MINIO_ROOT_USER", "testkey1", "MINIO_ROOT_PASSWORD", "testsecret1",
-        "MINIO_BROWSER", "off", "MINIO_UPDATE", "off", "HOME", directory.toString()));
-    minio = Prerequisites.start(command);
+    minio = new MinioServer(directory);
+    keys = minio.credentials();
+    endpoint = "https://localhost:" + minio.port();
     s3 = new BucketClient(settings("admin", keys, ca.toString()).bucket(), keys, ca, TIMEOUT).call("connect",
         client -> client);
     await().atMost(TIMEOUT).ignoreExceptions().until(() -> s3.listBuckets().buckets().isEmpty());
   }
 
   @AfterAll
-  static void stop() throws InterruptedException {
+  static void stop() {
     if (minio != null) {
-      minio.destroyForcibly().waitFor();
+      minio.close();
     }
-    PORTS.close();
   }
 
   private static Path pem(Path file, String type, byte[] der) throws IOException {

@@ -361,6 +361,12 @@ public final class LogStore extends LogReads implements Replica {
     }
   }
 
+  /** The ID of the backup that this log has received only in part; empty if there is none. */
+  public byte[] unfinishedRestoreId() {
+    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, RowKeys.RESTORE_PROGRESS));
+    return progress == null ? new byte[0] : progress.backupId();
+  }
+
   private void publishLoaded(LogState loaded) throws IOException {
     requireSupportedFeatureLevel(loaded);
     rows.write(List.of(BackupRestore.completionChange(), Change.put(Family.META, RowKeys.STATE, loaded.encode())));

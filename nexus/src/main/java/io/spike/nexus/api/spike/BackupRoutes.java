@@ -27,6 +27,8 @@ public final class BackupRoutes {
         }),
         restoreRoute(OperatorEndpoints.RESTORE_BACKUP, backups, RestoreMode.REPLACEMENT),
         restoreRoute(OperatorEndpoints.REHEARSE_BACKUP, backups, RestoreMode.REHEARSAL),
+        SpikeRoute.route(OperatorEndpoints.RESTORE_PROGRESS, (_, _) -> backups.restoreProgress())
+            .authorizedOn(Routes.BACKUP_RESTORE_PROGRESS).servedEvenIfNotReady(),
         SpikeRoute.route(OperatorEndpoints.DELETE_BACKUPS, deletion::delete).authorizedOn(Routes.BACKUP_DELETE)
             .validatedBy(BackupDeletion::validationError));
   }
