@@ -10,4 +10,5 @@ package io.spike.api;
  */
 @Json
 public record WhoCanRequest(String path,
-    @OmitEmpty @JsonField(oneOf = {"", "read", "write", "put", "list", "metadata", "execute", "get", "delete", "undelete"}) String action) {}
+    @OmitEmpty @JsonField(oneOf = {"", "read", "write", "put", "list", "metadata", "execute", "get", "delete",
+        "undelete"}) String action) {}

@@ -37,7 +37,8 @@ final class ConfigPlanCommand extends ReportingCommand {
     return Command.named("config-plan", "", "Compare 'spike config plan' for many tenants and a tenth of them.",
         "Times the whole command, with --prune --all, on a temporary cluster that matches the files.",
         "Exits with " + Bench.THRESHOLD_MISSED + " if the ratio is above " + MAX_RATIO + ".")
-        .with(Flag.value("N", "number of tenants, each with an alias, an issuer and a policy", "--tenants").withDefault(1000))
+        .with(Flag.value("N", "number of tenants, each with an alias, an issuer and a policy", "--tenants")
+            .withDefault(1000))
         .with(Flag.value("N", "number of plans at each size", "--times").withDefault(5))
         .with(jsonFlag());
   }
@@ -69,7 +70,8 @@ final class ConfigPlanCommand extends ReportingCommand {
     }
   }
 
-  private Series measure(Cluster cluster, String key, int count) throws BenchException, IOException, InterruptedException {
+  private Series measure(Cluster cluster, String key, int count)
+      throws BenchException, IOException, InterruptedException {
     Path file = Files.writeString(cluster.directory().resolve("config.yaml"), IntStream.rangeClosed(1, count)
         .mapToObj(number -> String.format(Locale.ROOT, TENANT, number)).collect(Collectors.joining()));
     printProgress("creating " + count + " tenants");
@@ -87,7 +89,8 @@ final class ConfigPlanCommand extends ReportingCommand {
     return new Series(key, count + " tenants", rounds);
   }
 
-  private static Duration run(Cluster cluster, String verb, Path file) throws BenchException, IOException, InterruptedException {
+  private static Duration run(Cluster cluster, String verb, Path file)
+      throws BenchException, IOException, InterruptedException {
     DevFile dev = cluster.devFile().orElseThrow();
     ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString(), "config", verb, "--prune", "--all", "-f",
         file.toString(), "--addr", String.join(",", dev.addresses()));

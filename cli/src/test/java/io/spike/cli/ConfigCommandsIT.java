@@ -45,7 +45,7 @@ class ConfigCommandsIT {
                    excludePatterns: ['^prod/.*$', '^a/[^/]+/b\\.é$'], permissions: [get, delete, undelete]}
                 - {kind: Scope, tenant: code, name: team, limits: {secrets: 5, bytes: 0}}
                 - {kind: Mount, tenant: code, name: kv, folder: /}
-                - {kind: TransitKey, tenant: code, name: sops, derived: true, autoRotateSeconds: 7200}
+                - {kind: TransitKey, tenant: code, name: sops, derived: True, autoRotateSeconds: 7200}
                 ---
                 - {kind: Audit, tenant: code, accessDays: 90, recording: full}
                 - {kind: NonSecretKeys, tenant: code, keys: [b, a]}
@@ -133,7 +133,8 @@ class ConfigCommandsIT {
       assertThat(run(shell, 1, "apply --allow-secret-file SSO --allow-secret-env missing", files.formatted(source)))
           .contains("Nothing was changed", "add --allow-secret-");
     }
-    assertThat(run(1, "apply --allow-secret-env SSO", files.formatted("clientSecretEnv: SSO"))).contains("SSO is empty");
+    assertThat(run(1, "apply --allow-secret-env SSO", files.formatted("clientSecretEnv: SSO")))
+        .contains("SSO is empty");
   }
 
   @Test

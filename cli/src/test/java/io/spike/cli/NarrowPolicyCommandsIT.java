@@ -21,7 +21,8 @@ class NarrowPolicyCommandsIT {
       pilot.input = pilot.run("policy " + command).out().getBytes(StandardCharsets.UTF_8);
       assertThat(pilot.run("policy apply -f - --dry-run").out()).as(command).isEqualTo("  p\n");
     }
-    assertThat(pilot.run("policy apply --dry-run" + flags).out()).isEqualTo("~ p\n    - excludePatterns: ^b{1,2}$, ^a$\n");
+    assertThat(pilot.run("policy apply --dry-run" + flags).out())
+        .isEqualTo("~ p\n    - excludePatterns: ^b{1,2}$, ^a$\n");
     assertThat(pilot.run("policy apply" + flags).err()).contains("the exclusion ^a$ was removed");
   }
 
@@ -30,7 +31,8 @@ class NarrowPolicyCommandsIT {
     nexus.run("secret put tenants/narrow-cli/db password=a");
     for (String action : List.of("delete", "undelete", "get")) {
       nexus.shell("spike/pilot/scope/tenants/narrow-cli").run(
-          "policy apply --name p --spiffeid-pattern ^spiffe://[^/]+/narrow$ --path-pattern ^db$ --permissions " + action);
+          "policy apply --name p --spiffeid-pattern ^spiffe://[^/]+/narrow$ --path-pattern ^db$ --permissions "
+              + action);
       Shell.Result result = nexus.shell("narrow").run("secret " + action + " tenants/narrow-cli/db");
       assertThat(result.exitCode()).as("%s: %s", action, result.err()).isZero();
     }

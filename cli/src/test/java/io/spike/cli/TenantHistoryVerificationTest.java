@@ -94,7 +94,8 @@ class TenantHistoryVerificationTest {
           .containsPattern("SecretWritten  db/creds  v1  spiffe://spike.ist/spike/pilot/role/superuser")
           .containsPattern("SecretWritten  db/creds  v2  spiffe://spike.ist/spike/pilot/role/superuser")
           .contains("readers  v1  lets ^spiffe://spike.ist/app$ read, put at ^tenants/pepsi/old/",
-              "readers  v2  lets ^spiffe://spike.ist/app$ read, put at ^tenants/pepsi/new/ except /a$ and /b$", "PolicyDeleted  readers")
+              "readers  v2  lets ^spiffe://spike.ist/app$ read, put at ^tenants/pepsi/new/ except /a$ and /b$",
+              "PolicyDeleted  readers")
           .doesNotContain("über");
       assertThat(python()).startsWith("0 proven").contains("all 5 entries of tenant 1");
     }

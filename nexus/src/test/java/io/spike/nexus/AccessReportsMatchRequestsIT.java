@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AccessReportsMatchRequestsIT {
 
-  private static final List<String> ACTIONS = List.of("read", "metadata", "list", "put", "write", "get", "delete", "undelete");
+  private static final List<String> ACTIONS = List.of("read", "metadata", "list", "put", "write", "get", "delete",
+      "undelete");
 
   /** In rising order of access. */
   private enum Outcome {
@@ -140,7 +141,8 @@ class AccessReportsMatchRequestsIT {
   private void check(RandomAccessSetup setup, Observation real, String where, String... headers) throws Exception {
     String question = "'path':'" + real.path + "','action':'" + real.action + "'}";
     WhoCanAnswer whoCan = report(AuditEndpoints.AUDIT_WHO_CAN, "{" + question, headers);
-    Set<String> listed = whoCan.identities().stream().filter(able -> !able.policy().contains("(only ")).map(WhoCanAnswer.Able::actor).collect(Collectors.toSet());
+    Set<String> listed = whoCan.identities().stream().filter(able -> !able.policy().contains("(only "))
+        .map(WhoCanAnswer.Able::actor).collect(Collectors.toSet());
     if (real.action.endsWith("delete")) {
       assertThat(report(AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + real.path + "','action':'write'}", headers)
           .identities()).as("who-can write, %s", where).extracting(WhoCanAnswer.Able::actor).containsAll(listed);

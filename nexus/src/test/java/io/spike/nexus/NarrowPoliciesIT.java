@@ -40,9 +40,11 @@ class NarrowPoliciesIT {
     for (String request : VAULT_REQUESTS) {
       String[] words = request.split(" ", -1);
       String route = "secret/" + words[1] + "/" + people.path("pay/db");
-      int status = ann.client().text(words[0], "/v1/" + route, words[0].equals("POST") ? "{\"versions\":[1]}" : "").status();
+      int status = ann.client().text(words[0], "/v1/" + route, words[0].equals("POST") ? "{\"versions\":[1]}" : "")
+          .status();
       assertThat(status).as(request).isIn(allowed.contains(request) ? List.of(200, 204) : List.of(403));
-      assertThat(ann.ok("/v1/sys/capabilities-self", "{'path':'" + route + "'}").body().contains("\"" + words[2] + "\""))
+      assertThat(
+          ann.ok("/v1/sys/capabilities-self", "{'path':'" + route + "'}").body().contains("\"" + words[2] + "\""))
           .as(request).isEqualTo(allowed.contains(request));
     }
     assertThat(ann.client().get("/v1/" + people.name + "/sys/internal/ui/mounts").body()).contains("\"kv/\"");
@@ -86,8 +88,10 @@ class NarrowPoliciesIT {
     String copy = pilot.ok(PolicyEndpoints.GET_POLICY.target(), "{'id':'p'}").body().replace("spiffied", "spiffeid")
         .replace("\"p\"", "\"copy\"");
     for (String request : List.of(plain, copy.replace("excludePatterns", "unknown"),
-        PeopleFixture.excluding(plain, "^{{me}}$"), PeopleFixture.excluding(plain, "("), PeopleFixture.excluding(plain, ""))) {
-      assertThat(pilot.post(Routes.POLICIES, request).header("X-Spike-Message")).as(request).contains("excludePatterns");
+        PeopleFixture.excluding(plain, "^{{me}}$"), PeopleFixture.excluding(plain, "("),
+        PeopleFixture.excluding(plain, ""))) {
+      assertThat(pilot.post(Routes.POLICIES, request).header("X-Spike-Message")).as(request)
+          .contains("excludePatterns");
     }
     pilot.ok(Routes.POLICIES, copy);
     pilot.ok(Routes.POLICIES, plain.replace("{", "{'removeExclusions':true,"));
@@ -96,7 +100,8 @@ class NarrowPoliciesIT {
   @Test
   void whyDoesNotSayThatARouteForSuperusersIsNowAllowed() throws Exception {
     PeopleFixture people = new PeopleFixture(cluster, "why-superuser");
-    String body = "{'tenant':'other','name':'p','policy':" + PeopleFixture.policy("p", "^spiffe://a/b$", "^a$", "read") + "}";
+    String body = "{'tenant':'other','name':'p','policy':" + PeopleFixture.policy("p", "^spiffe://a/b$", "^a$", "read")
+        + "}";
     for (String action : List.of("put-tenant", "delete-tenant", "list-tenant")) {
       assertThat(why(people.admin, people.pilot.post(Routes.POLICIES + "?action=" + action, body)).allowedNow())
           .as(action).isFalse();
@@ -104,6 +109,7 @@ class NarrowPoliciesIT {
   }
 
   private static WhyAnswer why(AuditCaller admin, RawHttps.Response denied) throws Exception {
-    return PeopleFixture.call(admin, AuditEndpoints.AUDIT_WHY, "{'reference':'" + denied.header("X-Spike-Request-Id") + "'}");
+    return PeopleFixture.call(admin, AuditEndpoints.AUDIT_WHY,
+        "{'reference':'" + denied.header("X-Spike-Request-Id") + "'}");
   }
 }

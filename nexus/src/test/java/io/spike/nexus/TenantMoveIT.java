@@ -514,7 +514,8 @@ class TenantMoveIT {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
-    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"), List.of(), false);
+    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"),
+        List.of(), false);
     byte[] withPolicy = crafted(source, "back-door",
         List.of(new MovedPolicy("planted", everything.toPolicyText("back-door"))),
         TenantSettings.NONE);
@@ -531,9 +532,12 @@ class TenantMoveIT {
   @Test
   void importKeepsExclusions(TestCluster source) throws Exception {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
-    PolicyDraft policy = new PolicyDraft("p", "^spiffe://spike[.]ist/a$", "^.*$", List.of("get"), List.of("^prod/"), false);
-    importChunks(to, List.of(crafted(source, "excepting", List.of(new MovedPolicy("p", policy.toPolicyText("excepting"))),
-        TenantSettings.NONE)), "", false);
+    PolicyDraft policy = new PolicyDraft("p", "^spiffe://spike[.]ist/a$", "^.*$", List.of("get"), List.of("^prod/"),
+        false);
+    importChunks(to,
+        List.of(crafted(source, "excepting", List.of(new MovedPolicy("p", policy.toPolicyText("excepting"))),
+            TenantSettings.NONE)),
+        "", false);
     assertThat(to.post("/v1/acl/policy?action=list-tenant", "{\"tenant\":\"excepting\"}").body()).contains("^prod/");
   }
 

@@ -59,11 +59,11 @@ final class IrregularCodecs {
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
           policy.equals(NO_POLICY) ? null : ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()),
- policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
+          policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
     }
 
     PolicyDetails toMessage() {
-      return new PolicyDetails(name, spiffiedPattern, pathPattern, 
+      return new PolicyDetails(name, spiffiedPattern, pathPattern,
           ExclusionMarker.removeFrom(Objects.requireNonNullElse(permissions, List.of()), excludePatterns), createdAt,
           updatedAt, version, excludePatterns);
     }

@@ -29,9 +29,10 @@ public final class AuditWhoCan extends ClusterVerb {
         "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
             + "\n\nExample:"
             + "\n  spike audit who-can tenants/acme/db/creds --action write")
-        .with(Flag.value("ACTION", "permission to check: read, get, write, put, delete, undelete, list, metadata or execute"
- + " (default: read)",
-            ACTION)
+        .with(Flag
+            .value("ACTION", "permission to check: read, get, write, put, delete, undelete, list, metadata or execute"
+                + " (default: read)",
+                ACTION)
             .withChoices(
                 "read", "get", "write", "put", "delete", "undelete",
                 "list", "metadata", "execute"))));

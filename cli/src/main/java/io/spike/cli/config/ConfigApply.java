@@ -25,12 +25,12 @@ final class ConfigApply extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     Command command = PlanInput.addTo(Command.named("apply", "", "Make the cluster match configuration files.", """
-            Prints the plan first, and asks before it removes anything. After a failure, run it again to continue.
+        Prints the plan first, and asks before it removes anything. After a failure, run it again to continue.
 
-            Example:
-              spike config apply -f config/ --prune --tenant acme"""))
-            .with(Flag.toggle("confirm audit settings that delete records or cannot be undone; --yes does not",
-                ALLOW_DATA_LOSS));
+        Example:
+          spike config apply -f config/ --prune --tenant acme"""))
+        .with(Flag.toggle("confirm audit settings that delete records or cannot be undone; --yes does not",
+            ALLOW_DATA_LOSS));
     return Confirmation.addTo(LocalSecrets.addTo(command));
   }
 

@@ -26,6 +26,8 @@ final class ConfigPlan extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     PlanInput input = PlanInput.read(parsed, console);
-    return client -> input.planAndPrint(client, new PlaceholderSecrets(), console).hasDrift() ? ExitCode.CHANGES : ExitCode.OK;
+    return client -> input.planAndPrint(client, new PlaceholderSecrets(), console).hasDrift()
+        ? ExitCode.CHANGES
+        : ExitCode.OK;
   }
 }

@@ -116,7 +116,8 @@ public final class PolicyApply extends ClusterVerb {
   }
 
   private static int simulate(SpikeClient client, ParsedArguments parsed, Console console,
-      Collection<PutPolicyRequest> written, List<ObjectChange> deletions, AuditGapCollector gaps) throws CommandException {
+      Collection<PutPolicyRequest> written, List<ObjectChange> deletions, AuditGapCollector gaps)
+      throws CommandException {
     PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, List.copyOf(written),
         deletions.stream().map(ObjectChange::name).toList(), PolicyChangeSimulator.since(parsed), gaps);
     PolicyChangeSimulator.printMatches(console, Format.HUMAN, simulation.matches());

@@ -20,6 +20,7 @@ final class PolicyArguments {
   static final String PERMISSIONS = "--permissions";
 
   private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
+
   private PolicyArguments() {}
 
   static Command addTo(Command command) {
@@ -46,7 +47,9 @@ final class PolicyArguments {
   /** The SPIFFE ID pattern or the group that the flags give. */
   static String grantee(ParsedArguments parsed, String fallback) throws CommandException {
     parsed.rejectTogether(GROUP, SPIFFE_ID_PATTERN);
-    return parsed.has(GROUP) ? PolicyFields.GROUP_PREFIX + parsed.value(GROUP, "") : parsed.value(SPIFFE_ID_PATTERN, fallback);
+    return parsed.has(GROUP)
+        ? PolicyFields.GROUP_PREFIX + parsed.value(GROUP, "")
+        : parsed.value(SPIFFE_ID_PATTERN, fallback);
   }
 
   /** The policy that the flags describe; throws with Go SPIKE's message if one is missing. */

@@ -43,9 +43,11 @@ public final class PolicyExplain extends ClusterVerb {
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
             PATH))
-        .with(Flag.value("WORD", "permission to check: read or get (values), metadata, list, put (add versions), delete, undelete, "
- + "write (also destroy), "
-            + "execute (encrypt and decrypt) or super (all); required", ACTION))));
+        .with(Flag.value("WORD",
+            "permission to check: read or get (values), metadata, list, put (add versions), delete, undelete, "
+                + "write (also destroy), "
+                + "execute (encrypt and decrypt) or super (all); required",
+            ACTION))));
   }
 
   @Override

@@ -25,6 +25,7 @@ public final class PolicyFiles {
 
   private static final int MAX_BYTES = 1 << 20;
   private static final String STANDARD_INPUT = "-";
+
   private PolicyFiles() {}
 
   /** Returns at least one policy, by name. Errors, including duplicate names, name the file. */

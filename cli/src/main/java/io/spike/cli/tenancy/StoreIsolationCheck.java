@@ -55,8 +55,8 @@ enum StoreIsolationCheck {
               .or(() -> store.describeAllowedAccess(idPath, paths, "metadata")).ifPresent(violations::add);
           store.describeAllowedAccess(idPath, paths, "write")
               .or(() -> store.describeAllowedAccess(idPath, paths, "put"))
-.or(() -> store.describeAllowedAccess(idPath, paths, "delete"))
-.or(() -> store.describeAllowedAccess(idPath, paths, "undelete")).ifPresent(violations::add);
+              .or(() -> store.describeAllowedAccess(idPath, paths, "delete"))
+              .or(() -> store.describeAllowedAccess(idPath, paths, "undelete")).ifPresent(violations::add);
         }
       }
       return violations;

@@ -281,7 +281,7 @@ public final class TestAuditLog implements AutoCloseable {
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
       append(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.PUT), PatternForm.FULL,
- path.contains("new") ? List.of("/a$", "/b$") : List.of())
+              path.contains("new") ? List.of("/a$", "/b$") : List.of())
               .encode()));
     }
     append(pepsi, Mutation.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));

@@ -34,7 +34,8 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, List<byte[]>> contents)
           case VARINT -> fields.numbers.put(field, readVarint(in));
           case FIXED_64 -> fields.numbers.put(field, Long.reverseBytes(in.getLong()));
           case FIXED_32 -> in.getInt();
-          case LENGTH_DELIMITED -> fields.contents.computeIfAbsent(field, unused -> new ArrayList<>()).add(readLengthDelimited(in));
+          case LENGTH_DELIMITED ->
+            fields.contents.computeIfAbsent(field, unused -> new ArrayList<>()).add(readLengthDelimited(in));
           default -> throw malformed();
         }
       }

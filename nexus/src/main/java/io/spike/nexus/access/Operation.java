@@ -349,7 +349,8 @@ public enum Operation {
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return usesFairQueue() && permission().filter(Permission.WRITE::includes).isEmpty() && this != ROTATION_REPORT && this != TRANSIT_KEY_CHANGE;
+    return usesFairQueue() && permission().filter(Permission.WRITE::includes).isEmpty() && this != ROTATION_REPORT
+        && this != TRANSIT_KEY_CHANGE;
   }
 
   boolean targetsOneSecret() {

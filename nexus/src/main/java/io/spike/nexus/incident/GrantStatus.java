@@ -85,7 +85,7 @@ record GrantStatus(ScanContext scan) {
     }
     boolean stillGrants = item.finding.entries().stream()
         .map(each -> scan.store().policies().version(tenant, policy, scan.names().header(each).version(), each))
-        .anyMatch(then -> then.isEmpty() 
+        .anyMatch(then -> then.isEmpty()
             || current.covers(then.get().text().withExcludePatterns(current.text().excludePatterns()))
             || current.text().spiffeIdPattern().equals(then.get().text().spiffeIdPattern()));
     if (!stillGrants) {

@@ -41,7 +41,8 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions), this::permissionError,
+        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions),
+        this::permissionError,
         () -> Validation.excludePatterns(excludePatterns),
         () -> Exclusions.validationError(excludePatterns, Limits.MAX_PATH_PATTERN_BYTES),
         this::granteeError,

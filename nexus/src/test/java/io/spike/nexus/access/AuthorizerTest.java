@@ -203,8 +203,10 @@ class AuthorizerTest {
     }
     Permission required = requiredPermission(operation);
     boolean permits = required != null && (policy.permission == required || policy.permission == Permission.SUPER
-        || (policy.permission == Permission.WRITE && EnumSet.of(Permission.PUT, Permission.DELETE, Permission.UNDELETE).contains(required))
-        || (policy.permission == Permission.READ && EnumSet.of(Permission.METADATA, Permission.GET).contains(required)));
+        || (policy.permission == Permission.WRITE
+            && EnumSet.of(Permission.PUT, Permission.DELETE, Permission.UNDELETE).contains(required))
+        || (policy.permission == Permission.READ
+            && EnumSet.of(Permission.METADATA, Permission.GET).contains(required)));
     boolean reaches = policy.tenant.isEmpty() || targetsOneSecret(operation) && policy.tenant.equals(tenant);
     return permits && reaches && role != Role.LITE;
   }

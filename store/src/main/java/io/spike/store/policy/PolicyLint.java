@@ -78,7 +78,8 @@ public final class PolicyLint {
         checkExclusion(all.tenant(), policy.text(), exclusion).ifPresent(text -> findings
             .add(new Finding(policy.name(), Rule.INEFFECTIVE_EXCLUSION, "the exclusion " + exclusion + " " + text)));
       }
-      if (all.isSystem() && crossesTenants(policy.pathPrefix()) && !policy.excludesAll(TENANTS, "[a-z0-9][a-z0-9-]*/.+")) {
+      if (all.isSystem() && crossesTenants(policy.pathPrefix())
+          && !policy.excludesAll(TENANTS, "[a-z0-9][a-z0-9-]*/.+")) {
         findings.add(new Finding(policy.name(), Rule.CROSSES_TENANTS,
             "pathPattern can match more than one tenant; start it with ^" + TENANTS
                 + "<name>/ or another fixed prefix"));

@@ -82,7 +82,7 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
       var in = io.spike.store.proto.PolicyText.parseFrom(content);
       return new PolicyText(in.getSpiffeIdPattern(), in.getPathPattern(),
           in.getPermissionsList().stream().filter(code -> code != EXCLUSION_MARKER || in.getExcludePatternsCount() == 0)
-.map(Permission::of).toList(), 
+              .map(Permission::of).toList(),
           PatternForm.of(in.getForm()),
           List.copyOf(in.getExcludePatternsList()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {

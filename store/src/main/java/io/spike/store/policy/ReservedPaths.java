@@ -43,7 +43,8 @@ public final class ReservedPaths {
   public static final String SECRET_IDS = "secret-id:";
 
   private static final List<String> ALL = List.of(ACL, SECRETS, CIPHER);
-  private static final Set<Permission> ONLY_FOR_SECRETS = Set.of(Permission.GET, Permission.DELETE, Permission.UNDELETE);
+  private static final Set<Permission> ONLY_FOR_SECRETS = Set.of(Permission.GET, Permission.DELETE,
+      Permission.UNDELETE);
   private static final Set<String> WILDCARD_PATTERNS = Set.of(".*", "^.*", ".*$");
 
   private ReservedPaths() {}

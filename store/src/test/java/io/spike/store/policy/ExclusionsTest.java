@@ -81,7 +81,8 @@ class ExclusionsTest {
   void matchesInTheFormOfThePathPattern() {
     for (String root : List.of("^", "^tenants/acme/")) {
       ActivePolicy policy = policy("acme", root + "{{me}}/.*$", root + "[^/]+/admin$");
-      assertThat(Stream.of("ann/db", "ann/admin", "bob/db").filter(path -> allows("acme", policy, "tenants/acme/" + path)))
+      assertThat(
+          Stream.of("ann/db", "ann/admin", "bob/db").filter(path -> allows("acme", policy, "tenants/acme/" + path)))
           .containsExactly("ann/db");
     }
   }
@@ -95,6 +96,9 @@ class ExclusionsTest {
     assertThat(lint("", "^.*$", "^tenants/[^/]+/.+$")).isEmpty();
     assertThat(lint("", "^.*$", "^tenants/acme/.*$")).containsExactly("crosses-tenants");
     assertThat(lint("", "^.*$", "^tenants/[ -~]*$")).containsExactly("crosses-tenants");
+    for (String typo : List.of("^a/.*$ ", "^a/.*$,^b/.*$", "‘^a/.*$’")) {
+      assertThat(lint("", "^.*$", typo)).as(typo).containsExactly("ineffective-exclusion", "crosses-tenants");
+    }
     assertThat(lint("", "^a/.*$", "^A/b$")).containsExactly("ineffective-exclusion");
     assertThat(lint("acme", "^.*$", "^tenants/acme/prod/.*$")).containsExactly("ineffective-exclusion");
     assertThat(lint("acme", "^tenants/acme/.*$", "^prod/.*$")).containsExactly("ineffective-exclusion");
@@ -105,6 +109,9 @@ class ExclusionsTest {
     PolicyText text = policy("", "^.*$", "^a$", "^b$").text();
     assertThat(PolicyText.decode(text.encode())).isEqualTo(text);
     assertThat(text.minFeatureLevel()).isEqualTo(6);
+    assertThat(Stream.of(Permission.GET, Permission.DELETE, Permission.UNDELETE)
+        .map(each -> new PolicyText(ANN, "a", List.of(Permission.METADATA, each), PatternForm.FULL).minFeatureLevel()))
+        .containsOnly(6);
     byte[] withoutField = io.spike.store.proto.PolicyText.parseFrom(text.encode()).toBuilder().clearExcludePatterns()
         .build().toByteArray();
     assertThatThrownBy(() -> PolicyText.decode(withoutField)).hasMessageContaining("unknown");

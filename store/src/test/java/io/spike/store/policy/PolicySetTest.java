@@ -31,7 +31,8 @@ class PolicySetTest {
           one("^spiffe://spike\\.ist/alice$", "^a$", named).findAllowingPolicy(ALICE, "a", requested).isPresent())
           .isEqualTo(
               named == requested || named == Permission.SUPER
-                  || (named == Permission.WRITE && List.of(Permission.PUT, Permission.DELETE, Permission.UNDELETE).contains(requested))
+                  || (named == Permission.WRITE
+                      && List.of(Permission.PUT, Permission.DELETE, Permission.UNDELETE).contains(requested))
                   || (named == Permission.READ && List.of(Permission.METADATA, Permission.GET).contains(requested)));
     }
     assertThat(PolicySet.of("", List.of()).findAllowingPolicy(ALICE, "a", requested)).isEmpty();

@@ -16,7 +16,8 @@ public record LocalSecrets(ParsedArguments parsed, Console console) implements S
 
   public static Command addTo(Command command) {
     return command
-        .with(Flag.value("FILE", "allow this clientSecretFile, spelled as in the files; repeatable", ALLOW_FILE).repeatable())
+        .with(Flag.value("FILE", "allow this clientSecretFile, spelled as in the files; repeatable", ALLOW_FILE)
+            .repeatable())
         .with(Flag.value("NAME", "allow this clientSecretEnv; repeatable", ALLOW_VARIABLE).repeatable());
   }
 

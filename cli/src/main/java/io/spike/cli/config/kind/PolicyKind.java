@@ -122,7 +122,8 @@ public final class PolicyKind implements ObjectKind {
       cluster.client().call(PolicyEndpoints.DELETE_TENANT_POLICY,
           new DeleteTenantPolicyRequest(change.tenant(), change.name(), expectedVersion(change)));
     else
-      cluster.client().call(PolicyEndpoints.PUT_TENANT_POLICY, new PutTenantPolicyRequest(change.tenant(), request(change)));
+      cluster.client().call(PolicyEndpoints.PUT_TENANT_POLICY,
+          new PutTenantPolicyRequest(change.tenant(), request(change)));
   }
 
   /** Makes a change in the caller's own tenant. */

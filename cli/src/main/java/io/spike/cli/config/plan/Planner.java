@@ -118,7 +118,8 @@ public final class Planner {
     Values before = stored == null ? Values.NONE : kind.normalize(stored.values());
     Values after = kind.normalize(kind.complete(object.values(), before));
     kind.comparisonWarning(object.values()).ifPresent(warning -> notices.add(object.title() + ": " + warning));
-    Optional<ObjectChange> change = ObjectChange.between(object, stored == null ? null : stored.withValues(before), after);
+    Optional<ObjectChange> change = ObjectChange.between(object, stored == null ? null : stored.withValues(before),
+        after);
     if (change.isPresent())
       writes.add(kind.prepareWrite(cluster, change.get()));
   }

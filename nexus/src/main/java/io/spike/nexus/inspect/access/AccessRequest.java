@@ -29,7 +29,8 @@ public record AccessRequest(Operation operation, String path, Permission permiss
 
   /** The recorded request; empty if no policy can allow it. */
   static Optional<AccessRequest> of(AccessRecord access) {
-    return Operation.findByAuditName(access.operation()).filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
+    return Operation.findByAuditName(access.operation())
+        .filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
         .map(operation -> of(operation, AllowingPolicyFinder.authorizedPath(access)));
   }
 

@@ -54,7 +54,7 @@ public final class WhoCanReport {
         identity.principals().stream().map(principal -> evaluator.decide(principal, requests))
             .filter(Verdict::isGranted).min(Comparator.comparing(verdict -> !limitation(permission, verdict).isEmpty()))
             .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(),
- verdict.rule() + limitation(permission, verdict),
+                verdict.rule() + limitation(permission, verdict),
                 verdict.policy().map(policy -> new Position(epoch, policy.sequence())).orElse(NO_POSITION),
                 identity.lastSeen())));
       }
@@ -115,15 +115,17 @@ public final class WhoCanReport {
         grant.policy() + limitation);
   }
 
-  private static Optional<WhoCanAnswer.Admitting> pattern(PolicySet set, ActivePolicy policy, String limitation, AccessRequest request,
+  private static Optional<WhoCanAnswer.Admitting> pattern(PolicySet set, ActivePolicy policy, String limitation,
+      AccessRequest request,
       String boundId, long epoch) {
     boolean isNarrowed = !boundId.isEmpty() && !policy.text().isForGroup();
     if (isNarrowed && !policy.matchesAnyCaller(new IdShape(boundId, List.of()), request.path())) {
       return Optional.empty();
     }
-    return Optional.of(new WhoCanAnswer.Admitting(set.tenant(), policy.name() + " version " + policy.version() + limitation,
-        isNarrowed ? "^" + boundId.replace(".", "\\.") + "$" : policy.text().spiffeIdPattern(),
-        new Position(epoch, policy.sequence()),
-        boundId.isEmpty() ? policy.callerCondition(request.path()) : isNarrowed ? "" : "id=" + boundId));
+    return Optional
+        .of(new WhoCanAnswer.Admitting(set.tenant(), policy.name() + " version " + policy.version() + limitation,
+            isNarrowed ? "^" + boundId.replace(".", "\\.") + "$" : policy.text().spiffeIdPattern(),
+            new Position(epoch, policy.sequence()),
+            boundId.isEmpty() ? policy.callerCondition(request.path()) : isNarrowed ? "" : "id=" + boundId));
   }
 }
