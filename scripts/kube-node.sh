@@ -294,12 +294,12 @@ load_pause_image() {
   load_image "$state/pause" localhost/pause:1 '{"Entrypoint": ["/pause", "-P"]}'
 }
 
-# 64 local volumes of the default class. Each serves one claim, once, and its size is not enforced.
+# 128 local volumes of the default class. Each serves one claim, once, and its size is not enforced.
 make_volumes() {
   local i
   echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: kubernetes.io/no-provisioner,
     metadata: {name: local, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, volumeBindingMode: WaitForFirstConsumer}'
-  for i in {0..63}; do
+  for i in {0..127}; do
     mkdir -p "$state/lib/volumes/$i"
     echo "---
 {apiVersion: v1, kind: PersistentVolume, metadata: {name: local-$i}, spec: {storageClassName: local, capacity: {storage: 100Gi},
