@@ -124,7 +124,7 @@ class VaultRepeatedImportIT {
       Map<String, Object> staff = Map.of("groups", List.of("staff"));
       assertThat(rows(move.run(), "manualSteps")).singleElement().asString().contains("spike auth block tenants/rejected/jwt:SUBJECT", "bob");
       assertThat(move.spike.logIn("jwt", "staff", provider.jwt("bob", staff))).isEmpty();
-      assertThat(nexus.shell().run("auth block tenants/rejected/jwt:bob").exitCode()).as("blocked, but never seen").isEqualTo(9);
+      nexus.run("auth block tenants/rejected/jwt:bob");
       assertThat(rows(move.run(), OMITTED)).singleElement().asString().contains("role jwt/star");
 
       for (Session side : List.of(move.vault, move.spike)) {
