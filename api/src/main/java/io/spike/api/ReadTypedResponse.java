@@ -9,11 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param secret its attributes and timestamps
  * @param data a JSON object as it was written, without whitespace; null for a version without values
  * @param err null on success
+ * @param hasCustomMetadata whether the secret has custom metadata, which this response omits
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
 public record ReadTypedResponse(SecretInfo secret, @JsonField(kind = "JSON_OBJECT") byte @Nullable [] data,
-    @Nullable ErrorCode err) implements AutoCloseable {
+    @Nullable ErrorCode err, @OmitEmpty boolean hasCustomMetadata) implements AutoCloseable {
+
+  /** For a secret without custom metadata. */
+  public ReadTypedResponse(SecretInfo secret, byte @Nullable [] data, @Nullable ErrorCode err) {
+    this(secret, data, err, false);
+  }
 
   @Override
   public void close() {

@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * @param data an object; empty for a version without values
  */
-public record CurrentSecret(SecretInfo info, RawJson data) implements AutoCloseable {
+public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMetadata) implements AutoCloseable {
 
   private static final ReadMetadataResponse ABSENT = new ReadMetadataResponse(0, 0, SecretSettings.NONE,
       new SecretInfo("", 0, SecretInfo.ABSENT, SecretAttributes.NONE, Instant.EPOCH, Instant.EPOCH, null), null);
@@ -33,7 +33,8 @@ public record CurrentSecret(SecretInfo info, RawJson data) implements AutoClosea
       ReadTypedResponse response = client.call(SecretEndpoints.READ_TYPED, new ReadTypedRequest(path, true));
       byte[] data = response.data();
       return Optional
-          .of(new CurrentSecret(response.secret(), RawJson.of(data == null ? RawJson.object(Map.of()) : data)));
+          .of(new CurrentSecret(response.secret(), RawJson.of(data == null ? RawJson.object(Map.of()) : data),
+              response.hasCustomMetadata()));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return Optional.empty();

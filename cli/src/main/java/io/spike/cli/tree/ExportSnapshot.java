@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -39,6 +40,7 @@ final class ExportSnapshot {
   private final Console console;
   private final boolean hasExplicitAsOf;
   private final AtomicLong totalBytes = new AtomicLong();
+  private final AtomicInteger withCustomMetadata = new AtomicInteger();
 
   ExportSnapshot(SpikeClient client, ExportSelection selection, Console console) throws CommandException {
     this.client = client.with(client.options().withAsOf(resolveStableAsOf(client, selection)));
@@ -89,6 +91,10 @@ final class ExportSnapshot {
         progress.advance(1);
       });
     }
+    if (withCustomMetadata.get() > 0)
+      console
+          .notice("not exporting the custom metadata of " + FolderOperations.formatSecretCount(withCustomMetadata.get())
+              + "; 'spike tenant export' and backups keep it");
     return secrets;
   }
 
@@ -167,6 +173,8 @@ final class ExportSnapshot {
     CurrentSecret secret = CurrentSecret.read(client, path).orElseThrow(
         () -> new CommandException(ExitCode.CONFLICT, path + " is listed, but its value is no longer available."));
     requireWithinLimit(totalBytes.addAndGet(secret.data().length()));
+    if (secret.hasCustomMetadata())
+      withCustomMetadata.incrementAndGet();
     SecretInfo info = secret.info();
     return new SecretTree.Secret(path, info.attributes(), /* hasType= */ true, secret.data(), info.creationTimestamp(),
         info.lastUpdated());

@@ -1,9 +1,9 @@
 package io.spike.cli.tree;
 
 import io.spike.api.Validation;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
@@ -47,6 +47,7 @@ public final class TreeExport extends ClusterVerb {
         "With FOLDER, it writes every secret in that folder by its relative path; / is all secrets.",
         "Without, it writes the hierarchy of tenants, clusters and namespaces, and no secret outside it.",
         "The output has the values in plain text, including those of expired and not yet valid secrets.",
+        "It omits earlier versions, version settings and custom metadata.",
         "If a selected secret cannot be read, the command fails and writes nothing.",
         "\nExamples:\n  spike export tenants/acme -o acme.yaml\n  spike export --tenant acme -o acme.json"
             + "\n  spike export --tenant acme --cluster prod --namespace web --as-of 2h")

@@ -61,7 +61,8 @@ public final class TypedSecretRoutes {
     try (SecretService.ValueWithAttributes typed = found.value()) {
       byte[] json = typed.value().json();
       return Responses.json(SecretEndpoints.READ_TYPED.responseCodec().encode(
-          new ReadTypedResponse(typed.secret().info(request.path()), RawJson.of(json).isNull() ? null : json, null)),
+          new ReadTypedResponse(typed.secret().info(request.path()), RawJson.of(json).isNull() ? null : json, null,
+              !typed.secret().metadata().customMetadata().isEmpty())),
           found.position());
     }
   }
