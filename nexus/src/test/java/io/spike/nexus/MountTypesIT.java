@@ -109,6 +109,14 @@ class MountTypesIT {
   }
 
   @Test
+  void routeInAuditStreamOmitsSecretName() throws Exception {
+    admin.ok(PUT, alias("kv1-stream", "streamed", "/", "kv1"));
+    call(follower, 204, "POST", "streamed/private-name", VALUE, "X-Vault-Namespace: kv1-stream");
+    TestCluster.await("its line", () -> cluster.auditLines.stream().anyMatch(line -> line.contains("/v1/streamed")));
+    assertThat(cluster.auditLines).noneMatch(line -> line.contains("/v1/streamed/"));
+  }
+
+  @Test
   void systemAliasIsNotTakenForNamespace() throws Exception {
     admin.ok(PUT, alias("", "typed-kv", "/", "kv1"));
     admin.ok(PUT, alias("", "typed-team/transit", "", "transit"));

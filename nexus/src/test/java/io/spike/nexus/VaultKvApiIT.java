@@ -365,7 +365,7 @@ class VaultKvApiIT {
     assertThat(text(rejected, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
     assertThat(outsider.text("GET", "/v1/kv/data/x", "").status()).isEqualTo(403);
     assertThat(call(404, "GET", "kv/data/x", "").body()).contains("no handler for route \\\"kv/data/x\\\"");
-    assertThat(call(404, "POST", "pki/issue/x", "{}").body()).contains("KV version 2 at secret/");
+    assertThat(call(404, "POST", "pki/issue/x", "{}").body()).contains("transit and KV");
     assertThat(call(404, "GET", "secret/x", "").body()).contains("Invalid path for a versioned K/V secrets engine");
     assertThat(text(outsider.text("POST", "/v1/sys/capabilities-self", "{\"paths\":[\"secret/data/x\"]}"), "data",
         "capabilities")).isEqualTo("[\"deny\"]");
@@ -411,7 +411,7 @@ class VaultKvApiIT {
     Map<String, String> alternatives = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),
-        Map.entry("sys/leases/revoke", "no leases"), Map.entry("sys/auth/approle/tune", "JWT-SVID"),
+        Map.entry("sys/leases/revoke", "no leases"),
         Map.entry("auth/kubernetes/config", "auth/jwt/login"),
         Map.entry("auth/token/accessors", "with the token itself"),
         Map.entry("cubbyhole/response", "the only secrets engine"),
@@ -459,7 +459,7 @@ class VaultKvApiIT {
         .isEqualTo("{\"version\":\"2\"}");
     assertThat(call(400, "GET", "sys/mounts/kv/tune", "").body()).contains("No secret engine mount at kv/\"");
     assertThat(text(call(400, "POST", "sys/mounts/other", "{\"type\":\"kv\"}"), "errors"))
-        .contains("only KV version 2");
+        .contains("only KV and transit");
 
     Response health = call(200, "GET", "sys/health", "");
     assertThat(text(health, "sealed")).isEqualTo("false");

@@ -96,15 +96,15 @@ public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q,
 
   /** For an operation that needs no permission: returns a copy that still enforces a credential's tenant restriction. */
   public Route<Q> withTenantCheck(Function<Q, String> tenant) {
-    return handledBy((call, request) -> {
-      call.permissions().requireTenant(tenant.apply(request));
-      return handler.handle(call, request);
-    });
+    return precededBy((call, request) -> call.permissions().requireTenant(tenant.apply(request)));
   }
 
-  public Route<Q> handledBy(Handler<Q> newHandler) {
-    return new Route<>(operation, source, resource, subject, validator, newHandler, failureRenderer, isServedIfNotReady,
-        resourceAuthorizedBeforeBody, streamed, credential);
+  /** Returns a copy that runs {@code check} after authorization, and before the handler. */
+  public Route<Q> precededBy(Check<Q> check) {
+    return new Route<>(operation, source, resource, subject, validator, (call, request) -> {
+      check.run(call, request);
+      return handler.handle(call, request);
+    }, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed, credential);
   }
 
   /** Returns a copy that needs no authentication. */
@@ -128,6 +128,12 @@ public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q,
   public interface RequestReader<Q> {
     /** May block. {@code variables} holds the values of the path variables. */
     Q read(HttpRequest request, Map<String, String> variables) throws Exception;
+  }
+
+  /** Throws to reject a request. May block. */
+  @FunctionalInterface
+  public interface Check<Q> {
+    void run(Call call, Q request) throws Exception;
   }
 
   /** Parses a body. */

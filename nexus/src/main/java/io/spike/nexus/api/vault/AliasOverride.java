@@ -45,7 +45,7 @@ final class AliasOverride {
     if (route.credential() != null) {
       return match;
     }
-    return new RouteMatch<>(route.handledBy((call, request) -> {
+    return new RouteMatch<>(route.precededBy((call, _) -> {
       // A put is optimistic: catching up would double its round trips.
       if (route.operation() != Operation.SECRET_PUT) {
         aliases.catchUp(call.deadline());
@@ -60,7 +60,6 @@ final class AliasOverride {
         // What is an invalid path in version 2 may be a secret in version 1, and some clients delete their copy on 404.
         throw changed();
       }
-      return route.handler().handle(call, request);
     }), match.variables());
   }
 

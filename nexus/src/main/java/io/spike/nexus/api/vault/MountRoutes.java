@@ -208,10 +208,11 @@ final class MountRoutes {
     String uuid = isAlias
         ? UUID.nameUUIDFromBytes(mount.path().getBytes(StandardCharsets.UTF_8)).toString()
         : "5b1ce000-0000-4000-8000-00000000000" + (isTransit ? 2 : 1);
+    // Terraform can create a transit mount, and would try to remove a TTL or description that it did not set.
     long ttl = isTransit ? 0 : LEASE_TTL_SECONDS;
     return writeOptions(out.name("type").string(type), mount)
         .name("accessor").string(type + "_" + (isAlias ? uuid.substring(0, 8) : "spike")).name("description")
-        .string(isTransit ? "SPIKE transit keys" : isAlias ? "SPIKE mount alias" : "SPIKE secrets").name("local")
+        .string(isTransit ? "" : isAlias ? "SPIKE mount alias" : "SPIKE secrets").name("local")
         .bool(false)
         .name("seal_wrap").bool(false).name("external_entropy_access").bool(false).name("uuid")
         .string(uuid).name("plugin_version").string("")

@@ -61,6 +61,7 @@ public final class VaultKvApi implements Api {
   private final AuthenticatorChain authenticator;
   private final IssuerLoginRoute issuerLogin;
   private final AppRoleRoutes appRoles;
+  private final AuthMethodRoutes authMethods;
   private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
   private final KvVersionOneRoutes kvVersionOne;
@@ -77,7 +78,8 @@ public final class VaultKvApi implements Api {
         .forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
     all.putAll(transit.routes());
     all.putAll(MountRoutes.of(aliases, transit));
-    all.putAll(AuthMethodRoutes.of(issuers));
+    this.authMethods = new AuthMethodRoutes(issuers);
+    all.putAll(authMethods.routes());
     all.putAll(StatusRoutes.of(node));
     all.putAll(CapabilityRoutes.of(node, aliases));
     all.putAll(LoginRoutes.of(tokens, svids));
@@ -167,7 +169,8 @@ public final class VaultKvApi implements Api {
     if (appRole.isPresent()) {
       return appRole.get();
     }
-    return match(request, address, notReady);
+    Optional<RouteMatch<?>> authMethod = authMethods.find(method(request), namespace, path);
+    return authMethod.isPresent() ? authMethod.get() : match(request, address, notReady);
   }
 
   private static boolean isRelative(String path) {
