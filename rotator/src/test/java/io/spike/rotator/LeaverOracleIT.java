@@ -76,7 +76,7 @@ class LeaverOracleIT extends DatabaseFixture {
       team.pilot.require(Routes.POLICIES, team.policy("people", "people/.*", role == Role.READER
           ? team.path("open/.*")
           : team.path("(open/.*|secret-id:approle/web|spike/system/transit/decrypt/config)"),
-          role == Role.READER ? "'read'" : "'read','write','execute'"));
+          role == Role.READER ? "'get','list'" : "'read','write','execute'"));
       switch (role) {
         case READER, DEVELOPER, PILOT -> ann.keepLogin(
             () -> anonymous.logIn(name, "sso", role == Role.PILOT ? "pilot" : "staff", team.provider.sign("ann")));

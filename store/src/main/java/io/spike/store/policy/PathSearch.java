@@ -16,6 +16,8 @@ final class PathSearch {
 
   /** Pattern states to examine before giving up. */
   private static final int MAX_WORK = 1_000_000;
+  /** Building the automata costs the length of the patterns times their distinct characters. */
+  private static final int MAX_BUILD_WORK = 100_000;
   /** Stands for the characters above all those that the patterns name. */
   private static final String LAST_CHARACTER = Character.toString(Character.MAX_CODE_POINT);
 
@@ -42,6 +44,10 @@ final class PathSearch {
 
   /** Also true if that is undecidable. The patterns must compile. */
   static boolean exists(List<String> allOf, List<String> noneOf) {
+    String text = String.join("", allOf) + String.join("", noneOf);
+    if (text.length() * text.codePoints().distinct().count() > MAX_BUILD_WORK) {
+      return true;
+    }
     try {
       return new PathSearch(allOf, noneOf).run();
     } catch (PatternAutomaton.UnsupportedPatternException _) {
@@ -59,7 +65,7 @@ final class PathSearch {
     Set<States> seen = new HashSet<>();
     Deque<States> pending = new ArrayDeque<>();
     pending.add(new States(required.stream().map(PatternAutomaton::initialStates).toList(), excluded.initialStates()));
-    for (long work = 0; !pending.isEmpty() && work < MAX_WORK; work += workPerStep) {
+    for (long work = workPerStep; !pending.isEmpty() && work < MAX_WORK; work += workPerStep) {
       States at = pending.remove();
       for (int character : representatives) {
         States next = next(at, character);
