@@ -93,7 +93,8 @@ final class ConfigPlanCommand extends ReportingCommand {
       throws BenchException, IOException, InterruptedException {
     DevFile dev = cluster.devFile().orElseThrow();
     ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString(), "config", verb, "--prune", "--all", "-f",
-        file.toString(), "--addr", String.join(",", dev.addresses()));
+        file.toString());
+    dev.addresses().forEach(address -> builder.command().addAll(List.of("--addr", address)));
     TemporaryCluster.isolateEnvironment(builder.environment());
     // The user's own contexts and tokens belong to other clusters.
     builder.environment().putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "HOME", cluster.directory().toString(),
