@@ -18,6 +18,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <!-- Tests run the development Workload API server, which needs the optional dependencies of identity. -->
     <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>test</scope></dependency>

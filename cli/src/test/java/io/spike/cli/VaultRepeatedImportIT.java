@@ -2,13 +2,16 @@ package io.spike.cli;
 
 import static io.spike.cli.VaultMove.rows;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.VaultMove.Session;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -176,6 +179,94 @@ class VaultRepeatedImportIT {
       assertThat(List.of(web.read("secret/data/db"), move.spike.read("team/data/db"))).containsOnly(200);
       assertThat(List.of(web.read("secret/data/local"), web.read("team/data/db"), web.read("secret/data/team/db"))).containsOnly(403);
       assertThat(List.of(web.logInWithAppRole("web"), move.spike.logInWithAppRole("bound"))).allMatch(Optional::isEmpty);
+    }
+  }
+
+  @Test
+  void pruneKeepsSecretsAndLoginsThatVaultStillHas(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "upgraded", home); TestProvider provider = new TestProvider()) {
+      move.mount("team", 1);
+      move.put("team/db");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", "{'role_type':'jwt','user_claim':'sub','bound_subject':'ci'}");
+      move.runCleanly("--audience", "jwt=vault");
+      SoftAssertions softly = new SoftAssertions();
+      softly.assertThat(move.run("--prune", "--yes").out()).contains("--audience jwt");
+      softly.assertThat(move.spike.logIn("jwt", "ci", provider.jwt("ci", Map.of()))).as("a flag is omitted").isPresent();
+
+      move.vault.write("sys/mounts/team/tune", "{'options':{'version':'2'}}");
+      await().atMost(Duration.ofMinutes(1)).until(() -> move.vault.read("team/data/db") == 200);
+      move.run("--prune", "--yes", "--confirm-destroy", "upgraded", "--audience", "jwt=vault");
+      softly.assertThat(move.spike.read("team/data/db")).as("the mount became version 2").isEqualTo(200);
+      softly.assertAll();
+    }
+  }
+
+  @Test
+  void partialPruneNeverCombinesOldAndNewAccess(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "partial", home); TestProvider provider = new TestProvider()) {
+      move.mount("team", 2);
+      move.put("secret/data/db", "team/data/db");
+      move.policy("web", "secret/data/db read", "team/data/db read");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + ",'bound_subject':'old'}");
+      move.runCleanly();
+      move.policy("web", "secret/data/db read create update");
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + ",'bound_subject':'new'}");
+
+      assertThat(move.run("--prune", "--yes", "--mount", "secret").exitCode()).isEqualTo(5);
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("new", Map.of()))).as("it would read team/db").isEmpty();
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("old", Map.of())).orElseThrow().send("POST", "secret/data/db", "{'data':{}}").statusCode()).isEqualTo(403);
+      move.runCleanly("--prune", "--yes");
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("new", Map.of())).orElseThrow().read("team/data/db")).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void localSettingsSecretsAndDeletedKeysStayOutOfReach(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "local", home)) {
+      move.put("secret/data/app/db");
+      move.vault.write("sys/mounts/transit", "{'type':'transit'}");
+      move.vault.write("transit/keys/erased", "{'exportable':true}");
+      move.appRole("admin", "secret/+/* create read update delete list");
+      move.appRole("browser", "secret/+/app/* list");
+      move.run();
+      move.spike.write("secret/data/app/local", "{'data':{'v':'1'}}");
+      move.spike.write("transit/keys/erased/config", "{'deletion_allowed':true}");
+      move.spike.call("DELETE", "transit/keys/erased", "");
+      move.policy("browser", "secret/+/app/* read list");
+      move.run("--prune", "--yes");
+
+      assertThat(List.of(move.spike.logInWithAppRole("admin").orElseThrow().send("POST", "secret/config", "{'max_versions':9}").statusCode(),
+          move.spike.logInWithAppRole("browser").orElseThrow().read("secret/data/app/local"), move.spike.read("transit/keys/erased"))).containsExactly(403, 403, 404);
+      move.run("--recreate-keys");
+      assertThat(move.spike.read("transit/keys/erased")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void tokenForSecretsAloneStillCopiesNewVersions(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "limited", home)) {
+      move.put("secret/data/db");
+      move.appRole("web", "secret/* read list");
+      move.runCleanly();
+      move.put("secret/data/db");
+      move.useToken(move.vault.logInWithAppRole("web").orElseThrow().token());
+      assertThat(move.run("--mount", "secret").out()).contains("contents of sys/auth");
+      assertThat(move.spike.read("secret/data/db?version=2")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void verifyFindsLocalChangesThatEndLoginsOrGroups(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "filtered", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/db");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/staff", JWT_ROLE + ",'groups_claim':'groups'}");
+      move.runCleanly();
+      move.runInTenant("auth role update jwt staff --groups-filter nothing --yes");
+      move.runInTenant("auth issuer update jwt --audience other --yes");
+      assertThat(move.run("--verify").out()).contains("groups of role jwt/staff", "audiences of issuer jwt");
     }
   }
 }

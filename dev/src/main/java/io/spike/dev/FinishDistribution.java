@@ -23,7 +23,7 @@ public final class FinishDistribution {
   /** Name prefixes of the jars in {@code lean.classpath}, in order. */
   private static final List<String> CLI_JAR_PREFIXES = List.of("spike-cli-", "spike-client-", "spike-identity-",
       "spike-api-",
-      "jackson-core-", "slf4j-api-", "snakeyaml-engine-", "spike-console-",
+      "jackson-core-", "slf4j-api-", "snakeyaml-engine-", "re2j-", "spike-console-",
       // Help and completion include the subcommands of spike dev.
       "spike-dev-");
 

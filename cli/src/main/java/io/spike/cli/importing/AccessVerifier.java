@@ -3,8 +3,7 @@ package io.spike.cli.importing;
 import io.spike.api.TransitPaths;
 import io.spike.cli.importing.VerifyReport.Result;
 import io.spike.cli.importing.acl.KvOperation;
-import io.spike.store.policy.Permission;
-import io.spike.store.policy.ReservedPaths;
+import io.spike.cli.importing.acl.Permission;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -48,8 +47,9 @@ final class AccessVerifier {
         scope.transitKeys().entrySet().stream().flatMap(mount -> mount.getValue().stream().map(key -> AccessCheck.ofKey(mount.getKey(), key))),
         foreignKeys.stream().filter(key -> scope.isWhole() || scope.includesMount(TransitPaths.mountOf(key)))
             .map(key -> AccessCheck.ofKey(TransitPaths.mountOf(key), TransitPaths.keyOf(key))),
-        // Whoever writes policies can do anything else too.
-        Stream.of(AccessCheck.onlyHere(ReservedPaths.ACL, Stream.of(Permission.WRITE).filter(_ -> run.target().tenant().isEmpty()))))
+        // Policies and settings affect every secret.
+        (run.target().tenant().isEmpty() ? Stream.of("spike/system/acl", MountBoundaries.SETTINGS) : Stream.of(MountBoundaries.SETTINGS))
+.map(path -> AccessCheck.onlyHere(path, Stream.of(Permission.WRITE))))
         .flatMap(each -> each);
     Iterator<List<List<AccessCheck>>> batches = items.gather(Gatherers.windowFixed(BATCH)).iterator();
     while (!callers.isEmpty() && batches.hasNext()) {

@@ -34,7 +34,9 @@ record AppRoleConverter(VaultListing source, VaultIdentities identities, ImportT
       report.skipAppRole(fullName, obstacle.get());
       return Optional.empty();
     }
-    if (source.mayHaveNames(method.path("role/" + name + "/secret-id")) && !hasSecretIds(method.name(), name))
+    if (hasSecretIds(method.name(), name))
+      report.warn("role " + fullName, "secret IDs cannot be compared: check that each machine has one here, and revoke here what you revoke in Vault");
+    else if (source.mayHaveNames(method.path("role/" + name + "/secret-id")))
       report.addStep("secret IDs of role " + fullName, "Vault does not return them; create new ones with 'spike auth secret-id create'");
     String spiffeId = target.spiffeId(IssuerRole.defaultAppRoleId(target.tenant(), method.name(), name));
     TokenSettings tokens = TokenSettings.of(method, fields);

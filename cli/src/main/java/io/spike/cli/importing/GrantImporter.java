@@ -4,16 +4,15 @@ import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.importing.GrantPlan.Planned;
 import io.spike.cli.importing.Provenance.Origin;
-import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.importing.acl.Permission;
 import io.spike.cli.line.CommandException;
-import io.spike.store.policy.Permission;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class GrantImporter {
   private final ImportRun run;
   private final GrantPlan plan;
-  private final Map<String, StoredObject> existing = new TreeMap<>();
+  private final SortedMap<String, StoredObject> existing = new TreeMap<>();
   private final Map<String, List<VaultGrant>> earlierByGrantee;
 
   GrantImporter(ImportRun run, GrantPlan plan) throws CommandException {
@@ -51,13 +50,14 @@ final class GrantImporter {
       Optional<VaultGrant> wanted = planned.flatMap(each -> confine(each, boundaries).grant());
       Optional<VaultGrant> old = VaultGrant.of(stored.values());
       boolean isWider = old.map(each -> !each.excessOver(plan.grantsOf(each.grantee(), _ -> true)).isEmpty()).orElse(true);
-      Pruning.Kind kind = isWider ? Pruning.Kind.ACCESS : Pruning.Kind.DATA;
+      boolean addsAccess = wanted.filter(next -> !next.excessOver(earlierByGrantee.getOrDefault(next.grantee(), List.of())).isEmpty()).isPresent();
+      Pruning.Kind kind = !isWider ? Pruning.Kind.DATA : addsAccess ? Pruning.Kind.ACCESS : Pruning.Kind.REVOCATION;
       if (wanted.isPresent() && !VaultGrant.contentOf(wanted.get().toValues()).equals(content)) {
         run.pruning().add(item(name), isWider ? "it grants more than the source" : "it differs from the source", origin,
             new Pruning.Change(kind, "replace it", () -> put(planned.orElseThrow(), wanted.get(), stored)));
       } else if (wanted.isEmpty() && switch (origin) {
         case UNCHANGED, CHANGED -> true;
-        case UNRECORDED -> isWider && old.flatMap(this::pathInTenant).filter(isInScope).isPresent();
+        case UNRECORDED -> isWider && pathInTenant(old.map(each -> each.paths().glob().literalPrefix()).orElse(name.substring(name.indexOf(' ') + 1))).filter(isInScope).isPresent();
         case ELSEWHERE -> false;
       }) {
         run.pruning().add(item(name), "an earlier import wrote it, but this one did not find that access in the source", origin,
@@ -71,17 +71,28 @@ final class GrantImporter {
     });
   }
 
-  private Optional<String> pathInTenant(VaultGrant grant) {
+  private Optional<String> pathInTenant(String fullPath) {
     String root = run.target().fullPath("");
-    return Optional.of(grant.paths().glob().literalPrefix()).filter(path -> root.isEmpty() ? !path.startsWith("tenants/") : path.startsWith(root))
+    return Optional.of(fullPath).filter(path -> root.isEmpty() ? !path.startsWith("tenants/") : path.startsWith(root))
         .map(path -> path.substring(root.length()));
   }
 
-  /** Names a policy of an earlier import that lets its callers read or write these paths of the mount, although the source does not. */
-  Function<PathGlob, Optional<String>> findExcess(VaultMount mount) {
-    List<VaultGrant> suspects = existingGrants().filter(old -> exceedsSource(old, mount)).toList();
-    return paths -> suspects.stream().filter(old -> old.paths().within(paths).filter(part -> exceedsSource(old.on(part), mount)).isPresent())
-        .map(VaultGrant::name).findFirst();
+  /** Whether a role, its entities or its method's groups have policies for mounts that this import does not compare. */
+  boolean hasUncomparedPolicies(String role) {
+    String start = VaultGrant.NAME_PREFIX + role;
+    return Stream.of(start + " ", start + "/", start.substring(0, start.lastIndexOf('/')) + ":")
+        .flatMap(prefix -> existing.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream())
+        .anyMatch(name -> run.provenance().originOf(item(name)) == Origin.ELSEWHERE);
+  }
+
+  /**
+   * The policies of earlier imports that may let their callers read or write in the mount, although the source does not.
+   *
+   * @param knowsAccess false if the source's roles or policies are unknown, so that only the policies of other mounts count
+   */
+  ExcessGrants findExcess(VaultMount mount, boolean knowsAccess) {
+    return new ExcessGrants(existingGrants().filter(old -> knowsAccess || !run.provenance().isFrom(mount.path(), item(old.name()))),
+        old -> exceedsSource(old, mount));
   }
 
   private boolean exceedsSource(VaultGrant old, VaultMount mount) {

@@ -5,7 +5,6 @@ import io.spike.cli.importing.VaultIdentities.Group;
 import io.spike.cli.importing.acl.AclRule;
 import io.spike.cli.importing.acl.VaultAcl;
 import io.spike.cli.importing.acl.VaultRule;
-import io.spike.store.policy.GroupGrantee;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -94,21 +93,24 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     List<VaultRule> rules = policies.rulesInScope(group.policies());
     rules.stream().filter(rule -> rule.isGranting() && !rule.templates().isEmpty()).forEach(rule -> report
         .skip("template of group " + group.name(), rule + " does not apply; assign policy " + rule.policy() + " to a role instead"));
-    return new Grantee(method + ":" + group.alias(), "group " + group.name(), GroupGrantee.of(target.qualifiedIssuer(method), group.alias()),
+    return new Grantee(method + ":" + group.alias(), "group " + group.name(), target.groupGrantee(method, group.alias()),
         new VaultAcl(rules.stream().flatMap(rule -> rule.resolve(_ -> Optional.empty()).stream()).toList(), optional), roles, null);
   }
 
   /** Every rule that some token of the role has. */
   private List<AclRule> possibleRules(VaultRole role, boolean keepsVariables) {
     List<VaultRule> own = policies.rulesInScope(role.policies());
-    List<VaultRule> ownByEntity = own.stream().filter(rule -> needsEntity(role, rule)).toList();
     Set<AclRule> rules = new LinkedHashSet<>(new TemplateValues(role, null, Map.of(), keepsVariables).resolve(own));
-    rules.addAll(groupRules(new TemplateValues(role, null, Map.of(), false), identities.groupsAt(role.method().accessor())));
+    List<Group> groups = identities.groupsAt(role.method().accessor());
+    rules.addAll(groupRules(new TemplateValues(role, null, Map.of(), false), groups));
+    List<VaultRule> byEntity = Stream.concat(own.stream(), groups.stream().flatMap(group -> policies.rulesInScope(group.policies()).stream()))
+        .filter(rule -> needsEntity(role, rule)).distinct().toList();
     for (Entity entity : role.hasOneEntity() ? List.<Entity>of() : identities.entitiesAt(role.method().accessor())) {
       TemplateValues values = new TemplateValues(role, entity, role.variablesOf(entity).orElse(Map.of()), false);
-      rules.addAll(values.resolve(ownByEntity));
+      rules.addAll(values.resolve(byEntity));
       rules.addAll(values.resolve(policies.rulesInScope(entity.policies())));
-      rules.addAll(groupRules(values, identities.possibleGroupsOf(entity)));
+      if (entity.aliases().size() > 1)
+        rules.addAll(groupRules(values, identities.possibleGroupsOf(entity)));
     }
     return List.copyOf(rules);
   }

@@ -4,6 +4,7 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.config.PlaceholderSecrets;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ObjectKind;
 import io.spike.cli.config.model.Step;
@@ -46,6 +47,10 @@ record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean d
   /** An issuer's name as policies and reports have it. */
   String qualifiedIssuer(String name) {
     return fullPath(name);
+  }
+
+  String groupGrantee(String issuer, String group) {
+    return PolicyFields.GROUP_PREFIX + qualifiedIssuer(issuer) + ":" + group;
   }
 
   String spiffeId(String path) {

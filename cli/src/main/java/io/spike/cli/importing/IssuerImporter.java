@@ -6,6 +6,7 @@ import io.spike.cli.config.kind.IssuerFields;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.importing.Provenance.Origin;
 import io.spike.cli.line.CommandException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +24,10 @@ final class IssuerImporter {
   private final ImportRun run;
   private final ImportReport report;
   private final TargetIssuers issuers;
+
+  /** By a role's full name. Its new callers would get those policies, which the source may have given only to the old ones. */
+  private final Predicate<String> hasUncomparedPolicies;
+
   private final Map<String, ConvertedMethod> methods = new TreeMap<>();
 
   /** With the roles that this cluster accepts. */
@@ -29,7 +35,8 @@ final class IssuerImporter {
 
   private final Set<String> importedRoles = new HashSet<>();
 
-  IssuerImporter(ImportRun run, List<ConvertedMethod> converted) {
+  IssuerImporter(ImportRun run, List<ConvertedMethod> converted, Predicate<String> hasUncomparedPolicies) {
+ this.hasUncomparedPolicies = hasUncomparedPolicies;
     this.run = run;
     this.report = run.report();
     this.issuers = new TargetIssuers(run);
@@ -84,7 +91,7 @@ final class IssuerImporter {
     if (origin == Origin.ELSEWHERE || (origin == Origin.UNRECORDED && !hasMethod))
       return;
     run.pruning().add(item(stored, role), "it can log in here, but the source has no such role that can be imported", origin,
-        new Pruning.Change(Pruning.Kind.ACCESS, "delete it", () -> {
+        new Pruning.Change(origin == Origin.UNRECORDED ? Pruning.Kind.DATA : Pruning.Kind.REVOCATION, "delete it", () -> {
           issuers.put(IssuerParts.withoutRole(issuers.get(stored.name()), role.name()));
           forget(item(stored, role), IssuerParts.content(role));
         }));
@@ -94,7 +101,7 @@ final class IssuerImporter {
     if (!IssuerParts.trust(stored).equals(IssuerParts.trust(next))) {
       boolean hasOtherRoles = stored.roles().stream().anyMatch(role -> originOf(stored, role) != Origin.UNCHANGED);
       run.pruning().add(item(stored), "its provider, keys or claims differ from the source's, so it gets no roles",
-          origin == Origin.UNCHANGED && hasOtherRoles ? Origin.CHANGED : origin, new Pruning.Change(Pruning.Kind.ACCESS, "update it and its roles", () -> {
+          unlessUncompared(origin == Origin.UNCHANGED && hasOtherRoles ? Origin.CHANGED : origin, stored, stored.roles()), new Pruning.Change(Pruning.Kind.ACCESS, "update it and its roles", () -> {
             List<IssuerRole> kept = next.roles().stream().filter(role -> IssuerParts.findRole(stored, role.name()).isPresent()).toList();
             issuers.put(IssuerParts.withRoles(IssuerParts.withTrust(issuers.get(stored.name()), next), kept));
             forget(item(stored), IssuerParts.trust(stored));
@@ -113,24 +120,31 @@ final class IssuerImporter {
       record(stored, role);
     });
     if (!IssuerParts.identity(old).equals(IssuerParts.identity(role)))
-      run.pruning().add(item(stored, old), "a different role with this name already exists in this cluster", origin, update);
+      run.pruning().add(item(stored, old), "a different role with this name already exists in this cluster", unlessUncompared(origin, stored, List.of(old)), update);
     else if (origin == Origin.UNCHANGED ? !TokenSettings.of(old).equals(TokenSettings.of(role)) : TokenSettings.of(old).mayOutlast(TokenSettings.of(role)))
-      run.pruning().add("token lifetimes of role " + fullName(stored, old), "they differ from the source's", origin, update);
+      run.pruning().add("token lifetimes of role " + fullName(stored, old), "they differ from the source's", origin, new Pruning.Change(Pruning.Kind.DATA, update.action(), update.task()));
+    if (!old.groupsFilter().isEmpty())
+      report.skip("groups of role " + fullName(stored, old), "it has a groups filter here, which the source has not");
+    if (!stored.audiences().containsAll(old.boundClaims().getOrDefault(ClaimRole.AUDIENCE, List.of())))
+      report.skip("audiences of " + item(stored), "they lack one that role " + old.name() + " needs; add it with 'spike auth issuer update'");
   }
 
-  /** Reports the logins that are disabled in the source, and returns whether one of them can log in here already. */
-  boolean findUnblocked() {
-    boolean canLogIn = false;
+  private Origin unlessUncompared(Origin origin, Issuer issuer, List<IssuerRole> roles) {
+    return roles.stream().map(role -> fullName(issuer, role)).anyMatch(hasUncomparedPolicies) ? Origin.ELSEWHERE : origin;
+  }
+
+  /** Reports the logins that are disabled in the source. */
+  void findUnblocked() {
     for (String name : methods.keySet()) {
       List<String> subjects = unblockedSubjects(name);
       boolean hasRoles = issuers.find(name).filter(issuer -> !issuer.roles().isEmpty()).isPresent();
       if (!subjects.isEmpty() && (hasRoles || wanted.containsKey(name))) {
         report.addStep("disabled entities of auth method " + name + "/", (hasRoles ? "they can log in here" : "it gets no roles until they are blocked")
             + "; run 'spike auth block " + run.target().qualifiedIssuer(name) + ":SUBJECT' for " + String.join(", ", subjects) + ", and import again");
-        canLogIn |= hasRoles;
+        if (hasRoles)
+ run.pruning().markUnrevoked();
       }
     }
-    return canLogIn;
   }
 
   private List<String> unblockedSubjects(String name) {
@@ -149,7 +163,13 @@ final class IssuerImporter {
 
   private void create(Issuer base, Issuer next, boolean isNew) throws CommandException {
     List<IssuerRole> roles = unblockedSubjects(next.name()).isEmpty() ? next.roles() : List.of();
-    List<IssuerRole> missing = roles.stream().filter(role -> IssuerParts.findRole(base, role.name()).isEmpty()).toList();
+    List<IssuerRole> missing = new ArrayList<>();
+    roles.stream().filter(role -> IssuerParts.findRole(base, role.name()).isEmpty()).forEach(role -> {
+      if (hasUncomparedPolicies.test(fullName(next, role)))
+        skip(next, role, "it would get policies from an import of other mounts; select all mounts");
+      else
+        missing.add(role);
+    });
     if (isNew || !missing.isEmpty() || !base.scopes().containsAll(next.scopes())) {
       Issuer extended = IssuerParts.withRoles(base, missing).toBuilder()
           .scopes(Stream.concat(base.scopes().stream(), next.scopes().stream()).distinct().toList()).build();

@@ -7,6 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +56,17 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
       if (!methods.contains(name))
         throw CommandException.usage("the source shows no Kubernetes, JWT or OIDC method '" + name + "'; see 'vault auth list'.");
     }
+  }
+
+  /** Without a flag that an earlier import had, roles would look as if Vault had changed or removed them. */
+  void record(List<ConvertedMethod> methods, ImportRun run) {
+    Map.of(ISSUER, issuers, KEYS, keys, AUDIENCE, audiences).forEach((flag, values) -> methods.stream().map(ConvertedMethod::source).forEach(method -> {
+      String item = flag + " " + method.accessor();
+      if (values.containsKey(method.name()))
+        run.provenance().add(Provenance.LOGINS, item, "");
+      else if (run.provenance().isFrom(Provenance.LOGINS, item))
+        run.pruning().refuse("--prune needs the flags of the earlier import, such as " + flag + " " + method.name() + "=...");
+    }));
   }
 
   /** Empty if the issuer still lacks its name in JWTs, or its keys. */

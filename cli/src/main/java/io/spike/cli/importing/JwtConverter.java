@@ -64,7 +64,11 @@ record JwtConverter(IssuerOverrides overrides, VaultIdentities identities, Vault
       report.skip("provider_config of " + what, "SPIKE reads claims and groups only from the ID token");
     boolean isInteractive = roles.stream().anyMatch(JwtConverter::isInteractive);
     if (isInteractive)
-      report.warn(what, "SPIKE does not call UserInfo: the ID token must have the claims, and at least one group if the role reads groups");
+      report.warn(what, "claims must be in the ID token, which also logs in without a browser here, so share the client with no other application");
+    if (!shared.groupsClaim.isEmpty())
+      report.warn(what, "a role that reads groups rejects a JWT whose list of groups is empty");
+    if (config.texts("jwt_supported_algs").contains("EdDSA"))
+      report.skip("EdDSA of " + what, "SPIKE verifies only RSA and ECDSA signatures");
     String discoveryUrl = config.text("oidc_discovery_url");
     Optional<Issuer> issuer = overrides.applyTo(Issuer.builder(method.name()).tenant(target.tenant())
         .issuer(config.text("bound_issuer").isEmpty() ? discoveryUrl : config.text("bound_issuer")).discoveryUrl(discoveryUrl)

@@ -2,9 +2,9 @@ package io.spike.cli.importing;
 
 import com.google.re2j.Pattern;
 import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.line.CommandException;
-import io.spike.store.policy.GroupGrantee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,8 @@ final class LocalPolicies {
       String grantee = policy.values().text("spiffeidPattern");
       if (name.startsWith(VaultGrant.NAME_PREFIX))
         continue;
-      Predicate<VaultRole> applies = GroupGrantee.isGroup(grantee)
-          ? role -> role.hasGroups() && grantee.startsWith(GroupGrantee.of(target.qualifiedIssuer(role.method().name()), ""))
+      Predicate<VaultRole> applies = grantee.startsWith(PolicyFields.GROUP_PREFIX)
+          ? role -> role.hasGroups() && grantee.startsWith(target.groupGrantee(role.method().name(), ""))
           : matches(Pattern.compile(grantee));
       List<String> affected = roles.stream().filter(applies).map(VaultRole::fullName).toList();
       if (!affected.isEmpty())

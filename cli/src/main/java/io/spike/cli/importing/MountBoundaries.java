@@ -2,8 +2,8 @@ package io.spike.cli.importing;
 
 import io.spike.api.TransitPaths;
 import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.importing.acl.Permission;
 import io.spike.cli.importing.acl.TransitOperation;
-import io.spike.store.policy.ReservedPaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param foreignPaths by mount, the full paths of the secrets and transit actions that are not its own
  */
 record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reservedFolders, Map<String, NavigableSet<String>> foreignPaths) {
+  /** The path on which {@code write} allows changing the version limit and lifetime of all secrets of a tenant. */
+  static final String SETTINGS = "spike/system/secret";
+
   /** With more, the grant is evidently about a folder that is used for something else here. */
   private static final int MAX_FOREIGN_PATHS = 32;
 
@@ -74,18 +77,25 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
     Optional<VaultGrant> confined = scope.mounts().stream().filter(mount -> mount.path().equals(planned.mount())).findFirst()
         .map(mount -> withoutReservedFolders(grant, mount, lost)).orElse(Optional.of(grant));
     List<PathGlob> foreign = confined.stream().flatMap(each -> each.paths().select(foreignPaths.getOrDefault(planned.mount(), new TreeSet<>())))
-        .filter(path -> earlier.stream().noneMatch(old -> old.paths().mayContain(path) && old.paths().glob().covers(grant.paths().glob())))
+        .filter(path -> !isAlreadyGranted(grant, path, earlier))
         .limit(MAX_FOREIGN_PATHS + 1L).map(PathGlob::literal).toList();
     lost.addAll(foreign);
     confined = confined.filter(_ -> foreign.size() <= MAX_FOREIGN_PATHS).flatMap(each -> each.without(foreign));
     return new Confined(confined, confined.isEmpty() ? List.of(grant.paths().glob()) : lost);
   }
 
+  private static boolean isAlreadyGranted(VaultGrant grant, String path, List<VaultGrant> earlier) {
+    List<VaultGrant> onPath = earlier.stream().filter(old -> old.paths().mayContain(path) && old.paths().glob().covers(grant.paths().glob())).toList();
+    return grant.permissions().stream().allMatch(permission -> onPath.stream().anyMatch(old -> old.permits(permission)));
+  }
+
   private Optional<VaultGrant> withoutReservedFolders(VaultGrant grant, VaultMount mount, List<PathGlob> lost) {
-    if (grant.paths().glob().literalPrefix().startsWith(target.fullPath(ReservedPaths.SECRET_IDS)))
+    if (grant.paths().glob().literalPrefix().startsWith(target.fullPath("secret-id:")))
       return Optional.empty();
     String own = mount.targetPath("");
     List<PathGlob> excluded = new ArrayList<>();
+    if (grant.permits(Permission.WRITE))
+ excluded.add(PathGlob.literal(target.fullPath(SETTINGS)));
     for (String folder : reservedFolders) {
       if (!folder.equals(own) || (target.tenant().isEmpty() && own.matches("tenants/|spike/system/"))) {
         excluded.add(PathGlob.below(target.fullPath(folder)));

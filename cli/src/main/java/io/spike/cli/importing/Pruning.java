@@ -13,7 +13,14 @@ import java.util.Optional;
 final class Pruning {
   /** In the order of execution. */
   enum Kind {
-    ACCESS, DATA, PERMANENT
+    /** Only takes access away. */
+    REVOCATION,
+    /** Takes access away, and may give other access. */
+    ACCESS, DATA, PERMANENT;
+
+    boolean revokes() {
+      return compareTo(ACCESS) <= 0;
+    }
   }
 
   /** @param action what the task does to the object */
@@ -29,6 +36,8 @@ final class Pruning {
 
   private final List<Difference> differences = new ArrayList<>();
   private final ImportReport report;
+  private String refusal = "";
+  private boolean isRevoked = true;
 
   Pruning(ImportReport report) {
     this.report = report;
@@ -38,6 +47,16 @@ final class Pruning {
     differences.add(new Difference(what, description, origin, change));
   }
 
+  /** Prevents all changes. */
+  synchronized void refuse(String reason) {
+    refusal = reason;
+  }
+
+  /** Notes access that the source does not grant, and that no change here removes. */
+  void markUnrevoked() {
+    isRevoked = false;
+  }
+
   /** Changes nothing. */
   void reportAll() {
     differences.forEach(this::report);
@@ -45,6 +64,11 @@ final class Pruning {
 
   /** Returns whether new values may follow: not after a cancellation, nor while imported access remains that the source has revoked. */
   boolean apply(Approval approval) throws CommandException {
+    if (!refusal.isEmpty()) {
+      reportAll();
+      report.skip("all changes", refusal);
+      return false;
+    }
     List<Difference> prunable = differences.stream().filter(each -> each.origin == Origin.UNCHANGED)
         .sorted(Comparator.comparing(each -> each.change.kind)).toList();
     Table table = new Table("TO CHANGE", "PERMANENT", "ACTION");
@@ -55,15 +79,15 @@ final class Pruning {
       return false;
     }
     differences.stream().filter(each -> each.origin != Origin.UNCHANGED).forEach(this::report);
-    boolean isRevoked = differences.stream().noneMatch(each -> each.change.kind == Kind.ACCESS && each.origin == Origin.CHANGED);
+    isRevoked &= differences.stream().noneMatch(each -> each.change.kind.revokes() && each.origin != Origin.UNCHANGED);
     for (Difference each : prunable) {
-      if (each.change.kind.compareTo(approved.get()) > 0)
+      if (each.change.kind.compareTo(isRevoked ? approved.get() : Kind.REVOCATION) > 0)
         report(each);
-      else if (!make(each) && each.change.kind == Kind.ACCESS)
+      else if (!make(each) && each.change.kind.revokes())
         isRevoked = false;
     }
     if (!isRevoked)
-      report.skip("new values and configuration", "this cluster may grant access that the source does not; resolve that, or import without --prune");
+      report.skip("new values and remaining changes", "this cluster may grant access that the source does not; resolve that, or import without --prune");
     return isRevoked;
   }
 
@@ -79,7 +103,7 @@ final class Pruning {
     report.skip(difference.what, difference.description + "; " + switch (difference.origin) {
       case UNCHANGED -> "--prune" + (difference.change.kind == Kind.PERMANENT ? " with " + PrunePlan.CONFIRM_DESTROY : "") + " would " + action;
       case CHANGED -> "it was changed here, or another source has it too, so " + action + " yourself";
-      case ELSEWHERE -> "it came from another source or mount, so import into another tenant";
+      case ELSEWHERE -> "it also serves another mount or source, so select all mounts, or import into another tenant";
       case UNRECORDED -> "no import is on record for it, so " + action + " yourself if the source is right";
     });
   }

@@ -50,12 +50,14 @@ record RemovedSecrets(ImportRun run, NavigableSet<String> existing) {
       VaultFields there = new VaultListing(run.source(), run.report()).fields(mount.path() + "metadata/" + name);
       VaultFields here = run.target().metadata(mount.targetPath(name));
       NavigableMap<Long, VersionState> states = VersionState.ofAll(there);
-      if (states.isEmpty() || here.isEmpty())
+      // The import would not replace another secret, such as the copy from before a mount became version 2.
+      if (states.isEmpty() || here.isEmpty() || !SecretImporter.isSameSecret(there, here))
         return;
-      if (SecretImporter.isSameSecret(there, here))
-        compare(mount.targetPath(name), here, number -> states.getOrDefault(number, VersionState.LIVE), "the source has removed versions of it");
-      else
-        compare(mount.targetPath(name), here, _ -> VersionState.DESTROYED, "the source has removed it, and has another secret at its path");
+      String path = mount.targetPath(name);
+      if (VersionState.ofAll(here).tailMap(states.lastKey(), false).keySet().stream()
+          .anyMatch(number -> run.provenance().originOf(SecretImporter.item(path), number.toString()) == Origin.UNCHANGED))
+        run.pruning().refuse("the source lacks a version of " + mount.path() + name + " that was imported from it, as after a restore of an older snapshot");
+      compare(path, here, number -> states.getOrDefault(number, VersionState.LIVE), "the source has removed versions of it");
     });
   }
 

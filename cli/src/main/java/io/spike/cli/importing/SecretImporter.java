@@ -4,7 +4,6 @@ import io.spike.api.ImportSecretRequest;
 import io.spike.api.Validation;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
-import io.spike.cli.importing.acl.PathGlob;
 import io.spike.client.SpikeException;
 import java.io.IOException;
 import java.time.Instant;
@@ -14,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -77,17 +75,16 @@ final class SecretImporter {
           differing + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
   }
 
-  /** @param excess names a policy that would grant more on a full path than the source does */
-  void importSecret(VaultMount mount, String name, Function<PathGlob, Optional<String>> excess) throws IOException, InterruptedException {
+  /** @param policy the name of one that would grant more on the secret than the source does */
+  void importSecret(VaultMount mount, String name, Optional<String> policy) throws IOException, InterruptedException {
     String path = mount.targetPath(name);
     List<String> mounts = run.scope().mountsOf(path).stream().map(VaultMount::path).toList();
-    Optional<String> policy = excess.apply(PathGlob.literal(target.fullPath(path)));
     try {
       if (mounts.size() > 1)
         report.skipSecret(path, "skipped in mount " + mount.path() + " because " + String.join(" and ", mounts)
             + " both have a secret that maps to this path; import only one of them with --mount");
       else if (policy.isPresent())
-        report.skipSecret(path, "policy '" + policy.get() + "' would grant access to it that the source does not; prune or delete the policy, or use --to-tenant");
+        report.skipSecret(path, "policy '" + policy.get() + "' would grant access to it that this import did not find in the source; prune or delete the policy, or use --to-tenant");
       else if (mount.versioned())
         importVersions(mount, name);
       else
@@ -144,7 +141,7 @@ final class SecretImporter {
         here.isEmpty() ? 0 : here.lastKey());
     for (long number : there.keySet()) {
       Optional<String> omission = isUnrelated
-          ? Optional.of("this cluster has a different secret at this path, with another creation time")
+          ? Optional.of("this cluster has a different secret at this path, with another creation time; if the source is right, copy its value")
           : importVersion(secret, number, metadata.object("versions").object(Long.toString(number)), here.get(number), number == there.lastKey());
       omission.ifPresent(reason -> report.skipVersion(path, number, reason));
     }

@@ -44,7 +44,7 @@ final class SvidRoles {
         .map(id -> method.type().equals("cert") ? id.replace("\\*", ".*") : id).toList();
     return new VaultRole(method, name, VaultPolicies.ofRole(role),
         new RoleIds(patterns.size() == 1 ? patterns.getFirst() : "(" + String.join("|", patterns) + ")",
-            ids(role).stream().map(id -> id.replace("*", "any")).toList(), List.of()), Map.of(), null);
+            ids(role).stream().map(id -> id.replace("*", RoleIds.OTHER_VALUE)).toList(), List.of()), Map.of(), null);
   }
 
   private static List<String> ids(VaultFields role) {

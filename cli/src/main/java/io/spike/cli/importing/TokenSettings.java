@@ -16,13 +16,13 @@ record TokenSettings(String type, long ttl, long maxTtl) {
 
   static TokenSettings of(VaultAuthMethod method, VaultFields role) {
     VaultFields tuning = method.entry().object("config");
-    long methodMaxTtl = tuning.number("max_lease_ttl");
+    long methodMaxTtl = method.lifetime("max_lease_ttl", MAX_RENEWAL_SECONDS);
     boolean isBatch = (tuning.text("token_type").matches("batch|service") || !role.text("token_type").matches("batch|service")
         ? tuning : role).text("token_type").endsWith("batch");
     long period = Math.max(role.number("token_period"), role.number("period"));
     long maxTtl = LongStream.of(role.number("token_explicit_max_ttl"), period == 0 ? role.number("token_max_ttl") : 0, period == 0 ? methodMaxTtl : 0)
         .filter(limit -> limit > 0).map(limit -> Math.min(limit, MAX_RENEWAL_SECONDS)).min().orElse(0);
-    long ttl = LongStream.of(period, role.number("token_ttl"), tuning.number("default_lease_ttl")).filter(each -> each > 0)
+    long ttl = LongStream.of(period, role.number("token_ttl"), method.lifetime("default_lease_ttl", Duration.ofHours(1).toSeconds())).filter(each -> each > 0)
         .map(each -> methodMaxTtl == 0 ? each : Math.min(each, methodMaxTtl)).findFirst().orElse(0);
     String renewable = method.type().equals(Issuer.APP_ROLE) ? "" : "service";
     return new TokenSettings(isBatch ? "batch" : period != 0 ? "periodic" : renewable, maxTtl == 0 ? ttl : Math.min(ttl, maxTtl), maxTtl);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Imports the keys of one transit mount, and only reads from Vault. The mount's alias need not exist yet. Methods throw
@@ -40,9 +41,9 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
    * Returns the names, within the mount, of the keys that now hold Vault's material; in a dry run, that would. Any other name may
    * belong to an unrelated key, to which Vault's policies must not apply.
    */
-  Set<String> importKeys() throws IOException, InterruptedException {
+  Set<String> importKeys(Predicate<String> isSelected) throws IOException, InterruptedException {
     Set<String> imported = new TreeSet<>();
-    sendKeys(dryRun, report::skip, (key, response) -> {
+    sendKeys(isSelected, dryRun, report::skip, (key, response) -> {
       imported.add(key.name());
       describeChange(response).ifPresent(change -> report.addChange(describe(key.name()), change
           + (key.rotatesAutomatically()
@@ -56,7 +57,7 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
   Verification verify() throws IOException, InterruptedException {
     List<Difference> differences = new ArrayList<>();
     Set<String> matching = new TreeSet<>();
-    sendKeys(true, (what, reason) -> differences.add(new Difference(what, reason)), (key, response) -> {
+    sendKeys(_ -> true, true, (what, reason) -> differences.add(new Difference(what, reason)), (key, response) -> {
       if (!response.created())
         matching.add(key.name());
       describeChange(response).ifPresent(change -> differences.add(new Difference(describe(key.name()),
@@ -65,9 +66,9 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
     return new Verification(differences, matching);
   }
 
-  private void sendKeys(boolean onlyCompare, BiConsumer<String, String> omitted,
+  private void sendKeys(Predicate<String> isSelected, boolean onlyCompare, BiConsumer<String, String> omitted,
       BiConsumer<VaultTransitKey, ImportTransitKeyResponse> accepted) throws IOException, InterruptedException {
-    for (String name : listKeys(omitted)) {
+    for (String name : listKeys(omitted).stream().filter(isSelected).toList()) {
       try {
         VaultTransitKey key = VaultTransitKey.read(source, mount, name);
         ImportTransitKeyResponse response = send(key, onlyCompare);
@@ -107,7 +108,7 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
       if (e.kind() == SpikeException.Kind.CONFLICT)
         throw new VaultTransitKey.UnavailableException(
             e.getMessage() + "; it is unchanged. If it has encrypted nothing here, delete it "
-                + "here and import again; otherwise " + VaultTransitKey.REENCRYPT);
+                + "here and import with --recreate-keys; otherwise " + VaultTransitKey.REENCRYPT);
       if (e.kind() == SpikeException.Kind.INVALID || e.code() == ErrorCode.TENANT_LIMIT_REACHED
           || e.reason() == Reason.UPGRADE_PENDING)
         throw new VaultTransitKey.UnavailableException("rejected by this cluster: " + e.getMessage());

@@ -7,17 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The transit keys of all imported mounts, and those that the destination has besides. Not thread-safe. */
 final class TransitMounts {
+  static final String RECREATE = "--recreate-keys";
+
   private final ImportRun run;
+  private final boolean recreates;
   private final Set<String> existing = new TreeSet<>();
   private final Set<String> foreign = new TreeSet<>();
   private final List<TransitImporter.Difference> differences = new ArrayList<>();
 
   /** Compares the keys that both sides have. */
-  TransitMounts(ImportRun run) throws IOException, InterruptedException {
+  TransitMounts(ImportRun run, boolean recreates) throws IOException, InterruptedException {
     this.run = run;
+ this.recreates = recreates;
     ImportTarget.attempt(() -> run.target().read(Kinds.TRANSIT_KEY).forEach(key -> existing.add(key.values().text("name"))))
         .filter(_ -> !run.scope().transitKeys().isEmpty()).ifPresent(reason -> run.report().skip("this cluster's transit keys", "their listing was " + reason));
     foreign.addAll(existing);
@@ -50,7 +55,10 @@ final class TransitMounts {
 
   void importKeys() throws IOException, InterruptedException {
     for (String mount : run.scope().transitKeys().keySet()) {
-      importer(mount).importKeys().forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
+      Set<String> deleted = run.scope().transitKeys().getOrDefault(mount, List.of()).stream().map(key -> TransitPaths.qualifiedName(mount, key))
+          .filter(key -> !recreates && !existing.contains(key) && run.provenance().isFrom(mount, item(key))).collect(Collectors.toCollection(TreeSet::new));
+      deleted.forEach(key -> run.report().skip(item(key), "it was deleted here; to make its ciphertexts readable again, add " + RECREATE));
+      importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key))).forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
     }
   }
 

@@ -7,8 +7,15 @@ import java.util.List;
  *
  * @param name its path, without the final slash
  * @param entry from {@code sys/auth}
+ * @param effectiveTuning with the server's defaults; empty if the token may not read it
  */
-record VaultAuthMethod(String name, VaultFields entry) {
+record VaultAuthMethod(String name, VaultFields entry, VaultFields effectiveTuning) {
+  /** Its own setting, or the server's if that is shorter than {@code usual}; otherwise 0. */
+  long lifetime(String setting, long usual) {
+    long own = entry.object("config").number(setting);
+    return own == 0 && effectiveTuning.number(setting) < usual ? effectiveTuning.number(setting) : own;
+  }
+
   String type() {
     return VaultScope.typeOf(entry);
   }

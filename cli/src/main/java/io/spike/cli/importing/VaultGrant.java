@@ -4,7 +4,7 @@ import io.spike.cli.config.model.Values;
 import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.importing.acl.PathRange;
 import io.spike.cli.importing.acl.PathSet;
-import io.spike.store.policy.Permission;
+import io.spike.cli.importing.acl.Permission;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
     List<PathGlob> exclusions = policy.texts("excludePatterns").stream().flatMap(each -> PathGlob.ofRegex(each).stream()).toList();
     return PathGlob.ofRegex(policy.text("pathPattern")).map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
         new PathRange(glob, exclusions),
-        policy.texts("permissions").stream().map(each -> Permission.ofWireName(each).orElse(Permission.SUPER)).collect(Collectors.toSet())));
+        policy.texts("permissions").stream().map(Permission::of).collect(Collectors.toSet())));
   }
 
   /** Equal for policies that differ only in the order of their lists. */
@@ -57,7 +57,7 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
         .collect(Collectors.toSet());
   }
 
-  private boolean permits(Permission permission) {
+  boolean permits(Permission permission) {
     return permissions.stream().anyMatch(each -> each.includes(permission));
   }
 }

@@ -52,15 +52,16 @@ final class VaultImportCommand {
         .with(Flag.value("PATH", "Vault KV or transit mount to import; repeatable (default: all)", MOUNT).repeatable())
         .with(Flag.value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)", TENANT).allowingEmpty()))
         .with(Flag.value("FILE", "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them", CONFIG_OUTPUT))
+        .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import", TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
         .with(Flag.toggle("also change and remove what an import from this Vault wrote, and Vault has since changed or removed", PRUNE))
         .with(Flag.value("TENANT", "with --prune, also destroy values; 'system' if there is no destination tenant", PrunePlan.CONFIRM_DESTROY)));
   }
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
-    parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER, IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE);
+    parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER, IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, TransitMounts.RECREATE);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
-    parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT);
+    parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);
   }
 
@@ -84,7 +85,7 @@ final class VaultImportCommand {
     if (file.equals("-"))
       throw CommandException.usage(CONFIG_OUTPUT + " needs a file, because the report goes to standard output.");
     VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT), IssuerOverrides.read(parsed, console),
-        !dryRun && !verifies && file.isEmpty());
+        !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE));
     Pruning.Approval approval = parsed.has(PRUNE) ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun) : null;
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);

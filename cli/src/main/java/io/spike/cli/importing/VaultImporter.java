@@ -2,14 +2,12 @@ package io.spike.cli.importing;
 
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
-import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,7 +21,7 @@ final class VaultImporter {
    * @param mounts empty for all
    * @param appliesConfiguration false to only validate and collect it
    */
-  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration) {}
+  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys) {}
 
   private final Console console;
   private final VaultListing listing;
@@ -48,11 +46,12 @@ final class VaultImporter {
       inventory = VaultInventory.read(listing, scope, options.overrides(), target, report);
       run = new ImportRun(source, scope, target, Provenance.load(listing, scope, target),
           new ConfigWrites(target.cluster(), options.appliesConfiguration()), new Pruning(report), report);
+      options.overrides().record(inventory.methods(), run);
       existingSecrets = target.secrets();
       secrets = new SecretImporter(run);
-      transit = new TransitMounts(run);
-      issuers = new IssuerImporter(run, inventory.methods());
+      transit = new TransitMounts(run, options.recreatesKeys());
       grants = new GrantImporter(run, new GrantPlan(inventory, target, report));
+      issuers = new IssuerImporter(run, inventory.methods(), grants::hasUncomparedPolicies);
       aliases = new MountImporter(run);
       aliasFolders = aliases.existingFolders();
     }
@@ -65,11 +64,10 @@ final class VaultImporter {
   /** @param approval null unless it prunes */
   void runImport(Pruning.@Nullable Approval approval) throws IOException, InterruptedException, CommandException {
     findDifferences();
-    boolean hasUnblocked = issuers.findUnblocked();
     try {
       if (approval == null)
         run.pruning().reportAll();
-      else if (!prune(approval) || hasUnblocked)
+      else if (!prune(approval))
         return;
       importSecrets();
       transit.importKeys();
@@ -87,7 +85,6 @@ final class VaultImporter {
   /** The target must be in a dry run. */
   void verify(VerifyReport differences) throws IOException, InterruptedException, CommandException {
     findDifferences();
-    issuers.findUnblocked();
     run.pruning().reportAll();
     transit.differences().forEach(each -> differences.add(VerifyReport.Result.DIFFERENT, each.what(), each.reason()));
     createConfiguration();
@@ -108,11 +105,11 @@ final class VaultImporter {
     for (VaultMount mount : scope.mounts()) {
       secrets.reportSettings(mount);
     }
-    boolean knowsLogins = listing.isComplete("sys/auth") && listing.isComplete("auth/");
-    if (knowsLogins)
+    if (knowsAccess()) {
       issuers.findDifferences();
-    if (knowsLogins && listing.isComplete(VaultPolicies.PATH))
       grants.findDifferences(boundaries(), isInScope);
+    }
+    issuers.findUnblocked();
     if (scope.mounts().stream().map(VaultMount::path).allMatch(listing::isComplete))
       new RemovedSecrets(run, existingSecrets).findSecrets(isInScope);
     if (scope.transitKeys().keySet().stream().allMatch(listing::isComplete))
@@ -120,12 +117,13 @@ final class VaultImporter {
     aliases.findDifferences();
   }
 
+  private boolean knowsAccess() {
+    return Stream.of("sys/auth", "auth/", "identity/", VaultPolicies.PATH).allMatch(listing::isComplete);
+  }
+
   private boolean prune(Pruning.Approval approval) throws IOException, InterruptedException, CommandException {
-    if (!listing.isComplete("") || run.provenance().vault().isEmpty()) {
-      run.pruning().reportAll();
-      run.report().skip("all changes", "--prune needs a token that may list and read everything, and that has Vault's default policy");
-      return false;
-    }
+    if (!listing.isComplete("") || run.provenance().vault().isEmpty())
+      run.pruning().refuse("--prune needs a token that may list and read everything, and that has Vault's default policy");
     for (VaultMount mount : scope.mounts()) {
       new RemovedSecrets(run, existingSecrets).findVersions(mount);
     }
@@ -137,8 +135,10 @@ final class VaultImporter {
   private void importSecrets() throws IOException, InterruptedException {
     scope.mounts().forEach(mount -> console.hint(mount.path() + " has " + scope.secrets(mount).size() + " secrets"));
     forEachSecret("importing", mount -> {
-      Function<PathGlob, Optional<String>> excess = grants.findExcess(mount);
-      return name -> secrets.importSecret(mount, name, excess);
+      boolean knowsAccess = knowsAccess();
+      ExcessGrants excess = grants.findExcess(mount, knowsAccess);
+      return name -> secrets.importSecret(mount, name,
+          excess.onSecret(run.target().fullPath(mount.targetPath(name))).filter(_ -> knowsAccess || !existingSecrets.contains(mount.targetPath(name))));
     });
   }
 
@@ -159,7 +159,7 @@ final class VaultImporter {
     Map<String, String> obstacles = new HashMap<>();
     for (VaultMount mount : scope.mounts()) {
       if (!mount.targetPath("").isEmpty())
-        grants.findExcess(mount).apply(PathGlob.below(run.target().fullPath(mount.targetPath("")))).ifPresent(
+        grants.findExcess(mount, knowsAccess()).inFolder(run.target().fullPath(mount.targetPath(""))).ifPresent(
             policy -> obstacles.put(mount.path(), "policy '" + policy + "' of an earlier import would grant access to what is written there"));
       else if (existingSecrets.stream().anyMatch(path -> !secrets.isFrom(mount, path) && aliasFolders.stream().noneMatch(path::startsWith)
           && scope.mountsOf(path).isEmpty()))

@@ -18,8 +18,11 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
 
   List<ConvertedMethod> convert(IssuerOverrides overrides) throws IOException, InterruptedException, CommandException {
     VaultFields table = source.fields("sys/auth");
-    List<VaultAuthMethod> methods = table.names().stream().filter(path -> !table.object(path).isEmpty())
-        .map(path -> new VaultAuthMethod(path.replaceFirst("/$", ""), table.object(path))).toList();
+    List<VaultAuthMethod> methods = new ArrayList<>();
+    for (String path : table.names()) {
+      if (!table.object(path).isEmpty())
+        methods.add(new VaultAuthMethod(path.replaceFirst("/$", ""), table.object(path), source.fieldsIfPermitted("sys/auth/" + path + "tune")));
+    }
     overrides.requireAmong(methods.stream().filter(method -> JWT_TYPES.contains(method.type())).map(VaultAuthMethod::name).collect(Collectors.toSet()));
     List<ConvertedMethod> converted = new ArrayList<>();
     for (VaultAuthMethod method : methods) {
@@ -43,6 +46,12 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
       if (scope.isWhole())
         report.skip("auth method " + method.name() + "/", "it has no roles");
       return Optional.empty();
+    }
+    if (!identities.isComplete()) {
+      roles.keySet().stream().filter(name -> SvidRoles.findObstacle(method, roles.getOrDefault(name, VaultFields.NONE), identities).isPresent()).toList().forEach(name -> {
+        report.skipRole(method.name() + "/" + name, "disabled entities could log in; let the token list and read identity/");
+        roles.remove(name);
+      });
     }
     VaultFields config = source.fields(method.path("config"));
     return Optional.of(method.type().equals("kubernetes")

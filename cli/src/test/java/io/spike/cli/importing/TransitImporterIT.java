@@ -79,7 +79,7 @@ class TransitImporterIT {
   /** Returns the report. */
   private String importKeys(boolean isComplete, String... expected) throws Exception {
     ImportReport report = new ImportReport(false);
-    Set<String> imported = importer(report, false).importKeys();
+    Set<String> imported = importer(report, false).importKeys(_ -> true);
     report.markComplete();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     report.print(new PrintStream(out, true, UTF_8), Format.JSON);
@@ -117,7 +117,7 @@ class TransitImporterIT {
   void ciphertextsWorkOnBothSides(int bits, boolean isDerived) throws Exception {
     there("keys/k", "{'exportable':true,'type':'aes" + bits + "-gcm96','derived':" + isDerived + "}");
     String first = encrypt(false);
-    assertThat(importer(new ImportReport(true), true).importKeys()).containsExactly("k");
+    assertThat(importer(new ImportReport(true), true).importKeys(_ -> true)).containsExactly("k");
     assertThat(verify().matchingKeys()).isEmpty();
     importKeys(true, "k");
     there("keys/k/rotate", "");

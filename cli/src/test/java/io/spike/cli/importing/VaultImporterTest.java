@@ -126,7 +126,7 @@ class VaultImporterTest {
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
       new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
           ImportTarget.open(client, new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme", dryRun),
-          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun), report, console).runImport(null);
+          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun, false), report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report.print(new PrintStream(text, true, UTF_8), Format.HUMAN);

@@ -1,6 +1,5 @@
 package io.spike.cli.importing.acl;
 
-import io.spike.store.policy.Permission;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package io.spike.cli.importing.acl;
 
-import io.spike.store.policy.Permission;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
