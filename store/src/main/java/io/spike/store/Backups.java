@@ -24,6 +24,9 @@ import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proto.AppliedBatch;
+import io.spike.store.rocks.Database;
+import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -125,14 +128,26 @@ public final class Backups {
    * @throws DamagedException if a check fails; the message is one clause
    */
   public Backup testRestore(InputStream file, Path scratch) throws IOException {
-    try (EventStore scratchStore = EventStore.open(scratch.resolve("store"))) {
+    Path directory = scratch.resolve("store");
+    Backup backup = restoreAndDecrypt(file, directory);
+    // The replay reads no payloads, and needs their space.
+    try (Database rows = Database.open(directory)) {
+      rows.discardFiles(Family.PAYLOADS, RowKeys.entry(0), RowKeys.entry(backup.position().sequence()));
+    }
+    try (LogStore restored = LogStore.open(directory)) {
+      if (!EventLogReplay.reproducesState(restored, scratch.resolve("replay"))) {
+        throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
+      }
+    }
+    return backup;
+  }
+
+  private Backup restoreAndDecrypt(InputStream file, Path directory) throws IOException {
+    try (EventStore scratchStore = EventStore.open(directory)) {
       Backup backup = restore(scratchStore.replica(), file);
       LogState state = scratchStore.state();
       if (!backup.signed() || state.cluster() == null) {
         throw new DamagedException("the backup is not signed, or cannot be restored into an empty log", null);
-      }
-      if (!EventLogReplay.reproducesState(scratchStore.log(), scratch.resolve("replay"))) {
-        throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
       if (!state.requireCluster().sealed() && !canDecrypt(scratchStore)) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);

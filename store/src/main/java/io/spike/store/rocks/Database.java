@@ -393,6 +393,15 @@ public final class Database implements AutoCloseable {
     compact(family, from, to, BottommostLevelCompaction.kForceOptimized, cancellation);
   }
 
+  /** Deletes the compacted files that lie wholly in a range of keys. Only for a temporary copy: some rows remain. */
+  public void discardFiles(Family family, byte[] from, byte[] to) throws IOException {
+    try {
+      db.deleteFilesInRanges(handle(family), List.of(from, to), /* includeEnd= */ false);
+    } catch (RocksDBException e) {
+      throw report(failure("cannot be shrunk", directory, e));
+    }
+  }
+
   /** Merges at most one sequence of {@link SmallFiles}. */
   public void mergeSmallFiles(Family family) throws IOException {
     // On a small volume every file is small, and merging full ones would never end.
