@@ -16,7 +16,6 @@ public final class TransitPaths {
   public static final String MOUNTED_PREFIX = PREFIX + "@";
 
   private static final String LIST = "list";
-  
 
   private TransitPaths() {}
 

@@ -166,7 +166,7 @@ class VaultServerImportIT {
       softly.assertThat(selected.status()).as(selected.out()).isZero();
 
       policy("web",
-          "path 'secret/metadata' { capabilities = ['list'] } path 'sops/decrypt/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
+          "path 'sops/sign/orders' { capabilities = ['update'] } path 'secret/destroy/tmp/*' { capabilities = ['update'] }");
       write("auth/userpass/users/ann", "{'password':'unused','token_policies':'web'}");
       write("identity/group", "{'name':'sre','policies':['web']}");
       write("auth/approle/role/web", "{'token_ttl':'1m'}");
@@ -183,8 +183,8 @@ class VaultServerImportIT {
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
       softly.assertThat(repeated.out())
           .contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
-              "group sre", "its entity is disabled", "list on 'secret/metadata/+'",
-              "update on 'secret/destroy/tmp/*'",
+              "group sre", "its entity is disabled",
+              "update on 'secret/destroy/tmp/*'", "update on 'sops/sign/orders'",
               "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
               "secret old/db")
           .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");

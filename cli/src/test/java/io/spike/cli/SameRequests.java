@@ -34,7 +34,8 @@ final class SameRequests {
       HttpResponse<String> listing = login.send("LIST", folder, "");
       assertThat(listing.statusCode()).as(listing.body()).isIn(200, 403, 404);
       if (listing.statusCode() == 200)
-        VaultMove.json(listing.body(), "data", "keys").elements().forEach(name -> allowed.add("list " + folder + name.text()));
+        VaultMove.json(listing.body(), "data", "keys").elements()
+            .forEach(name -> allowed.add("list " + folder + name.text()));
     }
     return allowed;
   }
@@ -46,12 +47,15 @@ final class SameRequests {
       String metadata = as("metadata", secret);
       List<List<String>> requests = new ArrayList<>(List.of(List.of("update", "POST", secret, VALUE)));
       if (!metadata.equals(secret)) {
-        requests.addAll(List.of(List.of("patch", "PATCH", secret, VALUE), List.of("update", "POST", metadata, "{'max_versions':20}")));
-        Stream.of("delete", "undelete", "destroy").forEach(kind -> requests.add(List.of("update", "POST", as(kind, secret), NO_VERSION)));
+        requests.addAll(List.of(List.of("patch", "PATCH", secret, VALUE),
+            List.of("update", "POST", metadata, "{'max_versions':20}")));
+        Stream.of("delete", "undelete", "destroy")
+            .forEach(kind -> requests.add(List.of("update", "POST", as(kind, secret), NO_VERSION)));
       }
       Stream.of(secret, metadata).distinct().forEach(path -> requests.add(List.of("delete", "DELETE", path, "")));
       requests.add(List.of("create", "POST", secret + "-new", VALUE));
-      requests.stream().filter(each -> isAllowed(login, each.get(1), each.get(2), each.get(3))).forEach(each -> allowed.add(each.get(0) + " " + each.get(2)));
+      requests.stream().filter(each -> isAllowed(login, each.get(1), each.get(2), each.get(3)))
+          .forEach(each -> allowed.add(each.get(0) + " " + each.get(2)));
       if (allowed.contains("delete " + secret) || allowed.contains("delete " + metadata))
         administrator.write(secret, VALUE);
       if (allowed.contains("create " + secret + "-new"))
@@ -68,7 +72,8 @@ final class SameRequests {
       return true;
     return switch (request.substring(0, request.indexOf(' '))) {
       case "list" -> inVault.contains("read " + path)
-          || (path.endsWith("/") && inVault.stream().anyMatch(each -> each.startsWith(request) || (path.contains("/metadata/") && each.startsWith("read " + path))));
+          || (path.endsWith("/") && inVault.stream().anyMatch(
+              each -> each.startsWith(request) || (path.contains("/metadata/") && each.startsWith("read " + path))));
       case "read" -> inVault.contains("read " + data);
       case "patch" -> inVault.contains("update " + path);
       case "delete" -> path.contains("/data/") && inVault.contains("update " + as("delete", path));

@@ -29,9 +29,12 @@ final class TestProvider implements AutoCloseable {
     server.createContext("/", exchange -> {
       byte[] body = (switch (exchange.getRequestURI().getPath()) {
         case "/keys" -> TestJwts.keySet(key);
-        case "/token" -> "{'access_token':'unused','token_type':'Bearer','id_token':'" + parameter(new String(exchange.getRequestBody().readAllBytes(), UTF_8), "code") + "'}";
-        default -> ("{'issuer':'URL','jwks_uri':'URL/keys','authorization_endpoint':'URL/authorize','token_endpoint':'URL/token',"
-            + "'response_types_supported':['code'],'subject_types_supported':['public'],'id_token_signing_alg_values_supported':['RS256']}").replace("URL", url());
+        case "/token" -> "{'access_token':'unused','token_type':'Bearer','id_token':'"
+            + parameter(new String(exchange.getRequestBody().readAllBytes(), UTF_8), "code") + "'}";
+        default ->
+          ("{'issuer':'URL','jwks_uri':'URL/keys','authorization_endpoint':'URL/authorize','token_endpoint':'URL/token',"
+              + "'response_types_supported':['code'],'subject_types_supported':['public'],'id_token_signing_alg_values_supported':['RS256']}")
+              .replace("URL", url());
       }).replace('\'', '"').getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, body.length);
@@ -51,7 +54,8 @@ final class TestProvider implements AutoCloseable {
 
   /** For a JWT method in Vault. */
   String staticConfig() {
-    return "{'bound_issuer':'" + url() + "','jwt_validation_pubkeys':[" + VaultMove.quote(VaultMove.pem("PUBLIC KEY", key.getPublic().getEncoded())) + "]}";
+    return "{'bound_issuer':'" + url() + "','jwt_validation_pubkeys':["
+        + VaultMove.quote(VaultMove.pem("PUBLIC KEY", key.getPublic().getEncoded())) + "]}";
   }
 
   String jwt(String subject, Map<String, Object> more) {
@@ -73,8 +77,10 @@ final class TestProvider implements AutoCloseable {
     if (start.statusCode() != 200)
       return Optional.empty();
     String url = VaultMove.json(start.body(), "data", "auth_url").text();
-    return side.afterLogin(anonymous.send("GET", "auth/oidc/oidc/callback?client_nonce=" + clientNonce + "&state=" + parameter(url, "state") + "&code="
-        + jwt(subject, Map.of("nonce", parameter(url, "nonce"), "groups", List.of(groups))), ""));
+    return side.afterLogin(anonymous.send("GET",
+        "auth/oidc/oidc/callback?client_nonce=" + clientNonce + "&state=" + parameter(url, "state") + "&code="
+            + jwt(subject, Map.of("nonce", parameter(url, "nonce"), "groups", List.of(groups))),
+        ""));
   }
 
   @Override

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class VaultAccessMatchesIT {
   private static final long SEED = Long.getLong("spike.seed", 1);
   private static final List<String> SEGMENTS = List.of("ann", "app", "apps", "db");
-  private static final List<String> CAPABILITIES = List.of("read", "read list", "read list", "list", "deny", "create update",
+  private static final List<String> CAPABILITIES = List.of("read", "read list", "read list", "list", "deny",
+      "create update",
       "create read update delete list", "create read update patch delete list", "update", "read delete", "create");
   private static final Pattern LOSS = Pattern.compile("([a-z]+(?:, [a-z]+)*) on '([^']+)'");
 
@@ -76,14 +77,18 @@ class VaultAccessMatchesIT {
         Set<String> there = allowed(move.vault, login, secrets);
         Set<String> here = allowed(move.spike, login, secrets);
         List<String> lost = there.stream().filter(request -> !here.contains(request)).toList();
-        softly.assertThat(here.stream().filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here)))
+        softly
+            .assertThat(here.stream()
+                .filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here)))
             .as("seed %d: gained by %s under %s", seed, login.subjects, generatedRules).isEmpty();
         softly.assertThat(lost.stream().filter(request -> !isReported(request, login, report)))
             .as("seed %d: lost silently by %s under %s", seed, login.subjects, generatedRules).isEmpty();
         if (login.subjects.getFirst().contains("approle"))
-          softly.assertThat(lost).filteredOn(request -> !request.matches("(list|create) .*")).as("seed %d: --verify", seed)
-              .allMatch(request -> verified.stream().anyMatch(row -> row.contains(login.subjects.getFirst() + " | " + request.split(" ", 2)[0])
-                  && row.contains('"' + request.split(" ", 2)[1] + '"')));
+          softly.assertThat(lost).filteredOn(request -> !request.matches("(list|create) .*"))
+              .as("seed %d: --verify", seed)
+              .allMatch(request -> verified.stream()
+                  .anyMatch(row -> row.contains(login.subjects.getFirst() + " | " + request.split(" ", 2)[0])
+                      && row.contains('"' + request.split(" ", 2)[1] + '"')));
         kept += there.size() - lost.size();
       }
       softly.assertAll();
@@ -98,16 +103,19 @@ class VaultAccessMatchesIT {
   }
 
   private static Set<String> allowed(Session administrator, Login login, Set<String> secrets) {
-    Session session = login.logIn.apply(administrator).orElseThrow(() -> new AssertionError(login.subjects + " at " + administrator.address()));
+    Session session = login.logIn.apply(administrator)
+        .orElseThrow(() -> new AssertionError(login.subjects + " at " + administrator.address()));
     Set<String> allowed = SameRequests.reads(session, secrets);
     allowed.addAll(SameRequests.changes(session, administrator, secrets));
     for (String key : List.of("ann", "app")) {
-      Map.of("sops/encrypt/" + key, "{'plaintext':'aGk='}", "sops/keys/" + key + "/config", "{'min_decryption_version':1}").forEach((path, body) -> {
-        if (SameRequests.isAllowed(session, "POST", path, body))
-          allowed.add("update " + path);
-      });
+      Map.of("sops/encrypt/" + key, "{'plaintext':'aGk='}", "sops/keys/" + key + "/config",
+          "{'min_decryption_version':1}").forEach((path, body) -> {
+            if (SameRequests.isAllowed(session, "POST", path, body))
+              allowed.add("update " + path);
+          });
     }
-    assertThat(session.send("POST", "secret/config", "{'max_versions':0}").statusCode() == 403 || !administrator.address().getScheme().equals("https"))
+    assertThat(session.send("POST", "secret/config", "{'max_versions':0}").statusCode() == 403
+        || !administrator.address().getScheme().equals("https"))
         .as("no imported role changes the settings of all mounts").isTrue();
     return allowed;
   }
@@ -117,7 +125,8 @@ class VaultAccessMatchesIT {
     return report.stream().filter(row -> login.subjects.stream().anyMatch(subject -> row.contains(subject + " | ")))
         .flatMap(row -> LOSS.matcher(row).results()).anyMatch(loss -> {
           String paths = loss.group(2).replaceAll("\\{\\{.*?}}", "+").replace("*", ".*").replace("+", "[^/]*");
-          return loss.group(1).contains(parts[0]) && parts[1].matches(parts[0].equals("list") && loss.group(2).contains("{{identity") ? paths + "/?[^/]*" : paths);
+          return loss.group(1).contains(parts[0]) && parts[1]
+              .matches(parts[0].equals("list") && loss.group(2).contains("{{identity") ? paths + "/?[^/]*" : paths);
         });
   }
 
@@ -150,15 +159,20 @@ class VaultAccessMatchesIT {
     move.externalGroup("ci/jwt", "dev", rules("dev", 3, alias + ".name}}"));
     move.policy("parent", rules("parent", 1));
     move.vault.write("identity/group",
-        "{'name':'parent','policies':['parent'],'member_group_ids':['" + move.externalGroup("ci/jwt", "ops", rules("ops", 2)) + "']}");
+        "{'name':'parent','policies':['parent'],'member_group_ids':['"
+            + move.externalGroup("ci/jwt", "ops", rules("ops", 2)) + "']}");
     move.policy("people", rules("people", 5, alias + ".name}}", alias + ".metadata.team}}"));
-    move.vault.write("auth/ci/jwt/role/people", "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','groups_claim':'groups',"
-        + "'claim_mappings':{'team':'team'},'token_policies':'people'}");
-    new TreeMap<>(Map.of("ann", List.of("none"), "app", List.of("dev"), "db", List.of("dev", "ops"), "app@example.org", List.of("ops"))).forEach((user, groups) -> {
-      String jwt = provider.jwt(user, Map.of("groups", groups, "team", pick(SEGMENTS)));
-      logins.add(new Login(Stream.concat(Stream.of("role ci/jwt/people", user), groups.stream().map(group -> "group " + group)).toList(),
-          side -> side.logIn("ci/jwt", "people", jwt)));
-    });
+    move.vault.write("auth/ci/jwt/role/people",
+        "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','groups_claim':'groups',"
+            + "'claim_mappings':{'team':'team'},'token_policies':'people'}");
+    new TreeMap<>(Map.of("ann", List.of("none"), "app", List.of("dev"), "db", List.of("dev", "ops"), "app@example.org",
+        List.of("ops"))).forEach((user, groups) -> {
+          String jwt = provider.jwt(user, Map.of("groups", groups, "team", pick(SEGMENTS)));
+          logins.add(new Login(
+              Stream.concat(Stream.of("role ci/jwt/people", user), groups.stream().map(group -> "group " + group))
+                  .toList(),
+              side -> side.logIn("ci/jwt", "people", jwt)));
+        });
     return logins;
   }
 
@@ -167,12 +181,15 @@ class VaultAccessMatchesIT {
     List<String> rules = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String mount = pick(mounts);
-      String kind = mount.equals("old") ? "" : pick(List.of("data/", "data/", "metadata/", "metadata/", "+/", "+/", "delete/", "undelete/", "destroy/"));
+      String kind = mount.equals("old")
+          ? ""
+          : pick(List.of("data/", "data/", "metadata/", "metadata/", "+/", "+/", "delete/", "undelete/", "destroy/"));
       String path = switch (random.nextInt(10)) {
         case 0, 1 -> mount + "/*";
         case 2 -> mount + "/" + kind + pick(List.of("*", "*", "", "ap*"));
         case 3 -> "sops/" + pick(List.of("*", "encrypt/*", "keys/+/config", "+/" + pick(segments)));
-        default -> mount + "/" + kind + path(1 + random.nextInt(3) / 2, segments) + pick(List.of("", "", "/", "/*", "/*", "/*", "/a*"));
+        default -> mount + "/" + kind + path(1 + random.nextInt(3) / 2, segments)
+            + pick(List.of("", "", "/", "/*", "/*", "/*", "/a*"));
       };
       rules.add(path + " " + pick(CAPABILITIES));
     }

@@ -70,13 +70,16 @@ final class VaultMove implements AutoCloseable {
     }
 
     Optional<Session> afterLogin(HttpResponse<String> response) {
-      return response.statusCode() == 200 ? Optional.of(withToken(json(response.body(), "auth", "client_token").text())) : Optional.empty();
+      return response.statusCode() == 200
+          ? Optional.of(withToken(json(response.body(), "auth", "client_token").text()))
+          : Optional.empty();
     }
 
     Optional<Session> logInWithAppRole(String role) {
       HttpResponse<String> created = send("POST", "auth/approle/role/" + role + "/secret-id", "{}");
       return created.statusCode() == 200
-          ? logIn("approle", "{'role_id':'" + role + "','secret_id':'" + json(created.body(), "data", "secret_id").text() + "'}")
+          ? logIn("approle",
+              "{'role_id':'" + role + "','secret_id':'" + json(created.body(), "data", "secret_id").text() + "'}")
           : Optional.empty();
     }
   }
@@ -87,17 +90,21 @@ final class VaultMove implements AutoCloseable {
     this.tenant = tenant;
     server = new DevVault(directory);
     vault = new Session(HttpClient.newHttpClient(), server.address(), "", DevVault.ROOT_TOKEN);
-    spike = new Session(nexus.httpClient(), nexus.tokenListener(), tenant, "").afterLogin(nexus.sendVault("POST", "auth/cert/login", "{}", "")).orElseThrow();
-    Path ca = Files.writeString(directory.resolve("ca.pem"), pem("CERTIFICATE", FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded()));
+    spike = new Session(nexus.httpClient(), nexus.tokenListener(), tenant, "")
+        .afterLogin(nexus.sendVault("POST", "auth/cert/login", "{}", "")).orElseThrow();
+    Path ca = Files.writeString(directory.resolve("ca.pem"),
+        pem("CERTIFICATE", FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded()));
     shell = nexus.shell();
     shell.directory = directory;
-    shell.environment.putAll(Map.of("SPIKE_ADDR", spike.address.toString(), "SPIKE_CA_BUNDLE", ca.toString(), "SPIKE_TOKEN", spike.token));
+    shell.environment.putAll(
+        Map.of("SPIKE_ADDR", spike.address.toString(), "SPIKE_CA_BUNDLE", ca.toString(), "SPIKE_TOKEN", spike.token));
     useToken(DevVault.ROOT_TOKEN);
     vault.write("sys/auth/approle", "{'type':'approle'}");
   }
 
   static String pem(String type, byte[] content) {
-    return "-----BEGIN " + type + "-----\n" + Base64.getEncoder().encodeToString(content) + "\n-----END " + type + "-----\n";
+    return "-----BEGIN " + type + "-----\n" + Base64.getEncoder().encodeToString(content) + "\n-----END " + type
+        + "-----\n";
   }
 
   static String quote(String text) {
@@ -119,8 +126,10 @@ final class VaultMove implements AutoCloseable {
   /** The rows of a list in a JSON report, with their fields joined by " | ". */
   static List<String> rows(Shell.Result report, String list) {
     RawJson rows = json(report.out(), list);
-    return rows.isNull() ? List.of() : rows.elements().stream()
-        .map(row -> row.members().values().stream().map(RawJson::text).collect(Collectors.joining(" | "))).toList();
+    return rows.isNull()
+        ? List.of()
+        : rows.elements().stream()
+            .map(row -> row.members().values().stream().map(RawJson::text).collect(Collectors.joining(" | "))).toList();
   }
 
   void useToken(String token) {
@@ -129,7 +138,9 @@ final class VaultMove implements AutoCloseable {
 
   Shell.Result run(String... flags) {
     Shell.Result result = shell.run(Stream.concat(
-        Stream.of("operator", "import", "--from-vault", server.address().toString(), "--to-tenant", tenant, "-f", "json"), Stream.of(flags)).toArray(String[]::new));
+        Stream.of("operator", "import", "--from-vault", server.address().toString(), "--to-tenant", tenant, "-f",
+            "json"),
+        Stream.of(flags)).toArray(String[]::new));
     assertThat(result.exitCode()).as(result.toString()).isIn(0, 5);
     return result;
   }
@@ -156,7 +167,8 @@ final class VaultMove implements AutoCloseable {
   /** @param rules each a path and its capabilities, separated by spaces */
   void policy(String name, String... rules) {
     vault.write("sys/policies/acl/" + name, "{'policy':" + quote(Stream.of(rules).map(rule -> rule.split(" ", 2))
-        .map(rule -> "path '" + rule[0] + "' { capabilities = ['" + rule[1].replace(" ", "','") + "'] }\n").collect(Collectors.joining())) + "}");
+        .map(rule -> "path '" + rule[0] + "' { capabilities = ['" + rule[1].replace(" ", "','") + "'] }\n")
+        .collect(Collectors.joining())) + "}");
   }
 
   /** With a policy of the same name. */
@@ -185,7 +197,8 @@ final class VaultMove implements AutoCloseable {
   /** Creates a group or an entity, and returns its ID. */
   String withAlias(String kind, String fields, String method, String alias) {
     String id = json(vault.write("identity/" + kind, fields), "data", "id").text();
-    vault.write("identity/" + kind + "-alias", "{'name':'" + alias + "','canonical_id':'" + id + "','mount_accessor':'" + accessor(method) + "'}");
+    vault.write("identity/" + kind + "-alias",
+        "{'name':'" + alias + "','canonical_id':'" + id + "','mount_accessor':'" + accessor(method) + "'}");
     return id;
   }
 

@@ -41,16 +41,22 @@ class VaultRepeatedImportIT {
       move.policy("web", "secret/data/web/* read", "secret/data/web/admin deny");
       move.vault.write("auth/jwt/role/ci", JWT_ROLE + ",'bound_subject':'main'}");
       move.vault.write("secret/data/web/admin", "{'data':{'v':'rotated'}}");
-      Stream.of("auth/approle/role/retired", "sys/policies/acl/retired", "secret/metadata/gone", "secret/data/web/db", "sys/mounts/old")
+      Stream
+          .of("auth/approle/role/retired", "sys/policies/acl/retired", "secret/metadata/gone", "secret/data/web/db",
+              "sys/mounts/old")
           .forEach(path -> move.vault.call("DELETE", path, ""));
-      assertThat(move.run().out()).contains("AppRole role approle/retired", "role jwt/ci", "secret gone", "mount alias old/", "it grants more than the source");
-      assertThat(web.call("GET", "secret/data/web/admin", "")).as("no new value under a revoked policy").doesNotContain("rotated");
+      assertThat(move.run().out()).contains("AppRole role approle/retired", "role jwt/ci", "secret gone",
+          "mount alias old/", "it grants more than the source");
+      assertThat(web.call("GET", "secret/data/web/admin", "")).as("no new value under a revoked policy")
+          .doesNotContain("rotated");
       assertThat(rows(move.run("--prune", "--dry-run"), "changed")).contains("secret gone | delete version 1");
       assertThat(retired.read("secret/data/gone")).isEqualTo(200);
 
-      assertThat(rows(move.run("--prune", "--yes"), OMITTED)).hasSize(2).allMatch(row -> row.contains("--confirm-destroy"));
+      assertThat(rows(move.run("--prune", "--yes"), OMITTED)).hasSize(2)
+          .allMatch(row -> row.contains("--confirm-destroy"));
       assertThat(List.of(retired.read("secret/data/web/admin"), web.read("secret/data/web/admin"))).containsOnly(403);
-      assertThat(List.of(web.read("secret/data/web/db"), web.read("secret/data/web/db?version=1"), move.spike.read("secret/data/gone"))).containsExactly(404, 200, 404);
+      assertThat(List.of(web.read("secret/data/web/db"), web.read("secret/data/web/db?version=1"),
+          move.spike.read("secret/data/gone"))).containsExactly(404, 200, 404);
       assertThat(move.spike.logIn("jwt", "ci", provider.jwt("fork", Map.of()))).isEmpty();
       assertThat(move.spike.logIn("jwt", "ci", provider.jwt("main", Map.of()))).isPresent();
       assertThat(move.spike.call("GET", "secret/metadata/gone", "")).contains("\"destroyed\":false");
@@ -62,8 +68,10 @@ class VaultRepeatedImportIT {
   }
 
   @Test
-  void pruneKeepsLocalChangesOtherSourcesAndWhatTheTokenCannotList(RealNexus nexus, @TempDir Path home, @TempDir Path otherHome) throws Exception {
-    try (VaultMove move = new VaultMove(nexus, "kept", home); VaultMove other = new VaultMove(nexus, "kept", otherHome)) {
+  void pruneKeepsLocalChangesOtherSourcesAndWhatTheTokenCannotList(RealNexus nexus, @TempDir Path home,
+      @TempDir Path otherHome) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "kept", home);
+        VaultMove other = new VaultMove(nexus, "kept", otherHome)) {
       String[] prune = {"--prune", "--yes", "--confirm-destroy", "kept"};
       move.put("secret/data/edited", "secret/data/hidden/db");
       move.appRole("web", "secret/data/hidden/* read");
@@ -74,13 +82,16 @@ class VaultRepeatedImportIT {
 
       move.spike.write("secret/data/edited", "{'data':{'v':'local'}}");
       move.vault.call("DELETE", "secret/metadata/edited", "");
-      assertThat(rows(move.run(prune), OMITTED)).isNotEmpty().allMatch(row -> row.startsWith("secret edited") && row.contains("changed here"));
+      assertThat(rows(move.run(prune), OMITTED)).isNotEmpty()
+          .allMatch(row -> row.startsWith("secret edited") && row.contains("changed here"));
 
       move.policy("importer", "* read list sudo", "secret/metadata/hidden* deny");
-      move.useToken(VaultMove.json(move.vault.write("auth/token/create", "{'policies':['importer']}"), "auth", "client_token").text());
+      move.useToken(VaultMove
+          .json(move.vault.write("auth/token/create", "{'policies':['importer']}"), "auth", "client_token").text());
       assertThat(move.run(prune).out()).contains("contents of secret/metadata/hidden/", "--prune needs a token");
       assertThat(move.run("--verify").exitCode()).isEqualTo(5);
-      assertThat(List.of(web.read("secret/data/hidden/db"), move.spike.read("secret/data/others"), move.spike.read("secret/data/edited?version=1"))).containsOnly(200);
+      assertThat(List.of(web.read("secret/data/hidden/db"), move.spike.read("secret/data/others"),
+          move.spike.read("secret/data/edited?version=1"))).containsOnly(200);
     }
   }
 
@@ -104,12 +115,15 @@ class VaultRepeatedImportIT {
 
       move.vault.write("secret/data/web/db", "{'data':{'v':'rotated'}}");
       move.policy("web", "secret/data/web/* read create update");
-      nexus.run("policy create --name one-job --spiffeid-pattern ^spiffe://spike\\.ist/tenant/verified/vault/jwt/ci/nightly$"
-          + " --path-pattern ^tenants/verified/pay/.*$ --permissions get");
+      nexus.run(
+          "policy create --name one-job --spiffeid-pattern ^spiffe://spike\\.ist/tenant/verified/vault/jwt/ci/nightly$"
+              + " --path-pattern ^tenants/verified/pay/.*$ --permissions get");
       Shell.Result changed = move.run("--verify");
-      assertThat(rows(changed, "differences")).contains("different | secret secret/web/db | the values of the latest version | []",
-          "narrower | role approle/web | update | [\"secret/data/web/db\"]")
-          .filteredOn(row -> row.startsWith("wider")).singleElement().asString().contains("role jwt/ci", "one-job", "secret/data/pay/db");
+      assertThat(rows(changed, "differences"))
+          .contains("different | secret secret/web/db | the values of the latest version | []",
+              "narrower | role approle/web | update | [\"secret/data/web/db\"]")
+          .filteredOn(row -> row.startsWith("wider")).singleElement().asString()
+          .contains("role jwt/ci", "one-job", "secret/data/pay/db");
       assertThat(changed.toString()).doesNotContain("rotated");
     }
   }
@@ -125,15 +139,19 @@ class VaultRepeatedImportIT {
       move.vault.write("auth/jwt/role/star", JWT_ROLE + ",'bound_claims':{'sub':'*'}}");
       move.withAlias("entity", "{'name':'left','disabled':true}", "jwt", "bob");
       Map<String, Object> staff = Map.of("groups", List.of("staff"));
-      assertThat(rows(move.run(), "manualSteps")).singleElement().asString().contains("spike auth block tenants/rejected/jwt:SUBJECT", "bob");
+      assertThat(rows(move.run(), "manualSteps")).singleElement().asString()
+          .contains("spike auth block tenants/rejected/jwt:SUBJECT", "bob");
       assertThat(move.spike.logIn("jwt", "staff", provider.jwt("bob", staff))).isEmpty();
       nexus.run("auth block tenants/rejected/jwt:bob");
       assertThat(rows(move.run(), OMITTED)).singleElement().asString().contains("role jwt/star");
 
       for (Session side : List.of(move.vault, move.spike)) {
-        assertThat(side.logIn("jwt", "staff", provider.jwt("ann", staff)).orElseThrow().read("secret/data/db")).isEqualTo(200);
-        assertThat(List.of(side.logIn("jwt", "staff", provider.jwt("bob", staff)), side.logIn("jwt", "staff", provider.jwt("eve", Map.of())),
-            side.logIn("jwt", "other", provider.jwt("ann", staff)), side.logIn("jwt", "star", provider.jwt("ann", staff)))).allMatch(Optional::isEmpty);
+        assertThat(side.logIn("jwt", "staff", provider.jwt("ann", staff)).orElseThrow().read("secret/data/db"))
+            .isEqualTo(200);
+        assertThat(List.of(side.logIn("jwt", "staff", provider.jwt("bob", staff)),
+            side.logIn("jwt", "staff", provider.jwt("eve", Map.of())),
+            side.logIn("jwt", "other", provider.jwt("ann", staff)),
+            side.logIn("jwt", "star", provider.jwt("ann", staff)))).allMatch(Optional::isEmpty);
       }
     }
   }
@@ -152,7 +170,8 @@ class VaultRepeatedImportIT {
       move.runCleanly();
       move.runCleanly();
       move.runCleanly("--verify");
-      assertThat(VaultMove.json(move.spike.call("GET", "secret/db", ""), "data", "password").text()).isEqualTo("second");
+      assertThat(VaultMove.json(move.spike.call("GET", "secret/db", ""), "data", "password").text())
+          .isEqualTo("second");
       assertThat(move.spike.call("GET", "kv/metadata/new", "")).contains("\"owner\":\"web\"");
 
       move.spike.write("secret/db", "{'password':'local'}");
@@ -171,14 +190,17 @@ class VaultRepeatedImportIT {
       move.vault.write("auth/approle/role/web", "{'secret_id_num_uses':3}");
       move.vault.write("auth/approle/role/web/secret-id", "{}");
       move.vault.write("auth/approle/role/bound", "{'token_bound_cidrs':'10.0.0.0/8'}");
-      assertThat(move.run("--mount", "secret").out()).contains("secret IDs of role approle/web", "it sets token_bound_cidrs", "confined/local' would also grant");
+      assertThat(move.run("--mount", "secret").out()).contains("secret IDs of role approle/web",
+          "it sets token_bound_cidrs", "confined/local' would also grant");
       Session web = move.spike.logInWithAppRole("web").orElseThrow();
       assertThat(move.run("--mount", "team").out()).doesNotContain("secret IDs of role");
 
       assertThat(move.spike.call("GET", "auth/approle/role/web", "")).contains("\"secret_id_num_uses\":3");
       assertThat(List.of(web.read("secret/data/db"), move.spike.read("team/data/db"))).containsOnly(200);
-      assertThat(List.of(web.read("secret/data/local"), web.read("team/data/db"), web.read("secret/data/team/db"))).containsOnly(403);
-      assertThat(List.of(web.logInWithAppRole("web"), move.spike.logInWithAppRole("bound"))).allMatch(Optional::isEmpty);
+      assertThat(List.of(web.read("secret/data/local"), web.read("team/data/db"), web.read("secret/data/team/db")))
+          .containsOnly(403);
+      assertThat(List.of(web.logInWithAppRole("web"), move.spike.logInWithAppRole("bound")))
+          .allMatch(Optional::isEmpty);
     }
   }
 
@@ -192,7 +214,8 @@ class VaultRepeatedImportIT {
       move.runCleanly("--audience", "jwt=vault");
       SoftAssertions softly = new SoftAssertions();
       softly.assertThat(move.run("--prune", "--yes").out()).contains("--audience jwt");
-      softly.assertThat(move.spike.logIn("jwt", "ci", provider.jwt("ci", Map.of()))).as("a flag is omitted").isPresent();
+      softly.assertThat(move.spike.logIn("jwt", "ci", provider.jwt("ci", Map.of()))).as("a flag is omitted")
+          .isPresent();
 
       move.vault.write("sys/mounts/team/tune", "{'options':{'version':'2'}}");
       await().atMost(Duration.ofMinutes(1)).until(() -> move.vault.read("team/data/db") == 200);
@@ -216,9 +239,11 @@ class VaultRepeatedImportIT {
 
       assertThat(move.run("--prune", "--yes", "--mount", "secret").exitCode()).isEqualTo(5);
       assertThat(move.spike.logIn("jwt", "ci", provider.jwt("new", Map.of()))).as("it would read team/db").isEmpty();
-      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("old", Map.of())).orElseThrow().send("POST", "secret/data/db", "{'data':{}}").statusCode()).isEqualTo(403);
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("old", Map.of())).orElseThrow()
+          .send("POST", "secret/data/db", "{'data':{}}").statusCode()).isEqualTo(403);
       move.runCleanly("--prune", "--yes");
-      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("new", Map.of())).orElseThrow().read("team/data/db")).isEqualTo(403);
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("new", Map.of())).orElseThrow().read("team/data/db"))
+          .isEqualTo(403);
     }
   }
 
@@ -237,8 +262,11 @@ class VaultRepeatedImportIT {
       move.policy("browser", "secret/+/app/* read list");
       move.run("--prune", "--yes");
 
-      assertThat(List.of(move.spike.logInWithAppRole("admin").orElseThrow().send("POST", "secret/config", "{'max_versions':9}").statusCode(),
-          move.spike.logInWithAppRole("browser").orElseThrow().read("secret/data/app/local"), move.spike.read("transit/keys/erased"))).containsExactly(403, 403, 404);
+      assertThat(List.of(
+          move.spike.logInWithAppRole("admin").orElseThrow().send("POST", "secret/config", "{'max_versions':9}")
+              .statusCode(),
+          move.spike.logInWithAppRole("browser").orElseThrow().read("secret/data/app/local"),
+          move.spike.read("transit/keys/erased"))).containsExactly(403, 403, 404);
       move.run("--recreate-keys");
       assertThat(move.spike.read("transit/keys/erased")).isEqualTo(200);
     }

@@ -36,11 +36,14 @@ class VaultSetupsIT {
   @Test
   @Tag("nightly")
   void nineInTenIdentitiesAndReadsCarryOver(@TempDir Path directory, TestReporter reporter) throws Exception {
-    List<Result> results = move(directory, List.of(Setup::homeCluster, Setup::regionalServices, Setup::buildFarm, Setup::springApplication,
-        Setup::orchestratedApplication, Setup::pipelineServer));
+    List<Result> results = move(directory,
+        List.of(Setup::homeCluster, Setup::regionalServices, Setup::buildFarm, Setup::springApplication,
+            Setup::orchestratedApplication, Setup::pipelineServer));
     reporter.publishEntry(results.toString());
-    assertThat(results.stream().mapToInt(each -> 10 * each.keptIdentities - 9 * each.identities).sum()).as("%s", results).isNotNegative();
-    assertThat(results.stream().mapToInt(each -> 10 * each.keptReads - 9 * each.reads).sum()).as("%s", results).isNotNegative();
+    assertThat(results.stream().mapToInt(each -> 10 * each.keptIdentities - 9 * each.identities).sum())
+        .as("%s", results).isNotNegative();
+    assertThat(results.stream().mapToInt(each -> 10 * each.keptReads - 9 * each.reads).sum()).as("%s", results)
+        .isNotNegative();
   }
 
   private static List<Result> move(Path directory, List<ThrowingConsumer<Setup>> setups) throws Exception {
@@ -68,8 +71,10 @@ class VaultSetupsIT {
 
     void homeCluster() throws Exception {
       move.vault.write("sys/mounts/pki", "{'type':'pki'}");
-      secrets("secret/data/home/", "cluster/argocd", "cluster/grafana", "cluster/postgres/users/app", "cluster/backup/s3", "cluster/dns",
-          "cluster/mail/smtp", "infrastructure/router", "infrastructure/bmc/one", "github/deploy-key", "users/ann/notes");
+      secrets("secret/data/home/", "cluster/argocd", "cluster/grafana", "cluster/postgres/users/app",
+          "cluster/backup/s3", "cluster/dns",
+          "cluster/mail/smtp", "infrastructure/router", "infrastructure/bmc/one", "github/deploy-key",
+          "users/ann/notes");
       appRole("ansible", "secret/data/home/infrastructure/* read", "secret/metadata/home/infrastructure/* list");
       appRole("router", "secret/data/home/infrastructure/router read", "pki/issue/router update");
       String namespace = "{{identity.entity.aliases." + enableKubernetes() + ".metadata.service_account_namespace}}";
@@ -85,16 +90,20 @@ class VaultSetupsIT {
       move.policy("person", "secret/+/home/users/{{identity.entity.aliases." + enableOidc() + ".name}}/*" + ALL);
       move.externalGroup("oidc", "admins", "secret/*" + ALL, "sys/* sudo" + ALL, "auth/*" + ALL);
       move.externalGroup("oidc", "readers", "secret/data/home/cluster/* read", "secret/metadata/* list");
-      Map.of("ann", "family", "bob", "admins", "eve", "readers").forEach((user, group) -> logins.add(side -> provider.logIn(side, user, group)));
+      Map.of("ann", "family", "bob", "admins", "eve", "readers")
+          .forEach((user, group) -> logins.add(side -> provider.logIn(side, user, group)));
     }
 
     void regionalServices() {
       move.mount("eu/jwtkeys", 2);
       move.vault.write("sys/mounts/pki-regional", "{'type':'pki'}");
-      secrets("secret/data/", "registry/docker", "cloudlet/berlin/openrc", "eu/accounts/influx", "accounts/chef", "keys/ssh");
+      secrets("secret/data/", "registry/docker", "cloudlet/berlin/openrc", "eu/accounts/influx", "accounts/chef",
+          "keys/ssh");
       secrets("eu/jwtkeys/data/", "dme");
-      appRole("controller", "secret/data/registry/* read", "secret/data/cloudlet/* create update delete read", "secret/data/eu/accounts/* read");
-      appRole("crm", "secret/data/registry/* read", "secret/data/cloudlet/* read", "secret/data/keys/ssh read", "secret/data/accounts/chef read");
+      appRole("controller", "secret/data/registry/* read", "secret/data/cloudlet/* create update delete read",
+          "secret/data/eu/accounts/* read");
+      appRole("crm", "secret/data/registry/* read", "secret/data/cloudlet/* read", "secret/data/keys/ssh read",
+          "secret/data/accounts/chef read");
       appRole("dme", "eu/jwtkeys/data/dme read", "eu/jwtkeys/metadata/dme read");
       appRole("rotator", "eu/jwtkeys/data/* create update read", "eu/jwtkeys/metadata/* read");
       appRole("autoprov", "secret/data/+/accounts/influx read");
@@ -104,7 +113,8 @@ class VaultSetupsIT {
 
     void buildFarm() throws Exception {
       move.mount("kv", 2);
-      secrets("kv/data/", "platform/github", "platform/quay", "selfservice/one/token", "selfservice/two/token", "personal/ann/key");
+      secrets("kv/data/", "platform/github", "platform/quay", "selfservice/one/token", "selfservice/two/token",
+          "personal/ann/key");
       enableKubernetes();
       pod("bootstrap", "bootstrap", "kv/data/* read", "kv/metadata/* list");
       pod("generator", "generator", "kv/data/platform/* create update read", "kv/metadata/platform/* list");
@@ -112,7 +122,8 @@ class VaultSetupsIT {
       String user = "{{identity.entity.aliases." + enableOidc() + ".name}}";
       move.policy("person", "kv/data/personal/" + user + "/*" + ALL, "kv/metadata/personal/" + user + "/* list");
       Map.of("ann", "one", "bob", "two").forEach((member, team) -> {
-        move.policy(team, "kv/data/selfservice/" + team + "/* create update read", "kv/metadata/selfservice/" + team + "/* list delete");
+        move.policy(team, "kv/data/selfservice/" + team + "/* create update read",
+            "kv/metadata/selfservice/" + team + "/* list delete");
         move.vault.write("identity/group", "{'name':'" + team + "','policies':['" + team + "'],'member_entity_ids':['"
             + move.withAlias("entity", "{'name':'" + member + "'}", "oidc", member) + "']}");
       });
@@ -122,10 +133,12 @@ class VaultSetupsIT {
     }
 
     void springApplication() {
-      Stream.of("transit", "database").forEach(type -> move.vault.write("sys/mounts/" + type, "{'type':'" + type + "'}"));
+      Stream.of("transit", "database")
+          .forEach(type -> move.vault.write("sys/mounts/" + type, "{'type':'" + type + "'}"));
       move.vault.write("transit/keys/sample", "{}");
       secrets("secret/data/", "application", "config-client", "config-client/cloud", "custom/one", "custom/two");
-      appRole("config-client", "secret/data/application read", "secret/data/config-client* read", "secret/+/custom/*" + ALL,
+      appRole("config-client", "secret/data/application read", "secret/data/config-client* read",
+          "secret/+/custom/*" + ALL,
           "transit/+/sample update", "database/creds/client read");
     }
 
@@ -135,8 +148,10 @@ class VaultSetupsIT {
       secrets("kv-v2/data/", "api-key");
       appRole("app", "kv-v2/data/api-key read update", "database/creds/readonly read");
       move.policy("orchestrator", "auth/approle/role/app/secret-id update");
-      String token = VaultMove.json(move.vault.write("auth/token/create", "{'policies':['orchestrator']}"), "auth", "client_token").text();
-      logins.add(side -> Optional.of(side.withToken(token)).filter(session -> session.read("auth/token/lookup-self") == 200));
+      String token = VaultMove
+          .json(move.vault.write("auth/token/create", "{'policies':['orchestrator']}"), "auth", "client_token").text();
+      logins.add(
+          side -> Optional.of(side.withToken(token)).filter(session -> session.read("auth/token/lookup-self") == 200));
     }
 
     void pipelineServer() {
@@ -160,12 +175,14 @@ class VaultSetupsIT {
 
     private String enableKubernetes() throws IOException {
       return move.authMethod("kubernetes", "kubernetes",
-          "{'kubernetes_host':'" + kubernetes.url() + "','disable_local_ca_jwt':true,'kubernetes_ca_cert':" + VaultMove.quote(kubernetes.caBundle()) + "}");
+          "{'kubernetes_host':'" + kubernetes.url() + "','disable_local_ca_jwt':true,'kubernetes_ca_cert':"
+              + VaultMove.quote(kubernetes.caBundle()) + "}");
     }
 
     private String enableOidc() {
       String accessor = move.authMethod("oidc", "oidc",
-          "{'oidc_discovery_url':'" + provider.url() + "','oidc_client_id':'vault','oidc_client_secret':'hush','default_role':'person'}");
+          "{'oidc_discovery_url':'" + provider.url()
+              + "','oidc_client_id':'vault','oidc_client_secret':'hush','default_role':'person'}");
       move.vault.write("auth/oidc/role/person",
           "{'user_claim':'sub','groups_claim':'groups','allowed_redirect_uris':'http://localhost:8250/oidc/callback','token_policies':'person'}");
       return accessor;
@@ -174,9 +191,11 @@ class VaultSetupsIT {
     private void pod(String name, String namespaces, String... rules) throws Exception {
       move.policy(name, rules);
       move.vault.write("auth/kubernetes/role/" + name,
-          "{'bound_service_account_names':'app','bound_service_account_namespaces':'" + namespaces + "','token_policies':'" + name + "'}");
+          "{'bound_service_account_names':'app','bound_service_account_namespaces':'" + namespaces
+              + "','token_policies':'" + name + "'}");
       String jwt = kubernetes.serviceAccountToken(name, "app", kubernetes.url());
-      String stranger = kubernetes.serviceAccountToken("not-" + name, "app", namespaces.equals("*") ? "another-service" : kubernetes.url());
+      String stranger = kubernetes.serviceAccountToken("not-" + name, "app",
+          namespaces.equals("*") ? "another-service" : kubernetes.url());
       logins.add(side -> {
         assertThat(side.logIn("kubernetes", name, stranger)).isEmpty();
         return side.logIn("kubernetes", name, jwt);
@@ -185,8 +204,9 @@ class VaultSetupsIT {
 
     private void job(String name, String... rules) {
       move.policy(name, rules);
-      move.vault.write("auth/terraform/role/" + name, "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','bound_claims_type':'glob',"
-          + "'bound_claims':{'sub':'workspace:" + name + ":*'},'token_policies':'" + name + "'}");
+      move.vault.write("auth/terraform/role/" + name,
+          "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','bound_claims_type':'glob',"
+              + "'bound_claims':{'sub':'workspace:" + name + ":*'},'token_policies':'" + name + "'}");
       logins.add(side -> {
         assertThat(side.logIn("terraform", name, provider.jwt("workspace:other:plan", Map.of()))).isEmpty();
         return side.logIn("terraform", name, provider.jwt("workspace:" + name + ":plan", Map.of()));
@@ -202,16 +222,19 @@ class VaultSetupsIT {
       for (String step : steps) {
         switch (step.substring(0, step.indexOf(" | "))) {
           case "auth method kubernetes/" -> flags.addAll(List.of("--issuer", "kubernetes=" + kubernetes.url(), "--keys",
-              "kubernetes=" + Files.writeString(home.resolve("jwks.json"), kubernetes.send("GET", "/openid/v1/jwks", "").body())));
+              "kubernetes=" + Files.writeString(home.resolve("jwks.json"),
+                  kubernetes.send("GET", "/openid/v1/jwks", "").body())));
           case "client secret of auth method oidc/" ->
-            move.runInTenant("auth issuer update oidc --client-secret-file " + Files.writeString(home.resolve("client-secret"), "hush"));
+            move.runInTenant("auth issuer update oidc --client-secret-file "
+                + Files.writeString(home.resolve("client-secret"), "hush"));
           case "transit key transit/sample" -> move.vault.write("transit/keys/sample/config", "{'exportable':true}");
           default -> throw new AssertionError(step);
         }
       }
       assertThat(VaultMove.rows(move.run(flags.toArray(String[]::new)), "manualSteps")).isEmpty();
       flags.add("--verify");
-      assertThat(VaultMove.rows(move.run(flags.toArray(String[]::new)), "differences")).allMatch(row -> row.startsWith("narrower"));
+      assertThat(VaultMove.rows(move.run(flags.toArray(String[]::new)), "differences"))
+          .allMatch(row -> row.startsWith("narrower"));
       return steps.size();
     }
 
@@ -231,7 +254,8 @@ class VaultSetupsIT {
     }
 
     private List<String> readable(Session login) {
-      return secrets.stream().filter(path -> login.send("GET", path, "").body().contains("\"v\":\"" + path + '"')).toList();
+      return secrets.stream().filter(path -> login.send("GET", path, "").body().contains("\"v\":\"" + path + '"'))
+          .toList();
     }
   }
 }

@@ -319,7 +319,8 @@ class SpikeClientTest {
   void moveFailsOverFromSilentNode() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
-    client(Duration.ofSeconds(6), first.address(), second.address()).call(OperatorEndpoints.CANCEL_MOVE, new CancelMoveRequest(false));
+    client(Duration.ofSeconds(6), first.address(), second.address()).call(OperatorEndpoints.CANCEL_MOVE,
+        new CancelMoveRequest(false));
     assertThat(second.requestIds()).hasSize(1);
   }
 

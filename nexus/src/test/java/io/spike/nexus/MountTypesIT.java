@@ -140,7 +140,8 @@ class MountTypesIT {
       admin.ok(Routes.TENANTS, "{'name':'late-tenant'}");
       call(admin.client(), 200, "POST", "late-tenant/secret/data/db", "{\"data\":" + VALUE + "}");
       admin.read("tenants/late-tenant/db");
-      assertThat(call(admin.client(), 400, "POST", "late-tenant/auth/jwt/login", "{}").body()).contains("missing token");
+      assertThat(call(admin.client(), 400, "POST", "late-tenant/auth/jwt/login", "{}").body())
+          .contains("missing token");
       assertThat(text(call(follower, 200, "GET", "sys/internal/ui/mounts/late-tenant/secret/db", ""), "data", "path"))
           .isEqualTo("late-tenant/secret/");
       call(follower, 204, "POST", "late-tenant/db", VALUE);
@@ -169,7 +170,8 @@ class MountTypesIT {
 
   private List<String> responsesToStranger(String tenant) throws Exception {
     List<String> responses = new ArrayList<>();
-    for (String path : List.of("sys/internal/ui/mounts/secret/x", "sys/mounts/secret", "sys/mounts", "secret/db", "secret/data/db", "old/auth/db")) {
+    for (String path : List.of("sys/internal/ui/mounts/secret/x", "sys/mounts/secret", "sys/mounts", "secret/db",
+        "secret/data/db", "old/auth/db")) {
       RawHttps.Response response = app.text("GET", "/v1/" + path, "", "X-Vault-Namespace: " + tenant);
       responses.add(path + " " + response.status() + " " + response.body().replaceAll("[0-9a-f-]{36}", ""));
     }

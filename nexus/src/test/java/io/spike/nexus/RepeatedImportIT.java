@@ -156,9 +156,11 @@ class RepeatedImportIT {
 
   private void importFromVault(int firstVersion) throws Exception {
     String versions = IntStream.rangeClosed(firstVersion, 3)
-        .mapToObj(number -> "{'createdSeconds':1,'material':'" + number + "A".repeat(42) + "='}").collect(Collectors.joining(","));
+        .mapToObj(number -> "{'createdSeconds':1,'material':'" + number + "A".repeat(42) + "='}")
+        .collect(Collectors.joining(","));
     from.admin().ok(CipherEndpoints.IMPORT_TRANSIT_KEY.target(),
-        "{'tenant':'%s','name':'k','minDecryptionVersion':%d,'versions':[%s]}".formatted(from.name(), firstVersion, versions));
+        "{'tenant':'%s','name':'k','minDecryptionVersion':%d,'versions':[%s]}".formatted(from.name(), firstVersion,
+            versions));
   }
 
   @Test

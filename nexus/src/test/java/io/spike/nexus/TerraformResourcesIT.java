@@ -71,13 +71,15 @@ class TerraformResourcesIT {
     send(204, "POST", "sys/auth/mixed", "{'type':'approle'}");
     send(204, "POST", role, "{'token_explicit_max_ttl':3600,'token_policies':['default'],'secret_id_num_uses':7}");
     AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
-    String definition = "{'issuer':" + new String(Codecs.of(Issuer.class).encode(nativeIssuer("mixed")), StandardCharsets.UTF_8) + "}";
+    String definition = "{'issuer':"
+        + new String(Codecs.of(Issuer.class).encode(nativeIssuer("mixed")), StandardCharsets.UTF_8) + "}";
 
     admin.ok(Routes.ISSUERS, definition.replace("Uses\":7", "Uses\":8"));
     admin.ok(AuthEndpoints.BLOCK_LOGIN.target(), "{'tenant':'terraform','issuer':'mixed','subject':'web'}");
     assertThat(send(200, "GET", role, "").body()).contains("\"secret_id_num_uses\":8", EXPLICIT_LIMIT, DEFAULT_POLICY);
     admin.ok(Routes.ISSUERS, definition.replace("Seconds\":3600", "Seconds\":1800"));
-    assertThat(send(200, "GET", role, "").body()).contains("\"token_max_ttl\":1800", "\"token_explicit_max_ttl\":0", DEFAULT_POLICY);
+    assertThat(send(200, "GET", role, "").body()).contains("\"token_max_ttl\":1800", "\"token_explicit_max_ttl\":0",
+        DEFAULT_POLICY);
 
     send(204, "DELETE", role, "");
     admin.ok(Routes.ISSUERS, definition);
@@ -93,14 +95,17 @@ class TerraformResourcesIT {
       var issuers = old.leaderStore().issuers();
       Issuer stored = Codecs.of(Issuer.class).decode(issuers.definition(issuers.head(0, "approle").lastSequence()));
       assertThat(stored.roles().getFirst().maxTtlSeconds()).isEqualTo(3600);
-      assertThat(call(admin, 200, "GET", "auth/approle/role/web", "").body()).doesNotContain(EXPLICIT_LIMIT, DEFAULT_POLICY);
+      assertThat(call(admin, 200, "GET", "auth/approle/role/web", "").body()).doesNotContain(EXPLICIT_LIMIT,
+          DEFAULT_POLICY);
     }
   }
 
   /** Without its version, and parsed strictly, as released clients do. */
   private Issuer nativeIssuer(String name) throws Exception {
-    Response response = new AuditCaller(cluster, TestCluster.SUPERUSER).ok(AuthEndpoints.GET_ISSUER.target(), "{'tenant':'terraform','name':'" + name + "'}");
-    Issuer issuer = Codecs.of(Issuer.class).decode(RawJson.parse(text(response, "issuers").getBytes(StandardCharsets.UTF_8)).elements().getFirst().bytes());
+    Response response = new AuditCaller(cluster, TestCluster.SUPERUSER).ok(AuthEndpoints.GET_ISSUER.target(),
+        "{'tenant':'terraform','name':'" + name + "'}");
+    Issuer issuer = Codecs.of(Issuer.class).decode(
+        RawJson.parse(text(response, "issuers").getBytes(StandardCharsets.UTF_8)).elements().getFirst().bytes());
     return issuer.with(issuer.roles(), 0);
   }
 

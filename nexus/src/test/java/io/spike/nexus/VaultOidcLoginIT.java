@@ -85,7 +85,8 @@ class VaultOidcLoginIT {
   void roleNameFallsBackToLowerCase(String role, String segment) throws Exception {
     RawHttps.Response oidc = callback("auth/oidc", signIn("auth/oidc", role), "mine");
     RawHttps.Response jwt = new AuditCaller(cluster, cluster.tokenClient(0, "")).post("/v1/auth/oidc/login",
-        "{'role':'%s','jwt':'%s'}".formatted(role, SIGNER.sign(TestIssuer.claims("ann").issuer(url).expirationTime(Date.from(Instant.now().plus(Duration.ofHours(1)))))));
+        "{'role':'%s','jwt':'%s'}".formatted(role, SIGNER.sign(
+            TestIssuer.claims("ann").issuer(url).expirationTime(Date.from(Instant.now().plus(Duration.ofHours(1)))))));
     assertThat(List.of(oidc, jwt)).allSatisfy(login -> {
       assertThat(login.status()).as(login.body()).isEqualTo(200);
       assertThat(cluster.tokenClient(2, VaultCalls.text(login, "auth", "client_token")).get(Routes.WHOAMI).body())

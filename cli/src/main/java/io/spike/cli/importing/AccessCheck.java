@@ -22,14 +22,17 @@ import java.util.stream.Stream;
  * @param path inside the destination's tenant
  * @param substitutes requests that together give a caller as much; may be empty
  */
-record AccessCheck(String capability, String vaultPath, Permission permission, String path, List<AccessCheck> substitutes,
+record AccessCheck(String capability, String vaultPath, Permission permission, String path,
+    List<AccessCheck> substitutes,
     Predicate<VaultAcl> isAllowedBy, Predicate<VaultAcl> mayBeAllowedBy) {
 
   static List<AccessCheck> ofSecret(VaultMount mount, String name) {
-    List<AccessCheck> checks = new ArrayList<>(KvOperation.of(mount.versioned()).stream().map(operation -> of(mount, name, operation, true)).toList());
+    List<AccessCheck> checks = new ArrayList<>(
+        KvOperation.of(mount.versioned()).stream().map(operation -> of(mount, name, operation, true)).toList());
     // KV version 1 has no counterpart to these, so nobody should have them.
     if (!mount.versioned())
-      checks.addAll(onlyHere(mount.targetPath(name), Stream.of(Permission.METADATA, Permission.UNDELETE, Permission.WRITE)));
+      checks.addAll(
+          onlyHere(mount.targetPath(name), Stream.of(Permission.METADATA, Permission.UNDELETE, Permission.WRITE)));
     return checks;
   }
 
@@ -37,21 +40,29 @@ record AccessCheck(String capability, String vaultPath, Permission permission, S
     boolean lists = operation == KvOperation.LIST;
     // Reading a secret's metadata shows that it exists, as a listing does.
     Set<KvOperation> substitutes = lists ? Set.of(KvOperation.READ_METADATA) : operation.substitutes();
-    Function<VaultAcl, KvAccess> access = acl -> new KvAccess(acl, mount.path(), mount.versioned(), new TreeSet<>(Set.of(name)));
-    return new AccessCheck(operation.capability(), operation.root(mount.path(), mount.versioned()) + (lists ? name.substring(0, name.lastIndexOf('/') + 1) : name),
+    Function<VaultAcl, KvAccess> access = acl -> new KvAccess(acl, mount.path(), mount.versioned(),
+        new TreeSet<>(Set.of(name)));
+    return new AccessCheck(operation.capability(),
+        operation.root(mount.path(), mount.versioned()) + (lists ? name.substring(0, name.lastIndexOf('/') + 1) : name),
         operation.permission(), mount.targetPath(name),
-        substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned()).map(each -> of(mount, name, each, false)).toList(),
+        substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned()).map(each -> of(mount, name, each, false))
+            .toList(),
         acl -> access.apply(acl).allows(operation, name), acl -> access.apply(acl).mayAllow(operation, name));
   }
 
   static List<AccessCheck> ofKey(String mount, String key) {
-    return Stream.of(TransitOperation.values()).map(operation -> new AccessCheck(operation.capability(), operation.path(mount, key), Permission.EXECUTE,
-        TransitPaths.policyPath(mount, operation.action(), key), List.of(), acl -> new TransitAccess(acl, mount).allows(operation, key),
-        acl -> new TransitAccess(acl, mount).mayAllow(operation, key))).toList();
+    return Stream.of(TransitOperation.values())
+        .map(operation -> new AccessCheck(operation.capability(), operation.path(mount, key), Permission.EXECUTE,
+            TransitPaths.policyPath(mount, operation.action(), key), List.of(),
+            acl -> new TransitAccess(acl, mount).allows(operation, key),
+            acl -> new TransitAccess(acl, mount).mayAllow(operation, key)))
+        .toList();
   }
 
   /** For what no caller can do in Vault. */
   static List<AccessCheck> onlyHere(String path, Stream<Permission> permissions) {
-    return permissions.map(permission -> new AccessCheck(permission.wireName(), "", permission, path, List.of(), _ -> false, _ -> false)).toList();
+    return permissions.map(
+        permission -> new AccessCheck(permission.wireName(), "", permission, path, List.of(), _ -> false, _ -> false))
+        .toList();
   }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  *
  * @param claims the claim for each variable of its SPIFFE IDs
  */
-record ClaimRole(SequencedMap<String, String> claims, Map<String, String> aliasFields, Map<String, List<String>> boundClaims,
+record ClaimRole(SequencedMap<String, String> claims, Map<String, String> aliasFields,
+    Map<String, List<String>> boundClaims,
     String groupsClaim) {
   /** A pointer, so that it cannot collide with {@code aud} among a role's own bound claims. */
   static final String AUDIENCE = "/aud";
@@ -26,7 +27,9 @@ record ClaimRole(SequencedMap<String, String> claims, Map<String, String> aliasF
     // A token with groups must end some time.
     boolean needsLimit = !groupsClaim.isEmpty() && tokens.type().equals("periodic") && tokens.maxTtl() == 0;
     return new VaultRole(method, name, VaultPolicies.ofRole(fields), RoleIds.of(start, claims.keySet()), aliasFields,
-        new IssuerRole(name, claims.values().stream().map(claim -> "/{" + claim + "|escape}").collect(Collectors.joining("", start, "")),
-            new TreeMap<>(boundClaims), tokens.type(), tokens.ttl(), needsLimit ? TokenSettings.MAX_RENEWAL_SECONDS : tokens.maxTtl(), 0, groupsClaim));
+        new IssuerRole(name,
+            claims.values().stream().map(claim -> "/{" + claim + "|escape}").collect(Collectors.joining("", start, "")),
+            new TreeMap<>(boundClaims), tokens.type(), tokens.ttl(),
+            needsLimit ? TokenSettings.MAX_RENEWAL_SECONDS : tokens.maxTtl(), 0, groupsClaim));
   }
 }

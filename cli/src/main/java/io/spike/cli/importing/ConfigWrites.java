@@ -54,13 +54,15 @@ final class ConfigWrites {
   void put(ObjectKind kind, @Nullable StoredObject stored, Values values) throws CommandException {
     ConfigObject object = object(kind, values);
     Values before = stored == null ? Values.NONE : kind.normalize(stored.values());
-    run(kind.prepareWrite(cluster, new ObjectChange(stored == null ? ObjectChange.Action.CREATE : ObjectChange.Action.UPDATE, object,
-        before, kind.normalize(kind.complete(object.values(), before)), stored == null ? 0 : stored.version())));
+    run(kind.prepareWrite(cluster,
+        new ObjectChange(stored == null ? ObjectChange.Action.CREATE : ObjectChange.Action.UPDATE, object,
+            before, kind.normalize(kind.complete(object.values(), before)), stored == null ? 0 : stored.version())));
   }
 
   void remove(ObjectKind kind, StoredObject stored) throws CommandException {
     ConfigObject object = object(kind, stored.values());
-    run(kind.prepareRemoval(cluster, new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
+    run(kind.prepareRemoval(cluster,
+        new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
   }
 
   private void run(Step step) throws CommandException {

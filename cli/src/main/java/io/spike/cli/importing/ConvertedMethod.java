@@ -21,8 +21,9 @@ record ConvertedMethod(VaultAuthMethod source, @Nullable Issuer issuer, List<Vau
     List<IssuerRole> logins = new ArrayList<>(roles.stream().flatMap(role -> Stream.ofNullable(role.login())).toList());
     logins.stream().filter(role -> role.name().equals(defaultRole)).findFirst()
         .filter(_ -> logins.stream().noneMatch(role -> role.name().equals(IssuerRole.DEFAULT)))
-        .ifPresent(role -> logins.add(new IssuerRole(IssuerRole.DEFAULT, role.spiffeId(), role.boundClaims(), role.tokenType(),
-            role.ttlSeconds(), role.maxTtlSeconds(), 0, role.groupsClaim())));
+        .ifPresent(
+            role -> logins.add(new IssuerRole(IssuerRole.DEFAULT, role.spiffeId(), role.boundClaims(), role.tokenType(),
+                role.ttlSeconds(), role.maxTtlSeconds(), 0, role.groupsClaim())));
     return logins;
   }
 }

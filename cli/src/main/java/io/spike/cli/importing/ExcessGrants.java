@@ -16,13 +16,16 @@ final class ExcessGrants {
   private final Predicate<VaultGrant> exceedsSource;
 
   ExcessGrants(Stream<VaultGrant> existing, Predicate<VaultGrant> exceedsSource) {
-    this.byPrefix = existing.filter(exceedsSource).collect(Collectors.groupingBy(grant -> grant.paths().glob().literalPrefix()));
+    this.byPrefix = existing.filter(exceedsSource)
+        .collect(Collectors.groupingBy(grant -> grant.paths().glob().literalPrefix()));
     this.exceedsSource = exceedsSource;
   }
 
   /** The name of one such policy. */
   Optional<String> onSecret(String fullPath) {
-    return find(IntStream.rangeClosed(0, fullPath.length()).mapToObj(end -> byPrefix.getOrDefault(fullPath.substring(0, end), List.of())),
+    return find(
+        IntStream.rangeClosed(0, fullPath.length())
+            .mapToObj(end -> byPrefix.getOrDefault(fullPath.substring(0, end), List.of())),
         PathGlob.literal(fullPath));
   }
 
@@ -31,7 +34,8 @@ final class ExcessGrants {
   }
 
   private Optional<String> find(Stream<List<VaultGrant>> candidates, PathGlob paths) {
-    return candidates.flatMap(List::stream).filter(old -> old.paths().within(paths).map(old::on).filter(exceedsSource).isPresent())
+    return candidates.flatMap(List::stream)
+        .filter(old -> old.paths().within(paths).map(old::on).filter(exceedsSource).isPresent())
         .map(VaultGrant::name).min(Comparator.naturalOrder());
   }
 }

@@ -28,7 +28,8 @@ final class GrantImporter {
   GrantImporter(ImportRun run, GrantPlan plan) throws CommandException {
     this.run = run;
     this.plan = plan;
-    Kinds.POLICY.read(run.target().cluster(), "").stream().filter(policy -> policy.values().text("name").startsWith(VaultGrant.NAME_PREFIX))
+    Kinds.POLICY.read(run.target().cluster(), "").stream()
+        .filter(policy -> policy.values().text("name").startsWith(VaultGrant.NAME_PREFIX))
         .forEach(policy -> existing.put(policy.values().text("name"), policy));
     earlierByGrantee = existingGrants().collect(Collectors.groupingBy(VaultGrant::grantee));
   }
@@ -49,18 +50,24 @@ final class GrantImporter {
       Optional<Planned> planned = plan.named(name);
       Optional<VaultGrant> wanted = planned.flatMap(each -> confine(each, boundaries).grant());
       Optional<VaultGrant> old = VaultGrant.of(stored.values());
-      boolean isWider = old.map(each -> !each.excessOver(plan.grantsOf(each.grantee(), _ -> true)).isEmpty()).orElse(true);
-      boolean addsAccess = wanted.filter(next -> !next.excessOver(earlierByGrantee.getOrDefault(next.grantee(), List.of())).isEmpty()).isPresent();
+      boolean isWider = old.map(each -> !each.excessOver(plan.grantsOf(each.grantee(), _ -> true)).isEmpty())
+          .orElse(true);
+      boolean addsAccess = wanted
+          .filter(next -> !next.excessOver(earlierByGrantee.getOrDefault(next.grantee(), List.of())).isEmpty())
+          .isPresent();
       Pruning.Kind kind = !isWider ? Pruning.Kind.DATA : addsAccess ? Pruning.Kind.ACCESS : Pruning.Kind.REVOCATION;
       if (wanted.isPresent() && !VaultGrant.contentOf(wanted.get().toValues()).equals(content)) {
         run.pruning().add(item(name), isWider ? "it grants more than the source" : "it differs from the source", origin,
             new Pruning.Change(kind, "replace it", () -> put(planned.orElseThrow(), wanted.get(), stored)));
       } else if (wanted.isEmpty() && switch (origin) {
         case UNCHANGED, CHANGED -> true;
-        case UNRECORDED -> isWider && pathInTenant(old.map(each -> each.paths().glob().literalPrefix()).orElse(name.substring(name.indexOf(' ') + 1))).filter(isInScope).isPresent();
+        case UNRECORDED -> isWider && pathInTenant(
+            old.map(each -> each.paths().glob().literalPrefix()).orElse(name.substring(name.indexOf(' ') + 1)))
+            .filter(isInScope).isPresent();
         case ELSEWHERE -> false;
       }) {
-        run.pruning().add(item(name), "an earlier import wrote it, but this one did not find that access in the source", origin,
+        run.pruning().add(item(name), "an earlier import wrote it, but this one did not find that access in the source",
+            origin,
             new Pruning.Change(kind, "delete it", () -> {
               run.writes().remove(Kinds.POLICY, stored);
               run.provenance().removeContent(item(name), content);
@@ -91,20 +98,24 @@ final class GrantImporter {
    * @param knowsAccess false if the source's roles or policies are unknown, so that only the policies of other mounts count
    */
   ExcessGrants findExcess(VaultMount mount, boolean knowsAccess) {
-    return new ExcessGrants(existingGrants().filter(old -> knowsAccess || !run.provenance().isFrom(mount.path(), item(old.name()))),
+    return new ExcessGrants(
+        existingGrants().filter(old -> knowsAccess || !run.provenance().isFrom(mount.path(), item(old.name()))),
         old -> exceedsSource(old, mount));
   }
 
   private boolean exceedsSource(VaultGrant old, VaultMount mount) {
-    return !Collections.disjoint(old.excessOver(plan.grantsOf(old.grantee(), mount.path()::equals)), Set.of(Permission.GET, Permission.PUT));
+    return !Collections.disjoint(old.excessOver(plan.grantsOf(old.grantee(), mount.path()::equals)),
+        Set.of(Permission.GET, Permission.PUT));
   }
 
   /** @param isImported whether a role's SPIFFE IDs stand for the same callers here */
   void createMissing(MountBoundaries boundaries, Predicate<VaultRole> isImported) throws CommandException {
-    for (Planned planned : plan.all().stream().filter(each -> each.grantee().roles().stream().anyMatch(isImported)).toList()) {
+    for (Planned planned : plan.all().stream().filter(each -> each.grantee().roles().stream().anyMatch(isImported))
+        .toList()) {
       MountBoundaries.Confined confined = confine(planned, boundaries);
       if (!confined.lost().isEmpty())
-        run.report().skipPolicy(planned.grant().name(), confined.lost().stream().map(paths -> "'" + paths + "'").collect(Collectors.joining(", "))
+        run.report().skipPolicy(planned.grant().name(), confined.lost().stream().map(paths -> "'" + paths + "'")
+            .collect(Collectors.joining(", "))
             + " would also grant access to paths that were not imported from this mount, and is left out; to avoid that, use --to-tenant");
       if (confined.grant().isPresent())
         create(planned, confined.grant().get());
@@ -114,7 +125,9 @@ final class GrantImporter {
   private void create(Planned planned, VaultGrant grant) throws CommandException {
     StoredObject stored = existing.get(grant.name());
     String content = VaultGrant.contentOf(grant.toValues());
-    Optional<String> rejection = stored == null ? ImportTarget.attempt(() -> put(planned, grant, null)) : Optional.empty();
+    Optional<String> rejection = stored == null
+        ? ImportTarget.attempt(() -> put(planned, grant, null))
+        : Optional.empty();
     if (rejection.isPresent()) {
       run.report().skipPolicy(grant.name(), rejection.get());
       return;

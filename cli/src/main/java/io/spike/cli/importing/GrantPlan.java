@@ -42,7 +42,8 @@ final class GrantPlan {
     for (Grantee grantee : inventory.methods().stream().flatMap(method -> grantees.of(method).stream()).toList()) {
       scope.mounts().forEach(mount -> add(grantee, mount.path(), mount.targetPath(""),
           new KvAccess(grantee.acl(), mount.path(), mount.versioned(), scope.secrets(mount)).translate()));
-      scope.transitKeys().keySet().forEach(mount -> add(grantee, mount, "", new TransitAccess(grantee.acl(), mount).translate()));
+      scope.transitKeys().keySet()
+          .forEach(mount -> add(grantee, mount, "", new TransitAccess(grantee.acl(), mount).translate()));
     }
   }
 
@@ -56,7 +57,8 @@ final class GrantPlan {
 
   /** What the callers of a SPIFFE ID pattern may do in the selected mounts. */
   List<VaultGrant> grantsOf(String pattern, Predicate<String> mounts) {
-    return byPattern.getOrDefault(pattern, List.of()).stream().filter(each -> mounts.test(each.mount)).map(Planned::grant).toList();
+    return byPattern.getOrDefault(pattern, List.of()).stream().filter(each -> mounts.test(each.mount))
+        .map(Planned::grant).toList();
   }
 
   private void add(Grantee grantee, String mount, String folder, Translation translation) {
@@ -66,7 +68,8 @@ final class GrantPlan {
     }
     translation.grants().forEach((range, permissions) -> {
       PathRange paths = range.inside(target.fullPath(folder));
-      Planned planned = new Planned(grantee, mount, new VaultGrant(unusedName(grantee, paths), grantee.pattern(), paths, permissions));
+      Planned planned = new Planned(grantee, mount,
+          new VaultGrant(unusedName(grantee, paths), grantee.pattern(), paths, permissions));
       byPattern.computeIfAbsent(grantee.pattern(), _ -> new ArrayList<>()).add(planned);
       if (!planned.grant.excessOver(inherited).isEmpty())
         byName.put(planned.grant.name(), planned);
@@ -80,9 +83,11 @@ final class GrantPlan {
     Set<Translation.Loss> ofParent = losses.getOrDefault(grantee.parent(), Set.of());
     lost.stream().filter(loss -> !ofParent.contains(loss))
         .collect(Collectors.groupingBy(Translation.Loss::reason, TreeMap::new,
-            Collectors.groupingBy(Translation.Loss::paths, TreeMap::new, Collectors.mapping(Translation.Loss::capability, Collectors.joining(", ")))))
+            Collectors.groupingBy(Translation.Loss::paths, TreeMap::new,
+                Collectors.mapping(Translation.Loss::capability, Collectors.joining(", ")))))
         .forEach((reason, byPaths) -> report.skip("access of " + grantee.title(), byPaths.entrySet().stream()
-            .map(each -> each.getValue() + " on '" + each.getKey() + "'").collect(Collectors.joining("; ", "it loses all or part of ", ": " + reason))));
+            .map(each -> each.getValue() + " on '" + each.getKey() + "'")
+            .collect(Collectors.joining("; ", "it loses all or part of ", ": " + reason))));
   }
 
   private String unusedName(Grantee grantee, PathRange paths) {

@@ -13,4 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param roles through which they log in
  * @param parent whose policies they have as well
  */
-record Grantee(String name, String title, String pattern, VaultAcl acl, List<VaultRole> roles, @Nullable Grantee parent) {}
+record Grantee(String name, String title, String pattern, VaultAcl acl, List<VaultRole> roles,
+    @Nullable Grantee parent) {}

@@ -40,14 +40,19 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     // Only Kubernetes guarantees values that a policy can compare with a path.
     boolean hasOtherValues = !values.variablesIn(rules).isEmpty() && !role.method().type().equals("kubernetes");
     if (hasOtherValues)
-      grantees.add(grantee(role.fullName(), "", new TemplateValues(role, null, Map.of(), false), rules, possibleRules(role, false), null));
-    Grantee all = grantee(role.fullName(), title, values, rules, possibleRules(role, true), hasOtherValues ? grantees.getFirst() : null);
+      grantees.add(grantee(role.fullName(), "", new TemplateValues(role, null, Map.of(), false), rules,
+          possibleRules(role, false), null));
+    Grantee all = grantee(role.fullName(), title, values, rules, possibleRules(role, true),
+        hasOtherValues ? grantees.getFirst() : null);
     grantees.add(all);
     for (Entity entity : entities) {
       Map<String, String> variables = role.variablesOf(entity).orElseThrow();
-      boolean isAmongAll = !hasOtherValues || variables.values().stream().allMatch(value -> value.matches(RoleIds.PLAIN_VALUE));
-      if (!isAmongAll || !rulesOf(role, entity).equals(rules) || rules.stream().anyMatch(rule -> needsEntity(role, rule)))
-        grantees.add(ofEntity(role, entity, role.fullName() + "/" + entity.aliasAt(role.method().accessor()).orElseThrow().text("name"),
+      boolean isAmongAll = !hasOtherValues
+          || variables.values().stream().allMatch(value -> value.matches(RoleIds.PLAIN_VALUE));
+      if (!isAmongAll || !rulesOf(role, entity).equals(rules)
+          || rules.stream().anyMatch(rule -> needsEntity(role, rule)))
+        grantees.add(ofEntity(role, entity,
+            role.fullName() + "/" + entity.aliasAt(role.method().accessor()).orElseThrow().text("name"),
             "entity " + entity.name() + " in " + title, isAmongAll ? all : grantees.getFirst()));
     }
     reportTemplates(role, rules, hasOtherValues);
@@ -63,7 +68,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
             ? " applies only to the entities that Vault has now"
             : " does not apply, because a login here does not show its entity"));
       else if (hasOtherValues && !values.variablesIn(List.of(rule)).isEmpty())
-        report.skip(what, rule + " is exact only for values of letters, digits, '.' and '-', and for user names that Vault has seen; other logins get less");
+        report.skip(what, rule
+            + " is exact only for values of letters, digits, '.' and '-', and for user names that Vault has seen; other logins get less");
     }
   }
 
@@ -72,7 +78,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
   }
 
   private List<VaultRule> rulesOf(VaultRole role, Entity entity) {
-    return policies.rulesInScope(Stream.concat(role.policies().stream(), entity.policies().stream()).distinct().toList());
+    return policies
+        .rulesInScope(Stream.concat(role.policies().stream(), entity.policies().stream()).distinct().toList());
   }
 
   private Grantee ofEntity(VaultRole role, Entity entity, String name, String title, @Nullable Grantee parent) {
@@ -81,7 +88,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
         groupRules(new TemplateValues(role, entity, variables, false), identities.possibleGroupsOf(entity)), parent);
   }
 
-  private static Grantee grantee(String name, String title, TemplateValues values, List<VaultRule> rules, List<AclRule> optional,
+  private static Grantee grantee(String name, String title, TemplateValues values, List<VaultRule> rules,
+      List<AclRule> optional,
       @Nullable Grantee parent) {
     return new Grantee(name, title, values.role().ids().pattern(values.variables(), values.variablesIn(rules)),
         new VaultAcl(values.resolve(rules), optional), List.of(values.role()), parent);
@@ -92,9 +100,12 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     String method = roles.getFirst().method().name();
     List<VaultRule> rules = policies.rulesInScope(group.policies());
     rules.stream().filter(rule -> rule.isGranting() && !rule.templates().isEmpty()).forEach(rule -> report
-        .skip("template of group " + group.name(), rule + " does not apply; assign policy " + rule.policy() + " to a role instead"));
-    return new Grantee(method + ":" + group.alias(), "group " + group.name(), target.groupGrantee(method, group.alias()),
-        new VaultAcl(rules.stream().flatMap(rule -> rule.resolve(_ -> Optional.empty()).stream()).toList(), optional), roles, null);
+        .skip("template of group " + group.name(),
+            rule + " does not apply; assign policy " + rule.policy() + " to a role instead"));
+    return new Grantee(method + ":" + group.alias(), "group " + group.name(),
+        target.groupGrantee(method, group.alias()),
+        new VaultAcl(rules.stream().flatMap(rule -> rule.resolve(_ -> Optional.empty()).stream()).toList(), optional),
+        roles, null);
   }
 
   /** Every rule that some token of the role has. */
@@ -103,7 +114,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     Set<AclRule> rules = new LinkedHashSet<>(new TemplateValues(role, null, Map.of(), keepsVariables).resolve(own));
     List<Group> groups = identities.groupsAt(role.method().accessor());
     rules.addAll(groupRules(new TemplateValues(role, null, Map.of(), false), groups));
-    List<VaultRule> byEntity = Stream.concat(own.stream(), groups.stream().flatMap(group -> policies.rulesInScope(group.policies()).stream()))
+    List<VaultRule> byEntity = Stream
+        .concat(own.stream(), groups.stream().flatMap(group -> policies.rulesInScope(group.policies()).stream()))
         .filter(rule -> needsEntity(role, rule)).distinct().toList();
     for (Entity entity : role.hasOneEntity() ? List.<Entity>of() : identities.entitiesAt(role.method().accessor())) {
       TemplateValues values = new TemplateValues(role, entity, role.variablesOf(entity).orElse(Map.of()), false);
@@ -118,7 +130,9 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
   /** Without the source's identities, any token may have any policy. */
   private List<AclRule> groupRules(TemplateValues values, List<Group> groups) {
     return identities.isComplete()
-        ? values.resolve(policies.rulesInScope(groups.stream().flatMap(group -> group.policies().stream()).distinct().toList()))
-        : policies.rulesInScope(policies.all().keySet()).stream().flatMap(rule -> rule.resolve(_ -> Optional.of(VaultRule.UNKNOWN)).stream()).toList();
+        ? values.resolve(
+            policies.rulesInScope(groups.stream().flatMap(group -> group.policies().stream()).distinct().toList()))
+        : policies.rulesInScope(policies.all().keySet()).stream()
+            .flatMap(rule -> rule.resolve(_ -> Optional.of(VaultRule.UNKNOWN)).stream()).toList();
   }
 }

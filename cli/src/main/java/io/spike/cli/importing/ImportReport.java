@@ -204,7 +204,8 @@ final class ImportReport {
   }
 
   private static Fields fields(Count count, Map<String, String> ids) {
-    return fields(count).add("roles", ids.entrySet().stream().map(role -> new Fields().add("name", role.getKey()).add("spiffeId", role.getValue())).toList());
+    return fields(count).add("roles", ids.entrySet().stream()
+        .map(role -> new Fields().add("name", role.getKey()).add("spiffeId", role.getValue())).toList());
   }
 
   private static Fields fields(Count count) {
@@ -226,7 +227,8 @@ final class ImportReport {
       row(counts, "JWT roles", jwtRoles);
     }
     counts.print(out);
-    printTable(out, new Table("APPROLE ROLE", "SPIFFE ID"), appRoleIds.entrySet(), Map.Entry::getKey, Map.Entry::getValue);
+    printTable(out, new Table("APPROLE ROLE", "SPIFFE ID"), appRoleIds.entrySet(), Map.Entry::getKey,
+        Map.Entry::getValue);
     printTable(out, new Table("JWT ROLE", "SPIFFE ID"), jwtRoleIds.entrySet(), Map.Entry::getKey, Map.Entry::getValue);
     if (!aliases.isEmpty()) {
       out.print('\n');
@@ -245,7 +247,8 @@ final class ImportReport {
     printTable(out, new Table("MANUAL STEP", "INSTRUCTION"), steps, Omission::what, Omission::reason);
   }
 
-  private static <T> void printTable(PrintStream out, Table table, Collection<T> rows, Function<T, String> first, Function<T, String> second) {
+  private static <T> void printTable(PrintStream out, Table table, Collection<T> rows, Function<T, String> first,
+      Function<T, String> second) {
     if (!rows.isEmpty()) {
       out.print('\n');
       rows.forEach(row -> table.row(first.apply(row), second.apply(row)));

@@ -28,7 +28,8 @@ import java.util.TreeSet;
  */
 record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean dryRun) {
 
-  static ImportTarget open(SpikeClient client, VaultApi vaultApi, String tenant, boolean dryRun) throws CommandException {
+  static ImportTarget open(SpikeClient client, VaultApi vaultApi, String tenant, boolean dryRun)
+      throws CommandException {
     Cluster cluster = Cluster.open(client, new PlaceholderSecrets());
     if (cluster.isPilot())
       throw new CommandException(ExitCode.DENIED, "Only a superuser can import; see 'spike whoami'.");
@@ -73,7 +74,8 @@ record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean d
     ListNamesRequest request = new ListNamesRequest(fullPath(""), true, "", /* withDeleted= */ true, "", 0);
     do {
       ListNamesAnswer page = client().names(request);
-      page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> !tenant.isEmpty() || !path.startsWith("tenants/"))
+      page.names().stream().map(ListNamesAnswer.Name::path)
+          .filter(path -> !tenant.isEmpty() || !path.startsWith("tenants/"))
           .forEach(path -> paths.add(path.substring(fullPath("").length())));
       request = request.next(page);
     } while (!request.after().isEmpty());

@@ -36,7 +36,7 @@ final class IssuerImporter {
   private final Set<String> importedRoles = new HashSet<>();
 
   IssuerImporter(ImportRun run, List<ConvertedMethod> converted, Predicate<String> hasUncomparedPolicies) {
- this.hasUncomparedPolicies = hasUncomparedPolicies;
+    this.hasUncomparedPolicies = hasUncomparedPolicies;
     this.run = run;
     this.report = run.report();
     this.issuers = new TargetIssuers(run);
@@ -44,7 +44,8 @@ final class IssuerImporter {
       methods.put(method.source().name(), method);
       Issuer issuer = method.issuer();
       if (issuer != null)
-        wanted.put(issuer.name(), IssuerParts.withRoles(issuer, method.logins().stream().flatMap(role -> fit(issuer, role).stream()).toList()));
+        wanted.put(issuer.name(), IssuerParts.withRoles(issuer,
+            method.logins().stream().flatMap(role -> fit(issuer, role).stream()).toList()));
     }
   }
 
@@ -60,7 +61,8 @@ final class IssuerImporter {
     }
     boolean isNew = issuers.find(issuer.name()).flatMap(stored -> IssuerParts.findRole(stored, role.name())).isEmpty();
     BiConsumer<String, String> note = isNew ? report::skip : report::warn;
-    note.accept("token TTL of role " + fullName(issuer, role), role.ttlSeconds() + " seconds is more than SPIKE_NEXUS_TOKEN_TTL, which applies instead");
+    note.accept("token TTL of role " + fullName(issuer, role),
+        role.ttlSeconds() + " seconds is more than SPIKE_NEXUS_TOKEN_TTL, which applies instead");
     return Optional.of(shorter);
   }
 
@@ -71,17 +73,20 @@ final class IssuerImporter {
       Origin origin = run.provenance().originOf(item(stored), IssuerParts.trust(stored));
       if (method == null && !run.scope().isWhole() && !stored.isAppRole())
         continue;
-      Set<String> inSource = (next != null ? next.roles() : method != null ? method.logins() : List.<IssuerRole>of()).stream()
+      Set<String> inSource = (next != null ? next.roles() : method != null ? method.logins() : List.<IssuerRole>of())
+          .stream()
           .map(IssuerRole::name).collect(Collectors.toSet());
-      stored.roles().stream().filter(role -> !inSource.contains(role.name())).forEach(role -> findRemoved(stored, role, next != null));
+      stored.roles().stream().filter(role -> !inSource.contains(role.name()))
+          .forEach(role -> findRemoved(stored, role, next != null));
       if (next != null) {
         findChanged(stored, next, origin);
       } else if (method == null && origin == Origin.UNCHANGED && stored.blocks().isEmpty()
           && stored.roles().stream().allMatch(role -> originOf(stored, role) == Origin.UNCHANGED)) {
-        run.pruning().add(item(stored), "the source no longer has this auth method", origin, new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
-          issuers.remove(stored.name());
-          forget(item(stored), IssuerParts.trust(stored));
-        }));
+        run.pruning().add(item(stored), "the source no longer has this auth method", origin,
+            new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
+              issuers.remove(stored.name());
+              forget(item(stored), IssuerParts.trust(stored));
+            }));
       }
     }
   }
@@ -90,19 +95,24 @@ final class IssuerImporter {
     Origin origin = originOf(stored, role);
     if (origin == Origin.ELSEWHERE || (origin == Origin.UNRECORDED && !hasMethod))
       return;
-    run.pruning().add(item(stored, role), "it can log in here, but the source has no such role that can be imported", origin,
-        new Pruning.Change(origin == Origin.UNRECORDED ? Pruning.Kind.DATA : Pruning.Kind.REVOCATION, "delete it", () -> {
-          issuers.put(IssuerParts.withoutRole(issuers.get(stored.name()), role.name()));
-          forget(item(stored, role), IssuerParts.content(role));
-        }));
+    run.pruning().add(item(stored, role), "it can log in here, but the source has no such role that can be imported",
+        origin,
+        new Pruning.Change(origin == Origin.UNRECORDED ? Pruning.Kind.DATA : Pruning.Kind.REVOCATION, "delete it",
+            () -> {
+              issuers.put(IssuerParts.withoutRole(issuers.get(stored.name()), role.name()));
+              forget(item(stored, role), IssuerParts.content(role));
+            }));
   }
 
   private void findChanged(Issuer stored, Issuer next, Origin origin) {
     if (!IssuerParts.trust(stored).equals(IssuerParts.trust(next))) {
       boolean hasOtherRoles = stored.roles().stream().anyMatch(role -> originOf(stored, role) != Origin.UNCHANGED);
       run.pruning().add(item(stored), "its provider, keys or claims differ from the source's, so it gets no roles",
-          unlessUncompared(origin == Origin.UNCHANGED && hasOtherRoles ? Origin.CHANGED : origin, stored, stored.roles()), new Pruning.Change(Pruning.Kind.ACCESS, "update it and its roles", () -> {
-            List<IssuerRole> kept = next.roles().stream().filter(role -> IssuerParts.findRole(stored, role.name()).isPresent()).toList();
+          unlessUncompared(origin == Origin.UNCHANGED && hasOtherRoles ? Origin.CHANGED : origin, stored,
+              stored.roles()),
+          new Pruning.Change(Pruning.Kind.ACCESS, "update it and its roles", () -> {
+            List<IssuerRole> kept = next.roles().stream()
+                .filter(role -> IssuerParts.findRole(stored, role.name()).isPresent()).toList();
             issuers.put(IssuerParts.withRoles(IssuerParts.withTrust(issuers.get(stored.name()), next), kept));
             forget(item(stored), IssuerParts.trust(stored));
             run.provenance().add(Provenance.LOGINS, item(next), IssuerParts.trust(next));
@@ -110,7 +120,8 @@ final class IssuerImporter {
           }));
       return;
     }
-    next.roles().forEach(role -> IssuerParts.findRole(stored, role.name()).ifPresent(old -> findChanged(stored, old, role)));
+    next.roles()
+        .forEach(role -> IssuerParts.findRole(stored, role.name()).ifPresent(old -> findChanged(stored, old, role)));
   }
 
   private void findChanged(Issuer stored, IssuerRole old, IssuerRole role) {
@@ -120,17 +131,24 @@ final class IssuerImporter {
       record(stored, role);
     });
     if (!IssuerParts.identity(old).equals(IssuerParts.identity(role)))
-      run.pruning().add(item(stored, old), "a different role with this name already exists in this cluster", unlessUncompared(origin, stored, List.of(old)), update);
-    else if (origin == Origin.UNCHANGED ? !TokenSettings.of(old).equals(TokenSettings.of(role)) : TokenSettings.of(old).mayOutlast(TokenSettings.of(role)))
-      run.pruning().add("token lifetimes of role " + fullName(stored, old), "they differ from the source's", origin, new Pruning.Change(Pruning.Kind.DATA, update.action(), update.task()));
+      run.pruning().add(item(stored, old), "a different role with this name already exists in this cluster",
+          unlessUncompared(origin, stored, List.of(old)), update);
+    else if (origin == Origin.UNCHANGED
+        ? !TokenSettings.of(old).equals(TokenSettings.of(role))
+        : TokenSettings.of(old).mayOutlast(TokenSettings.of(role)))
+      run.pruning().add("token lifetimes of role " + fullName(stored, old), "they differ from the source's", origin,
+          new Pruning.Change(Pruning.Kind.DATA, update.action(), update.task()));
     if (!old.groupsFilter().isEmpty())
       report.skip("groups of role " + fullName(stored, old), "it has a groups filter here, which the source has not");
     if (!stored.audiences().containsAll(old.boundClaims().getOrDefault(ClaimRole.AUDIENCE, List.of())))
-      report.skip("audiences of " + item(stored), "they lack one that role " + old.name() + " needs; add it with 'spike auth issuer update'");
+      report.skip("audiences of " + item(stored),
+          "they lack one that role " + old.name() + " needs; add it with 'spike auth issuer update'");
   }
 
   private Origin unlessUncompared(Origin origin, Issuer issuer, List<IssuerRole> roles) {
-    return roles.stream().map(role -> fullName(issuer, role)).anyMatch(hasUncomparedPolicies) ? Origin.ELSEWHERE : origin;
+    return roles.stream().map(role -> fullName(issuer, role)).anyMatch(hasUncomparedPolicies)
+        ? Origin.ELSEWHERE
+        : origin;
   }
 
   /** Reports the logins that are disabled in the source. */
@@ -139,10 +157,12 @@ final class IssuerImporter {
       List<String> subjects = unblockedSubjects(name);
       boolean hasRoles = issuers.find(name).filter(issuer -> !issuer.roles().isEmpty()).isPresent();
       if (!subjects.isEmpty() && (hasRoles || wanted.containsKey(name))) {
-        report.addStep("disabled entities of auth method " + name + "/", (hasRoles ? "they can log in here" : "it gets no roles until they are blocked")
-            + "; run 'spike auth block " + run.target().qualifiedIssuer(name) + ":SUBJECT' for " + String.join(", ", subjects) + ", and import again");
+        report.addStep("disabled entities of auth method " + name + "/",
+            (hasRoles ? "they can log in here" : "it gets no roles until they are blocked")
+                + "; run 'spike auth block " + run.target().qualifiedIssuer(name) + ":SUBJECT' for "
+                + String.join(", ", subjects) + ", and import again");
         if (hasRoles)
- run.pruning().markUnrevoked();
+          run.pruning().markUnrevoked();
       }
     }
   }
@@ -156,7 +176,8 @@ final class IssuerImporter {
   void createMissing() throws CommandException {
     for (Issuer next : wanted.values()) {
       Optional<Issuer> stored = issuers.find(next.name());
-      if (stored.map(each -> IssuerParts.trust(each).equals(IssuerParts.trust(next))).orElse(next.isAppRole() || !next.roles().isEmpty()))
+      if (stored.map(each -> IssuerParts.trust(each).equals(IssuerParts.trust(next)))
+          .orElse(next.isAppRole() || !next.roles().isEmpty()))
         create(stored.orElse(next.with(List.of(), 0)), next, stored.isEmpty());
     }
   }
@@ -184,7 +205,8 @@ final class IssuerImporter {
     run.writes().keep(Kinds.ISSUER, IssuerFields.of(issuer));
     run.provenance().add(Provenance.LOGINS, item(next), IssuerParts.trust(next));
     for (IssuerRole role : roles) {
-      if (IssuerParts.findRole(issuer, role.name()).filter(here -> IssuerParts.identity(here).equals(IssuerParts.identity(role))).isPresent()) {
+      if (IssuerParts.findRole(issuer, role.name())
+          .filter(here -> IssuerParts.identity(here).equals(IssuerParts.identity(role))).isPresent()) {
         importedRoles.add(fullName(next, role));
         run.provenance().add(Provenance.LOGINS, item(next, role), IssuerParts.content(role));
         report.countRole(next.isAppRole(), fullName(next, role), role.spiffeId(), missing.contains(role));
@@ -193,8 +215,9 @@ final class IssuerImporter {
       }
     }
     if (!issuer.clientId().isEmpty() && issuer.clientSecret().isEmpty())
-      report.addStep("client secret of auth method " + next.name() + "/", "Vault does not return it; run 'spike auth issuer update "
-          + next.name() + run.target().tenantFlag() + " --client-secret-file FILE'");
+      report.addStep("client secret of auth method " + next.name() + "/",
+          "Vault does not return it; run 'spike auth issuer update "
+              + next.name() + run.target().tenantFlag() + " --client-secret-file FILE'");
   }
 
   /** Call it after {@link #createMissing}. */

@@ -21,9 +21,16 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
   static final String AUDIENCE = "--audience";
 
   static Command addTo(Command command) {
-    return command.with(Flag.value("METHOD=ISS", "the 'iss' claim of a Vault auth method's JWTs, if Vault has none; repeatable", ISSUER).repeatable())
-        .with(Flag.value("METHOD=SOURCE", "a file or URL with the signing keys of a Vault auth method; repeatable", KEYS).repeatable())
-        .with(Flag.value("METHOD=AUD", "the audience for a method's roles that bind none; repeatable (default for Kubernetes: the issuer)", AUDIENCE).repeatable());
+    return command
+        .with(Flag
+            .value("METHOD=ISS", "the 'iss' claim of a Vault auth method's JWTs, if Vault has none; repeatable", ISSUER)
+            .repeatable())
+        .with(
+            Flag.value("METHOD=SOURCE", "a file or URL with the signing keys of a Vault auth method; repeatable", KEYS)
+                .repeatable())
+        .with(Flag.value("METHOD=AUD",
+            "the audience for a method's roles that bind none; repeatable (default for Kubernetes: the issuer)",
+            AUDIENCE).repeatable());
   }
 
   static IssuerOverrides read(ParsedArguments parsed, Console console) throws CommandException {
@@ -32,7 +39,8 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
       if (!isUrl(each.getValue()))
         each.setValue(TextFile.read(each.getValue(), console).strip().replace("\r\n", "\n"));
       if (each.getValue().isEmpty())
-        throw CommandException.usage("the file with the keys of " + each.getKey() + " is empty; it must hold a JWK set or public keys in PEM.");
+        throw CommandException.usage(
+            "the file with the keys of " + each.getKey() + " is empty; it must hold a JWK set or public keys in PEM.");
     }
     return new IssuerOverrides(byMethod(parsed, ISSUER), keys, byMethod(parsed, AUDIENCE));
   }
@@ -41,8 +49,10 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
     Map<String, String> values = new TreeMap<>();
     for (String pair : parsed.values(flag)) {
       String[] parts = pair.split("=", 2);
-      if (parts.length < 2 || parts[1].isBlank() || values.put(parts[0].replaceAll("^auth/|/$", ""), parts[1].strip()) != null)
-        throw CommandException.usage(flag + " takes METHOD=VALUE, once for each auth method, as in " + flag + " kubernetes=...");
+      if (parts.length < 2 || parts[1].isBlank()
+          || values.put(parts[0].replaceAll("^auth/|/$", ""), parts[1].strip()) != null)
+        throw CommandException
+            .usage(flag + " takes METHOD=VALUE, once for each auth method, as in " + flag + " kubernetes=...");
     }
     return values;
   }
@@ -54,19 +64,22 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
   void requireAmong(Set<String> methods) throws CommandException {
     for (String name : Stream.of(issuers, keys, audiences).flatMap(each -> each.keySet().stream()).toList()) {
       if (!methods.contains(name))
-        throw CommandException.usage("the source shows no Kubernetes, JWT or OIDC method '" + name + "'; see 'vault auth list'.");
+        throw CommandException
+            .usage("the source shows no Kubernetes, JWT or OIDC method '" + name + "'; see 'vault auth list'.");
     }
   }
 
   /** Without a flag that an earlier import had, roles would look as if Vault had changed or removed them. */
   void record(List<ConvertedMethod> methods, ImportRun run) {
-    Map.of(ISSUER, issuers, KEYS, keys, AUDIENCE, audiences).forEach((flag, values) -> methods.stream().map(ConvertedMethod::source).forEach(method -> {
-      String item = flag + " " + method.accessor();
-      if (values.containsKey(method.name()))
-        run.provenance().add(Provenance.LOGINS, item, "");
-      else if (run.provenance().isFrom(Provenance.LOGINS, item))
-        run.pruning().refuse("--prune needs the flags of the earlier import, such as " + flag + " " + method.name() + "=...");
-    }));
+    Map.of(ISSUER, issuers, KEYS, keys, AUDIENCE, audiences)
+        .forEach((flag, values) -> methods.stream().map(ConvertedMethod::source).forEach(method -> {
+          String item = flag + " " + method.accessor();
+          if (values.containsKey(method.name()))
+            run.provenance().add(Provenance.LOGINS, item, "");
+          else if (run.provenance().isFrom(Provenance.LOGINS, item))
+            run.pruning().refuse(
+                "--prune needs the flags of the earlier import, such as " + flag + " " + method.name() + "=...");
+        }));
   }
 
   /** Empty if the issuer still lacks its name in JWTs, or its keys. */

@@ -20,7 +20,8 @@ final class IssuerParts {
 
   /** Whom it believes. Audiences are left to the roles, each of which binds its own. */
   static String trust(Issuer issuer) {
-    return String.join("\n", issuer.type(), issuer.issuer(), issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys(), issuer.caBundle(),
+    return String.join("\n", issuer.type(), issuer.issuer(), issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys(),
+        issuer.caBundle(),
         issuer.subjectClaim(), issuer.clientId(), json(new TreeMap<>(issuer.boundClaims())));
   }
 
@@ -32,7 +33,8 @@ final class IssuerParts {
   }
 
   static String content(IssuerRole role) {
-    return identity(role) + json(List.of(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.groupsFilter()));
+    return identity(role)
+        + json(List.of(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.groupsFilter()));
   }
 
   static Optional<IssuerRole> findRole(Issuer issuer, String name) {
@@ -47,7 +49,8 @@ final class IssuerParts {
   static Issuer withRoles(Issuer issuer, List<IssuerRole> roles) {
     Map<String, IssuerRole> byName = new TreeMap<>();
     Stream.concat(issuer.roles().stream(), roles.stream()).forEach(role -> byName.put(role.name(), role));
-    Stream<String> bound = roles.stream().flatMap(role -> role.boundClaims().getOrDefault(ClaimRole.AUDIENCE, List.of()).stream());
+    Stream<String> bound = roles.stream()
+        .flatMap(role -> role.boundClaims().getOrDefault(ClaimRole.AUDIENCE, List.of()).stream());
     return issuer.toBuilder().roles(List.copyOf(byName.values()))
         .audiences(Stream.of(issuer.audiences().stream(), Stream.of(issuer.clientId()), bound).flatMap(each -> each)
             .filter(each -> !each.isEmpty()).distinct().toList())
@@ -58,7 +61,8 @@ final class IssuerParts {
   static Issuer withTrust(Issuer stored, Issuer wanted) throws CommandException {
     if (!stored.clientSecret().isEmpty() && !wanted.clientId().isEmpty()
         && !(stored.discoveryUrl().equals(wanted.discoveryUrl()) && stored.clientId().equals(wanted.clientId())))
-      throw new CommandException(ExitCode.CONFLICT, "its client secret is for another client; use 'spike auth issuer update'");
+      throw new CommandException(ExitCode.CONFLICT,
+          "its client secret is for another client; use 'spike auth issuer update'");
     return withRoles(wanted.toBuilder().audiences(stored.audiences()).roles(stored.roles()).blocks(stored.blocks())
         .clientSecretPublic(stored.clientSecretPublic() && !wanted.clientId().isEmpty()).build(), List.of());
   }

@@ -11,7 +11,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Converts a Kubernetes method. Vault asks the API server about each token, so it often knows neither its issuer nor its keys. */
-record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities, ImportTarget target, ImportReport report) {
+record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities, ImportTarget target,
+    ImportReport report) {
   private static final String NAMES = "bound_service_account_names";
   private static final String NAMESPACES = "bound_service_account_namespaces";
   private static final String SELECTOR = "bound_service_account_namespace_selector";
@@ -23,19 +24,26 @@ record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities
     Optional<Issuer> issuer = issuer(method, config);
     String what = "auth method " + method.name() + "/";
     if (issuer.isEmpty())
-      report.addStep(what, "Vault does not know the issuer and keys of " + config.text("kubernetes_host") + "; import again with --issuer "
-          + method.name() + "=$(kubectl get --raw /.well-known/openid-configuration | jq -r .issuer) --keys " + method.name()
-          + "=<(kubectl get --raw /openid/v1/jwks)");
+      report.addStep(what,
+          "Vault does not know the issuer and keys of " + config.text("kubernetes_host")
+              + "; import again with --issuer "
+              + method.name() + "=$(kubectl get --raw /.well-known/openid-configuration | jq -r .issuer) --keys "
+              + method.name()
+              + "=<(kubectl get --raw /openid/v1/jwks)");
     else
-      report.warn(what, "SPIKE does not call TokenReview: a deleted pod's token logs in until it expires, and a token that never expires is rejected");
+      report.warn(what,
+          "SPIKE does not call TokenReview: a deleted pod's token logs in until it expires, and a token that never expires is rejected");
     String audience = overrides.audiences().getOrDefault(method.name(), issuer.map(Issuer::issuer).orElse(""));
-    List<String> disabled = identities.disabledAliasesAt(method.accessor()).stream().map(KubernetesConverter::subjectOf).toList();
+    List<String> disabled = identities.disabledAliasesAt(method.accessor()).stream().map(KubernetesConverter::subjectOf)
+        .toList();
     List<VaultRole> converted = new ArrayList<>();
     roles.forEach((name, role) -> {
       String fullName = method.name() + "/" + name;
-      List<String> conditions = role.findConditions(field -> FIELDS.contains(field) || TokenSettings.FIELDS.contains(field));
+      List<String> conditions = role
+          .findConditions(field -> FIELDS.contains(field) || TokenSettings.FIELDS.contains(field));
       if (!role.text(SELECTOR).isEmpty())
-        report.skip("namespace selector of role " + fullName, "tokens do not show a namespace's labels; list the namespaces in " + NAMESPACES);
+        report.skip("namespace selector of role " + fullName,
+            "tokens do not show a namespace's labels; list the namespaces in " + NAMESPACES);
       if (!conditions.isEmpty())
         report.skipRole(fullName, "it sets " + String.join(", ", conditions) + ", which SPIKE does not support");
       else if (disabled.contains(""))
@@ -50,18 +58,23 @@ record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities
 
   private Optional<Issuer> issuer(VaultAuthMethod method, VaultFields config) {
     // Vault keeps an outdated issuer while it does not check it.
-    String issuer = config.isTrue("disable_iss_validation") || config.text("issuer").equals("kubernetes/serviceaccount") ? "" : config.text("issuer");
-    boolean hasKeysAtApiServer = overrides.keys().getOrDefault(method.name(), "").startsWith(config.text("kubernetes_host"));
+    String issuer = config.isTrue("disable_iss_validation") || config.text("issuer").equals("kubernetes/serviceaccount")
+        ? ""
+        : config.text("issuer");
+    boolean hasKeysAtApiServer = overrides.keys().getOrDefault(method.name(), "")
+        .startsWith(config.text("kubernetes_host"));
     return overrides.applyTo(Issuer.builder(method.name()).tenant(target.tenant()).issuer(issuer)
-        .keys(String.join("\n", config.texts("pem_keys"))).caBundle(hasKeysAtApiServer ? config.text("kubernetes_ca_cert") : "").build());
+        .keys(String.join("\n", config.texts("pem_keys")))
+        .caBundle(hasKeysAtApiServer ? config.text("kubernetes_ca_cert") : "").build());
   }
 
   private static ClaimRole claims(VaultFields role, String defaultAudience) {
     SequencedMap<String, String> claims = new LinkedHashMap<>();
     claims.put("ns", NAMESPACE_CLAIM);
     claims.put("sa", NAME_CLAIM);
-    Map<String, String> alias = new HashMap<>(Map.of("metadata.service_account_namespace", onlyValueOr(role.texts(NAMESPACES), "ns"),
-        "metadata.service_account_name", onlyValueOr(role.texts(NAMES), "sa")));
+    Map<String, String> alias = new HashMap<>(
+        Map.of("metadata.service_account_namespace", onlyValueOr(role.texts(NAMESPACES), "ns"),
+            "metadata.service_account_name", onlyValueOr(role.texts(NAMES), "sa")));
     if (role.text("alias_name_source").equals("serviceaccount_name"))
       alias.put("name", RoleIds.reference("ns") + "/" + RoleIds.reference("sa"));
     return new ClaimRole(claims, alias, Map.of(NAMESPACE_CLAIM, role.texts(NAMESPACES), NAME_CLAIM, role.texts(NAMES),

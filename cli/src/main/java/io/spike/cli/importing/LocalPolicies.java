@@ -29,7 +29,8 @@ final class LocalPolicies {
           : matches(Pattern.compile(grantee));
       List<String> affected = roles.stream().filter(applies).map(VaultRole::fullName).toList();
       if (!affected.isEmpty())
-        run.report().warn("policy " + name, "it is not from Vault, but applies to " + String.join(", ", affected) + "; --verify shows what it adds");
+        run.report().warn("policy " + name,
+            "it is not from Vault, but applies to " + String.join(", ", affected) + "; --verify shows what it adds");
     }
   }
 

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param reservedFolders of other mounts and of the cluster, inside the tenant; even an empty one gets their later writes
  * @param foreignPaths by mount, the full paths of the secrets and transit actions that are not its own
  */
-record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reservedFolders, Map<String, NavigableSet<String>> foreignPaths) {
+record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reservedFolders,
+    Map<String, NavigableSet<String>> foreignPaths) {
   /** The path on which {@code write} allows changing the version limit and lifetime of all secrets of a tenant. */
   static final String SETTINGS = "spike/system/secret";
 
@@ -39,7 +40,8 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
    * @param isOwn whether an existing secret is the one of this mount
    * @param foreignKeys the qualified names of the transit keys that lack Vault's key material
    */
-  static MountBoundaries of(VaultScope scope, ImportTarget target, Set<String> aliasFolders, NavigableSet<String> existing,
+  static MountBoundaries of(VaultScope scope, ImportTarget target, Set<String> aliasFolders,
+      NavigableSet<String> existing,
       BiPredicate<VaultMount, String> isOwn, Set<String> foreignKeys) {
     NavigableSet<String> incoming = new TreeSet<>();
     scope.mounts().forEach(mount -> scope.secrets(mount).forEach(name -> incoming.add(mount.targetPath(name))));
@@ -60,7 +62,8 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
     }
     folders.removeAll(Set.of("", "secret/"));
     NavigableSet<String> actions = foreignKeys.stream().flatMap(key -> Stream.of(TransitOperation.values())
-        .map(operation -> target.fullPath(TransitPaths.policyPath(TransitPaths.mountOf(key), operation.action(), TransitPaths.keyOf(key)))))
+        .map(operation -> target
+            .fullPath(TransitPaths.policyPath(TransitPaths.mountOf(key), operation.action(), TransitPaths.keyOf(key)))))
         .collect(Collectors.toCollection(TreeSet::new));
     scope.transitKeys().keySet().forEach(mount -> foreign.put(mount, actions));
     return new MountBoundaries(scope, target, folders, foreign);
@@ -74,9 +77,11 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
   Confined confine(GrantPlan.Planned planned, List<VaultGrant> earlier) {
     VaultGrant grant = planned.grant();
     List<PathGlob> lost = new ArrayList<>();
-    Optional<VaultGrant> confined = scope.mounts().stream().filter(mount -> mount.path().equals(planned.mount())).findFirst()
+    Optional<VaultGrant> confined = scope.mounts().stream().filter(mount -> mount.path().equals(planned.mount()))
+        .findFirst()
         .map(mount -> withoutReservedFolders(grant, mount, lost)).orElse(Optional.of(grant));
-    List<PathGlob> foreign = confined.stream().flatMap(each -> each.paths().select(foreignPaths.getOrDefault(planned.mount(), new TreeSet<>())))
+    List<PathGlob> foreign = confined.stream()
+        .flatMap(each -> each.paths().select(foreignPaths.getOrDefault(planned.mount(), new TreeSet<>())))
         .filter(path -> !isAlreadyGranted(grant, path, earlier))
         .limit(MAX_FOREIGN_PATHS + 1L).map(PathGlob::literal).toList();
     lost.addAll(foreign);
@@ -85,8 +90,10 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
   }
 
   private static boolean isAlreadyGranted(VaultGrant grant, String path, List<VaultGrant> earlier) {
-    List<VaultGrant> onPath = earlier.stream().filter(old -> old.paths().mayContain(path) && old.paths().glob().covers(grant.paths().glob())).toList();
-    return grant.permissions().stream().allMatch(permission -> onPath.stream().anyMatch(old -> old.permits(permission)));
+    List<VaultGrant> onPath = earlier.stream()
+        .filter(old -> old.paths().mayContain(path) && old.paths().glob().covers(grant.paths().glob())).toList();
+    return grant.permissions().stream()
+        .allMatch(permission -> onPath.stream().anyMatch(old -> old.permits(permission)));
   }
 
   private Optional<VaultGrant> withoutReservedFolders(VaultGrant grant, VaultMount mount, List<PathGlob> lost) {
@@ -95,7 +102,7 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
     String own = mount.targetPath("");
     List<PathGlob> excluded = new ArrayList<>();
     if (grant.permits(Permission.WRITE))
- excluded.add(PathGlob.literal(target.fullPath(SETTINGS)));
+      excluded.add(PathGlob.literal(target.fullPath(SETTINGS)));
     for (String folder : reservedFolders) {
       if (!folder.equals(own) || (target.tenant().isEmpty() && own.matches("tenants/|spike/system/"))) {
         excluded.add(PathGlob.below(target.fullPath(folder)));

@@ -50,7 +50,10 @@ final class MountImporter {
           ? !contentOf(wanted.getOrDefault(path, Values.NONE)).equals(content)
           : origin == Origin.UNCHANGED;
       if (differs)
-        run.pruning().add(item(path), run.scope().includesMount(path) ? "it has another type or folder than the source's mount" : "the source no longer has this mount",
+        run.pruning().add(item(path),
+            run.scope().includesMount(path)
+                ? "it has another type or folder than the source's mount"
+                : "the source no longer has this mount",
             origin, new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
               run.writes().remove(Kinds.MOUNT, stored);
               run.provenance().removeContent(item(path), content);
@@ -69,9 +72,11 @@ final class MountImporter {
       StoredObject stored = existing.get(path);
       Optional<String> obstacle = stored != null
           ? Optional.empty()
-          : Optional.ofNullable(obstacles.get(path)).or(() -> ImportTarget.attempt(() -> run.writes().put(Kinds.MOUNT, null, alias)));
+          : Optional.ofNullable(obstacles.get(path))
+              .or(() -> ImportTarget.attempt(() -> run.writes().put(Kinds.MOUNT, null, alias)));
       if (obstacle.isPresent()) {
-        run.report().skipMount(path, obstacle.get() + (alias.text("folder").equals(path) ? "; its secrets are at secret/" + path : ""));
+        run.report().skipMount(path,
+            obstacle.get() + (alias.text("folder").equals(path) ? "; its secrets are at secret/" + path : ""));
       } else if (stored == null || contentOf(stored.values()).equals(contentOf(alias))) {
         run.writes().keep(Kinds.MOUNT, alias);
         run.provenance().add(path, item(path), contentOf(alias));

@@ -41,7 +41,7 @@ public final class OperatorImport extends ClusterVerb {
             + "Lists anything that could not be imported and then exits with 5." + "\n\nExamples:"
             + "\n  spike operator import --from https://old-nexus:8553 --dry-run"
             + "\n  spike operator import --from-vault https://vault:8200 --mount secret"
- + "\n  spike operator import --from-vault https://vault:8200 --verify")
+            + "\n  spike operator import --from-vault https://vault:8200 --verify")
         .with(Flag.value("URL", "address of a Nexus node in the source deployment; repeatable", FROM).repeatable())
         .with(Flag
             .value("ROOT", "comma-separated trust domains of the source Nexus, each with an optional path "

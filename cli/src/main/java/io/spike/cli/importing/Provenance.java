@@ -22,7 +22,8 @@ record Provenance(ImportReceipts receipts, String vault, VaultScope scope) {
   }
 
   /** The cubbyhole is the one mount that any token can look up and that nobody can replace. */
-  static Provenance load(VaultListing source, VaultScope scope, ImportTarget target) throws IOException, InterruptedException {
+  static Provenance load(VaultListing source, VaultScope scope, ImportTarget target)
+      throws IOException, InterruptedException {
     return new Provenance(ImportReceipts.load(target.client(), target.tenant()),
         source.fieldsIfPermitted("sys/internal/ui/mounts/cubbyhole").text("uuid"), scope);
   }

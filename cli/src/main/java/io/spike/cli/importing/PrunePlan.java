@@ -74,11 +74,13 @@ final class PrunePlan {
 
   static void requireTenantName(ParsedArguments parsed, String tenant) throws CommandException {
     if (!parsed.value(CONFIRM_DESTROY, tenant).equals(tenant))
-      throw CommandException.usage(CONFIRM_DESTROY + " must repeat the tenant's name, '" + tenant + "'; nothing was imported.");
+      throw CommandException
+          .usage(CONFIRM_DESTROY + " must repeat the tenant's name, '" + tenant + "'; nothing was imported.");
   }
 
   static boolean confirmPermanent(ParsedArguments parsed, Console console, String tenant) throws CommandException {
     return parsed.has(CONFIRM_DESTROY) || Confirmation.confirmByTyping(parsed, console,
-        "Permanent changes destroy values or keys. Type the tenant's name to apply them, or nothing to skip them", tenant);
+        "Permanent changes destroy values or keys. Type the tenant's name to apply them, or nothing to skip them",
+        tenant);
   }
 }

@@ -72,8 +72,11 @@ final class Pruning {
     List<Difference> prunable = differences.stream().filter(each -> each.origin == Origin.UNCHANGED)
         .sorted(Comparator.comparing(each -> each.change.kind)).toList();
     Table table = new Table("TO CHANGE", "PERMANENT", "ACTION");
-    prunable.forEach(each -> table.row(each.what, each.change.kind == Kind.PERMANENT ? "yes" : "no", each.change.action));
-    Optional<Kind> approved = prunable.isEmpty() ? Optional.of(Kind.DATA) : approval.ask(table, prunable.getLast().change.kind == Kind.PERMANENT);
+    prunable
+        .forEach(each -> table.row(each.what, each.change.kind == Kind.PERMANENT ? "yes" : "no", each.change.action));
+    Optional<Kind> approved = prunable.isEmpty()
+        ? Optional.of(Kind.DATA)
+        : approval.ask(table, prunable.getLast().change.kind == Kind.PERMANENT);
     if (approved.isEmpty()) {
       reportAll();
       return false;
@@ -87,13 +90,15 @@ final class Pruning {
         isRevoked = false;
     }
     if (!isRevoked)
-      report.skip("new values and remaining changes", "this cluster may grant access that the source does not; resolve that, or import without --prune");
+      report.skip("new values and remaining changes",
+          "this cluster may grant access that the source does not; resolve that, or import without --prune");
     return isRevoked;
   }
 
   private boolean make(Difference difference) {
     Optional<String> rejection = ImportTarget.attempt(difference.change.task);
-    rejection.ifPresentOrElse(reason -> report.skip(difference.what, difference.description + "; the change was " + reason),
+    rejection.ifPresentOrElse(
+        reason -> report.skip(difference.what, difference.description + "; the change was " + reason),
         () -> report.addChange(difference.what, difference.change.action));
     return rejection.isEmpty();
   }
@@ -101,7 +106,8 @@ final class Pruning {
   private void report(Difference difference) {
     String action = difference.change.action;
     report.skip(difference.what, difference.description + "; " + switch (difference.origin) {
-      case UNCHANGED -> "--prune" + (difference.change.kind == Kind.PERMANENT ? " with " + PrunePlan.CONFIRM_DESTROY : "") + " would " + action;
+      case UNCHANGED -> "--prune"
+          + (difference.change.kind == Kind.PERMANENT ? " with " + PrunePlan.CONFIRM_DESTROY : "") + " would " + action;
       case CHANGED -> "it was changed here, or another source has it too, so " + action + " yourself";
       case ELSEWHERE -> "it also serves another mount or source, so select all mounts, or import into another tenant";
       case UNRECORDED -> "no import is on record for it, so " + action + " yourself if the source is right";

@@ -37,8 +37,9 @@ record RoleIds(String startPattern, List<String> examples, List<String> variable
     }).collect(Collectors.joining("", "^" + startPattern, "$"));
   }
 
-    List<String> idsWith(Map<String, String> values) {
-    String rest = variables.stream().map(name -> "/" + EscapedIds.escape(values.getOrDefault(name, OTHER_VALUE))).collect(Collectors.joining());
+  List<String> idsWith(Map<String, String> values) {
+    String rest = variables.stream().map(name -> "/" + EscapedIds.escape(values.getOrDefault(name, OTHER_VALUE)))
+        .collect(Collectors.joining());
     return examples.stream().map(start -> start + rest).toList();
   }
 }

@@ -68,11 +68,13 @@ final class SecretImporter {
   /** They are not copied to the tenant, which may hold secrets of several mounts. */
   void reportSettings(VaultMount mount) throws IOException, InterruptedException {
     Map<String, RawJson> here = target.readVaultPath("secret/config").members();
-    String differing = mount.settings().entrySet().stream().filter(each -> VaultMetadataDiff.differs(each.getValue(), here.get(each.getKey())))
+    String differing = mount.settings().entrySet().stream()
+        .filter(each -> VaultMetadataDiff.differs(each.getValue(), here.get(each.getKey())))
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differing.isEmpty())
       report.skip("settings of mount " + mount.path(),
-          differing + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
+          differing
+              + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
   }
 
   /** @param policy the name of one that would grant more on the secret than the source does */
@@ -84,7 +86,8 @@ final class SecretImporter {
         report.skipSecret(path, "skipped in mount " + mount.path() + " because " + String.join(" and ", mounts)
             + " both have a secret that maps to this path; import only one of them with --mount");
       else if (policy.isPresent())
-        report.skipSecret(path, "policy '" + policy.get() + "' would grant access to it that this import did not find in the source; prune or delete the policy, or use --to-tenant");
+        report.skipSecret(path, "policy '" + policy.get()
+            + "' would grant access to it that this import did not find in the source; prune or delete the policy, or use --to-tenant");
       else if (mount.versioned())
         importVersions(mount, name);
       else
@@ -122,7 +125,8 @@ final class SecretImporter {
 
   private void importVersions(VaultMount mount, String name) throws IOException, InterruptedException {
     String path = mount.targetPath(name);
-    VaultFields metadata = VaultFields.of(run.source().read(VaultApi.encodePath(mount.path() + "metadata/" + name)).orElse(RawJson.NULL));
+    VaultFields metadata = VaultFields
+        .of(run.source().read(VaultApi.encodePath(mount.path() + "metadata/" + name)).orElse(RawJson.NULL));
     if (metadata.isEmpty()) {
       report.skipSecret(path, "the source lists it, but returned no metadata");
       return;
@@ -137,12 +141,15 @@ final class SecretImporter {
     NavigableMap<Long, VersionState> here = VersionState.ofAll(targetMetadata);
     boolean isUnrelated = !here.isEmpty() && !isSameSecret(metadata, targetMetadata);
     // A secret's version limit is fixed at creation here, so use Vault's limit and not the current version count.
-    Secret secret = new Secret(mount, name, createdTime(metadata), Math.max(there.size(), mount.maxVersions(metadata.members())),
+    Secret secret = new Secret(mount, name, createdTime(metadata),
+        Math.max(there.size(), mount.maxVersions(metadata.members())),
         here.isEmpty() ? 0 : here.lastKey());
     for (long number : there.keySet()) {
       Optional<String> omission = isUnrelated
-          ? Optional.of("this cluster has a different secret at this path, with another creation time; if the source is right, copy its value")
-          : importVersion(secret, number, metadata.object("versions").object(Long.toString(number)), here.get(number), number == there.lastKey());
+          ? Optional.of(
+              "this cluster has a different secret at this path, with another creation time; if the source is right, copy its value")
+          : importVersion(secret, number, metadata.object("versions").object(Long.toString(number)), here.get(number),
+              number == there.lastKey());
       omission.ifPresent(reason -> report.skipVersion(path, number, reason));
     }
     if (versionsFirst)
@@ -150,29 +157,39 @@ final class SecretImporter {
   }
 
   /** Returns why the version is not here as it is in the source. */
-  private Optional<String> importVersion(Secret secret, long number, VaultFields version, @Nullable VersionState here, boolean isNewest)
+  private Optional<String> importVersion(Secret secret, long number, VaultFields version, @Nullable VersionState here,
+      boolean isNewest)
       throws IOException, InterruptedException {
     VersionState there = VersionState.of(version);
     if (there == VersionState.LIVE)
-      return here == null || here == there ? importValues(secret, number, version) : Optional.of("it is " + here.word() + " in this cluster");
-    String removal = "it is " + there.word() + " in the source" + (there == VersionState.DELETED ? ", and Vault does not return deleted versions" : "");
+      return here == null || here == there
+          ? importValues(secret, number, version)
+          : Optional.of("it is " + here.word() + " in this cluster");
+    String removal = "it is " + there.word() + " in the source"
+        + (there == VersionState.DELETED ? ", and Vault does not return deleted versions" : "");
     if (here != null && here.compareTo(there) < 0)
       return Optional.of(removal + "; this cluster still has its values, which --prune removes");
     if (here == VersionState.DELETED)
       return Optional.empty();
     // A tombstone, so that readers do not get an older version as the latest.
-    Optional<String> rejection = isNewest && here == null ? send(secret, number, null, createdTime(version)) : Optional.empty();
+    Optional<String> rejection = isNewest && here == null
+        ? send(secret, number, null, createdTime(version))
+        : Optional.empty();
     return Optional.of(removal + rejection.map(reason -> "; " + reason)
-        .orElse(isNewest ? "; it is marked as destroyed in this cluster so that Vault clients do not get an older version" : ""));
+        .orElse(isNewest
+            ? "; it is marked as destroyed in this cluster so that Vault clients do not get an older version"
+            : ""));
   }
 
-  private Optional<String> importValues(Secret secret, long number, VaultFields version) throws IOException, InterruptedException {
+  private Optional<String> importValues(Secret secret, long number, VaultFields version)
+      throws IOException, InterruptedException {
     Optional<RawJson> found = run.source().readVersion(secret.mount.path(), secret.name, number);
     if (found.isEmpty())
       return Optional.of("the source returned no values for it");
     if (!version.text("deletion_time").isEmpty())
       report.skipSecret(secret.path(),
-          "version " + number + " expires in the source at " + version.text("deletion_time") + "; the imported copy does not expire");
+          "version " + number + " expires in the source at " + version.text("deletion_time")
+              + "; the imported copy does not expire");
     try (RawJson data = found.get()) {
       return send(secret, number, data, createdTime(version));
     }
@@ -180,7 +197,8 @@ final class SecretImporter {
 
   /** Returns why it was rejected. Without data, the version is a tombstone. */
   private Optional<String> send(Secret secret, long number, @Nullable RawJson data, Instant versionCreated) {
-    try (ImportSecretRequest request = new ImportSecretRequest(target.fullPath(secret.path()), number, null, versionCreated, secret.created,
+    try (ImportSecretRequest request = new ImportSecretRequest(target.fullPath(secret.path()), number, null,
+        versionCreated, secret.created,
         secret.maxVersions, data == null ? null : data.bytes(), data == null, target.dryRun())) {
       boolean isNew = sendWithRetries(request);
       if (data != null)
@@ -190,7 +208,8 @@ final class SecretImporter {
     }
     importedPaths.add(secret.path());
     if (number >= secret.newestHere) {
-      LongStream.of(secret.newestHere, number - 1).forEach(old -> run.provenance().removeContent(item(secret.path()), Long.toString(old)));
+      LongStream.of(secret.newestHere, number - 1)
+          .forEach(old -> run.provenance().removeContent(item(secret.path()), Long.toString(old)));
       run.provenance().add(secret.mount.path(), item(secret.path()), Long.toString(number));
     }
     return Optional.empty();
@@ -212,7 +231,8 @@ final class SecretImporter {
   /** Imports metadata before versions, so that an interrupted import is not mistaken for local changes, which are kept. */
   private void importMetadata(String path, VaultMetadataDiff difference) throws IOException, InterruptedException {
     if (!difference.unappliedFields().isEmpty())
-      report.skipSecret(path, "its metadata in the source has " + difference.unappliedFields() + "; this cluster has different values and keeps them");
+      report.skipSecret(path, "its metadata in the source has " + difference.unappliedFields()
+          + "; this cluster has different values and keeps them");
     if (!difference.jsonToWrite().isEmpty() && !target.dryRun()) {
       try {
         target.vaultApi().write("secret/metadata/" + VaultApi.encodePath(path), difference.jsonToWrite());

@@ -16,7 +16,8 @@ import java.util.Set;
 final class SvidRoles {
   /** Fields that name the caller, or that do not restrict which holders of a SPIFFE ID can log in. */
   private static final Set<String> FIELDS = Set.of("allowed_uri_sans", "bound_subject", "certificate", "display_name",
-      "allowed_metadata_extensions", "num_uses", "token_num_uses", "ocsp_ca_certificates", "ocsp_fail_open", "ocsp_max_retries",
+      "allowed_metadata_extensions", "num_uses", "token_num_uses", "ocsp_ca_certificates", "ocsp_fail_open",
+      "ocsp_max_retries",
       "ocsp_query_all_servers", "ocsp_servers_override", "ocsp_this_update_max_age");
 
   private SvidRoles() {}
@@ -27,7 +28,8 @@ final class SvidRoles {
     if (ids(role).isEmpty() || !ids(role).stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+")))
       return Optional.of("it names no SPIFFE IDs");
     List<String> conditions = new ArrayList<>(role.findConditions(
-        name -> FIELDS.contains(name) || TokenSettings.FIELDS.contains(name) || JwtConverter.NON_RESTRICTING_FIELDS.contains(name)));
+        name -> FIELDS.contains(name) || TokenSettings.FIELDS.contains(name)
+            || JwtConverter.NON_RESTRICTING_FIELDS.contains(name)));
     if (role.text("role_type").equals("oidc"))
       conditions.add("role_type oidc");
     if (role.names().contains("certificate") && !isCaCertificate(role.text("certificate")))
@@ -36,7 +38,8 @@ final class SvidRoles {
       conditions.add("an entity that is not disabled");
     return conditions.isEmpty()
         ? Optional.empty()
-        : Optional.of("its logins also require " + String.join(", ", conditions) + ", which SPIKE policies cannot check");
+        : Optional
+            .of("its logins also require " + String.join(", ", conditions) + ", which SPIKE policies cannot check");
   }
 
   static VaultRole convert(VaultAuthMethod method, String name, VaultFields role) {
@@ -44,7 +47,8 @@ final class SvidRoles {
         .map(id -> method.type().equals("cert") ? id.replace("\\*", ".*") : id).toList();
     return new VaultRole(method, name, VaultPolicies.ofRole(role),
         new RoleIds(patterns.size() == 1 ? patterns.getFirst() : "(" + String.join("|", patterns) + ")",
-            ids(role).stream().map(id -> id.replace("*", RoleIds.OTHER_VALUE)).toList(), List.of()), Map.of(), null);
+            ids(role).stream().map(id -> id.replace("*", RoleIds.OTHER_VALUE)).toList(), List.of()),
+        Map.of(), null);
   }
 
   private static List<String> ids(VaultFields role) {

@@ -29,7 +29,8 @@ final class TargetIssuers {
     ImportTarget target = run.target();
     if (target.cluster().exists(target.tenant()))
       target.client().call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(target.tenant(), "")).issuers().stream()
-          .filter(issuer -> issuer.tenant().equals(target.tenant())).forEach(issuer -> stored.put(issuer.name(), issuer));
+          .filter(issuer -> issuer.tenant().equals(target.tenant()))
+          .forEach(issuer -> stored.put(issuer.name(), issuer));
     current.putAll(stored);
   }
 
@@ -50,19 +51,22 @@ final class TargetIssuers {
     // Under a name that no issuer has, so that no rule about changes applies.
     Issuer alone = IssuerParts.withRoles(issuer, List.of(role)).toBuilder().name("vault-import-check").build();
     return ImportTarget.attempt(() -> run.target().cluster().check(issuer.tenant(),
-        () -> run.target().client().call(AuthEndpoints.CHECK_ISSUER, new PutIssuerRequest(alone, OptionalLong.empty()))));
+        () -> run.target().client().call(AuthEndpoints.CHECK_ISSUER,
+            new PutIssuerRequest(alone, OptionalLong.empty()))));
   }
 
   void put(Issuer issuer) throws CommandException {
     Issuer old = stored.get(issuer.name());
     if (old != null && !old.audiences().containsAll(issuer.audiences())
         && issuer.roles().stream().anyMatch(role -> !role.boundClaims().containsKey(ClaimRole.AUDIENCE)))
-      throw new CommandException(ExitCode.CONFLICT, "the issuer's other roles would accept further audiences too; to allow that, give it "
-          + String.join(", ", issuer.audiences()) + " with 'spike auth issuer update'");
+      throw new CommandException(ExitCode.CONFLICT,
+          "the issuer's other roles would accept further audiences too; to allow that, give it "
+              + String.join(", ", issuer.audiences()) + " with 'spike auth issuer update'");
     run.writes().put(Kinds.ISSUER, old == null ? null : toStored(old), IssuerFields.of(issuer));
     Issuer written = issuer;
     if (run.writes().isEnabled()) {
-      written = run.target().client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(issuer.tenant(), issuer.name())).issuers().getFirst();
+      written = run.target().client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(issuer.tenant(), issuer.name()))
+          .issuers().getFirst();
       stored.put(issuer.name(), written);
     }
     current.put(issuer.name(), written);

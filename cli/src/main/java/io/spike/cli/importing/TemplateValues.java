@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param variables the known values of the role's variables
  * @param keepsVariables whether the others stay variables, or count as unknown
  */
-record TemplateValues(VaultRole role, VaultIdentities.@Nullable Entity entity, Map<String, String> variables, boolean keepsVariables) {
+record TemplateValues(VaultRole role, VaultIdentities.@Nullable Entity entity, Map<String, String> variables,
+    boolean keepsVariables) {
   private static final Pattern ALIAS = Pattern.compile("identity\\.entity\\.aliases\\.([^.]+)\\.(.+)");
   private static final Pattern VARIABLE = Pattern.compile("\\{\\{(\\w+)}}");
   private static final String ENTITY = "identity.entity.";
@@ -33,7 +34,8 @@ record TemplateValues(VaultRole role, VaultIdentities.@Nullable Entity entity, M
   Set<String> variablesIn(List<VaultRule> rules) {
     List<AclRule> resolved = resolve(rules);
     return role.ids().variables().stream()
-        .filter(name -> resolved.stream().anyMatch(rule -> rule.glob().toString().contains(RoleIds.reference(name)))).collect(Collectors.toSet());
+        .filter(name -> resolved.stream().anyMatch(rule -> rule.glob().toString().contains(RoleIds.reference(name))))
+        .collect(Collectors.toSet());
   }
 
   private Optional<String> valueOf(String template) {
@@ -52,13 +54,16 @@ record TemplateValues(VaultRole role, VaultIdentities.@Nullable Entity entity, M
       return Optional.of(role.ids().variables().isEmpty() ? literal(value) : fill(value));
     Optional<VaultFields> alias = Optional.ofNullable(entity).flatMap(known -> known.aliasAt(accessor));
     // Each login replaces an alias's metadata.
-    boolean isUnknown = field.startsWith("metadata.") ? isOwn || alias.isPresent() : isOwn && alias.isEmpty() && field.equals("name");
+    boolean isUnknown = field.startsWith("metadata.")
+        ? isOwn || alias.isPresent()
+        : isOwn && alias.isEmpty() && field.equals("name");
     return isUnknown ? Optional.of(VaultRule.UNKNOWN) : alias.flatMap(fields -> field(fields, field));
   }
 
   private String fill(String value) {
-    return VARIABLE.matcher(value).replaceAll(variable -> Matcher.quoteReplacement(Optional.ofNullable(variables.get(variable.group(1)))
-        .map(TemplateValues::literal).orElse(keepsVariables ? variable.group() : VaultRule.UNKNOWN)));
+    return VARIABLE.matcher(value)
+        .replaceAll(variable -> Matcher.quoteReplacement(Optional.ofNullable(variables.get(variable.group(1)))
+            .map(TemplateValues::literal).orElse(keepsVariables ? variable.group() : VaultRule.UNKNOWN)));
   }
 
   private static Optional<String> field(VaultFields fields, String path) {

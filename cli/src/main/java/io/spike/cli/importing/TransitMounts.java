@@ -22,9 +22,11 @@ final class TransitMounts {
   /** Compares the keys that both sides have. */
   TransitMounts(ImportRun run, boolean recreates) throws IOException, InterruptedException {
     this.run = run;
- this.recreates = recreates;
-    ImportTarget.attempt(() -> run.target().read(Kinds.TRANSIT_KEY).forEach(key -> existing.add(key.values().text("name"))))
-        .filter(_ -> !run.scope().transitKeys().isEmpty()).ifPresent(reason -> run.report().skip("this cluster's transit keys", "their listing was " + reason));
+    this.recreates = recreates;
+    ImportTarget
+        .attempt(() -> run.target().read(Kinds.TRANSIT_KEY).forEach(key -> existing.add(key.values().text("name"))))
+        .filter(_ -> !run.scope().transitKeys().isEmpty())
+        .ifPresent(reason -> run.report().skip("this cluster's transit keys", "their listing was " + reason));
     foreign.addAll(existing);
     for (String mount : run.scope().transitKeys().keySet()) {
       TransitImporter.Verification verification = importer(mount).verify();
@@ -34,7 +36,8 @@ final class TransitMounts {
   }
 
   private TransitImporter importer(String mount) {
-    return new TransitImporter(run.source(), run.target().client(), run.report(), run.target().tenant(), run.target().dryRun(), mount);
+    return new TransitImporter(run.source(), run.target().client(), run.report(), run.target().tenant(),
+        run.target().dryRun(), mount);
   }
 
   /** The qualified names of the destination's keys that lack Vault's key material. */
@@ -49,16 +52,22 @@ final class TransitMounts {
   /** Never pruned, because nothing shows whether clients here have encrypted with them. */
   void reportRemoved() {
     existing.stream().filter(key -> run.provenance().originOf(item(key)) == Provenance.Origin.CHANGED)
-        .filter(key -> !run.scope().transitKeys().getOrDefault(TransitPaths.mountOf(key), List.of()).contains(TransitPaths.keyOf(key)))
-        .forEach(key -> run.report().skip(item(key), "an earlier import wrote it, but the source no longer has it; delete it yourself once no ciphertext needs it"));
+        .filter(key -> !run.scope().transitKeys().getOrDefault(TransitPaths.mountOf(key), List.of())
+            .contains(TransitPaths.keyOf(key)))
+        .forEach(key -> run.report().skip(item(key),
+            "an earlier import wrote it, but the source no longer has it; delete it yourself once no ciphertext needs it"));
   }
 
   void importKeys() throws IOException, InterruptedException {
     for (String mount : run.scope().transitKeys().keySet()) {
-      Set<String> deleted = run.scope().transitKeys().getOrDefault(mount, List.of()).stream().map(key -> TransitPaths.qualifiedName(mount, key))
-          .filter(key -> !recreates && !existing.contains(key) && run.provenance().isFrom(mount, item(key))).collect(Collectors.toCollection(TreeSet::new));
-      deleted.forEach(key -> run.report().skip(item(key), "it was deleted here; to make its ciphertexts readable again, add " + RECREATE));
-      importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key))).forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
+      Set<String> deleted = run.scope().transitKeys().getOrDefault(mount, List.of()).stream()
+          .map(key -> TransitPaths.qualifiedName(mount, key))
+          .filter(key -> !recreates && !existing.contains(key) && run.provenance().isFrom(mount, item(key)))
+          .collect(Collectors.toCollection(TreeSet::new));
+      deleted.forEach(key -> run.report().skip(item(key),
+          "it was deleted here; to make its ciphertexts readable again, add " + RECREATE));
+      importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key)))
+          .forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
     }
   }
 

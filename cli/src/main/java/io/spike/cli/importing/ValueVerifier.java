@@ -32,7 +32,8 @@ record ValueVerifier(ImportRun run, VerifyReport report) {
 
   private void compareHistory(String what, VaultMount mount, String name) throws IOException, InterruptedException {
     String path = mount.targetPath(name);
-    VaultFields metadata = VaultFields.of(run.source().read(VaultApi.encodePath(mount.path() + "metadata/" + name)).orElse(RawJson.NULL));
+    VaultFields metadata = VaultFields
+        .of(run.source().read(VaultApi.encodePath(mount.path() + "metadata/" + name)).orElse(RawJson.NULL));
     VaultFields metadataHere = run.target().metadata(path);
     if (metadata.isEmpty())
       report.add(Result.UNKNOWN, what, "the source lists it, but returned no metadata");
@@ -47,8 +48,10 @@ record ValueVerifier(ImportRun run, VerifyReport report) {
       String version = "version " + number;
       if (state != inVault)
         report.add(state.compareTo(inVault) < 0 ? Result.WIDER : Result.MISSING, what, version + " is "
-            + (there.containsKey(number) ? inVault.word() : "absent") + " in Vault, and " + (here.containsKey(number) ? state.word() : "absent") + " here");
-      else if (state == VersionState.LIVE && compare(what, version, run.source().readVersion(mount.path(), name, number), readHere(path, number))
+            + (there.containsKey(number) ? inVault.word() : "absent") + " in Vault, and "
+            + (here.containsKey(number) ? state.word() : "absent") + " here");
+      else if (state == VersionState.LIVE
+          && compare(what, version, run.source().readVersion(mount.path(), name, number), readHere(path, number))
           && expires(metadata, number) != expires(metadataHere, number))
         report.add(Result.DIFFERENT, what, version + " expires on only one side");
     }
@@ -64,7 +67,9 @@ record ValueVerifier(ImportRun run, VerifyReport report) {
 
   /** Closes both, and returns whether they are equal. */
   private boolean compare(String what, String version, Optional<RawJson> there, Optional<RawJson> here) {
-    boolean isEqual = there.isPresent() && here.isPresent() ? there.get().isEquivalent(here.get()) : there.isEmpty() && here.isEmpty();
+    boolean isEqual = there.isPresent() && here.isPresent()
+        ? there.get().isEquivalent(here.get())
+        : there.isEmpty() && here.isEmpty();
     there.ifPresent(RawJson::close);
     here.ifPresent(RawJson::close);
     if (!isEqual && there.isEmpty())

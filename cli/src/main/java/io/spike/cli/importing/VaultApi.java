@@ -81,7 +81,8 @@ final class VaultApi {
 
   /** The values of a version in a KV version 2 mount, which the caller closes; 0 for the latest. */
   Optional<RawJson> readVersion(String mount, String name, long version) throws IOException, InterruptedException {
-    return read(encodePath(mount + "data/" + name) + "?version=" + version).map(response -> response.members().get("data")).filter(RawJson::isObject);
+    return read(encodePath(mount + "data/" + name) + "?version=" + version)
+        .map(response -> response.members().get("data")).filter(RawJson::isObject);
   }
 
   void write(String path, String json) throws IOException, InterruptedException {
@@ -98,7 +99,8 @@ final class VaultApi {
         .collect(Collectors.joining("/"));
   }
 
-  private Optional<RawJson> call(String method, String path, String json, String member) throws IOException, InterruptedException {
+  private Optional<RawJson> call(String method, String path, String json, String member)
+      throws IOException, InterruptedException {
     if (token != null) {
       token.renewIfDue();
     }
@@ -115,7 +117,7 @@ final class VaultApi {
         throw new StatusException(response.statusCode(), errors(body));
       }
       if (token != null && method.equals("GET")) {
- token.recordReadablePath(path);
+        token.recordReadablePath(path);
       }
       return Optional.ofNullable(RawJson.parse(body).members().get(member));
     } catch (BadMessageException e) {

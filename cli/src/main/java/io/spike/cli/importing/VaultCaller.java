@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param rules of {@code policies}
  * @param others the variables of the entities, which are callers of their own
  */
-record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<String> groups, Set<String> policies, List<VaultRule> rules, Set<Map<String, String>> others) {
+record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<String> groups, Set<String> policies,
+    List<VaultRule> rules, Set<Map<String, String>> others) {
 
   /** Each role by itself, with each group, with all groups, and as each entity that differs from the others. */
   static List<VaultCaller> allOf(VaultInventory inventory, Predicate<VaultRole> isImported) {
     List<VaultCaller> callers = new ArrayList<>();
     for (VaultRole role : inventory.roles().stream().filter(isImported).toList()) {
       List<Entity> entities = inventory.identities().identifiedBy(role);
-      VaultCaller alone = of(inventory, "", role, role.hasOneEntity() && !entities.isEmpty() ? entities.getFirst() : null, List.of());
+      VaultCaller alone = of(inventory, "", role,
+          role.hasOneEntity() && !entities.isEmpty() ? entities.getFirst() : null, List.of());
       callers.add(alone);
       List<Group> groups = role.hasGroups() ? inventory.identities().groupsAt(role.method().accessor()) : List.of();
       groups.forEach(group -> callers.add(of(inventory, " with group " + group.name(), role, null, List.of(group))));
@@ -42,13 +44,18 @@ record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<St
     return callers;
   }
 
-  private static VaultCaller of(VaultInventory inventory, String detail, VaultRole role, @Nullable Entity entity, List<Group> groups) {
+  private static VaultCaller of(VaultInventory inventory, String detail, VaultRole role, @Nullable Entity entity,
+      List<Group> groups) {
     Set<String> policies = new TreeSet<>(role.policies());
     policies.addAll(entity == null ? Set.of() : entity.policies());
     groups.forEach(group -> policies.addAll(group.policies()));
-    return new VaultCaller("role " + role.fullName() + detail, role, entity, groups.stream().map(Group::alias).collect(Collectors.toSet()),
+    return new VaultCaller("role " + role.fullName() + detail, role, entity,
+        groups.stream().map(Group::alias).collect(Collectors.toSet()),
         policies, inventory.policies().rulesInScope(policies),
- entity != null ? Set.of() : inventory.identities().identifiedBy(role).stream().flatMap(each -> role.variablesOf(each).stream()).collect(Collectors.toSet()));
+        entity != null
+            ? Set.of()
+            : inventory.identities().identifiedBy(role).stream().flatMap(each -> role.variablesOf(each).stream())
+                .collect(Collectors.toSet()));
   }
 
   boolean hasTemplates() {
@@ -59,15 +66,20 @@ record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<St
   List<Map<String, String>> variablesFor(String path) {
     Map<String, String> known = entity == null ? Map.of() : role.variablesOf(entity).orElseThrow();
     List<Map<String, String>> combinations = List.of(known);
-    for (String variable : hasTemplates() ? new TemplateValues(role, entity, known, true).variablesIn(rules) : Set.<String>of()) {
-      combinations = combinations.stream().flatMap(values -> Stream.of((path + "/" + RoleIds.OTHER_VALUE).split("/", -1)).distinct()
-          .filter(segment -> segment.matches(RoleIds.PLAIN_VALUE)).map(segment -> {
-            Map<String, String> more = new TreeMap<>(values);
-            more.put(variable, segment);
-            return more;
-          })).toList();
+    for (String variable : hasTemplates()
+        ? new TemplateValues(role, entity, known, true).variablesIn(rules)
+        : Set.<String>of()) {
+      combinations = combinations.stream()
+          .flatMap(values -> Stream.of((path + "/" + RoleIds.OTHER_VALUE).split("/", -1)).distinct()
+              .filter(segment -> segment.matches(RoleIds.PLAIN_VALUE)).map(segment -> {
+                Map<String, String> more = new TreeMap<>(values);
+                more.put(variable, segment);
+                return more;
+              }))
+          .toList();
     }
-    return combinations.stream().filter(values -> values.isEmpty() || others.stream().noneMatch(other -> values.entrySet().containsAll(other.entrySet()))).toList();
+    return combinations.stream().filter(values -> values.isEmpty()
+        || others.stream().noneMatch(other -> values.entrySet().containsAll(other.entrySet()))).toList();
   }
 
   VaultAcl acl(Map<String, String> variables) {

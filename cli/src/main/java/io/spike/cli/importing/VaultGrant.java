@@ -24,21 +24,27 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
   /** Empty if its patterns are not of that form. */
   static Optional<VaultGrant> of(Values policy) {
     // An exclusion that someone added in another form only narrows the policy.
-    List<PathGlob> exclusions = policy.texts("excludePatterns").stream().flatMap(each -> PathGlob.ofRegex(each).stream()).toList();
-    return PathGlob.ofRegex(policy.text("pathPattern")).map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
-        new PathRange(glob, exclusions),
-        policy.texts("permissions").stream().map(Permission::of).collect(Collectors.toSet())));
+    List<PathGlob> exclusions = policy.texts("excludePatterns").stream()
+        .flatMap(each -> PathGlob.ofRegex(each).stream()).toList();
+    return PathGlob.ofRegex(policy.text("pathPattern"))
+        .map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
+            new PathRange(glob, exclusions),
+            policy.texts("permissions").stream().map(Permission::of).collect(Collectors.toSet())));
   }
 
   /** Equal for policies that differ only in the order of their lists. */
   static String contentOf(Values policy) {
-    return Stream.of(List.of(policy.text("spiffeidPattern")), List.of(policy.text("pathPattern")), policy.texts("permissions"), policy.texts("excludePatterns"))
+    return Stream
+        .of(List.of(policy.text("spiffeidPattern")), List.of(policy.text("pathPattern")), policy.texts("permissions"),
+            policy.texts("excludePatterns"))
         .flatMap(texts -> texts.stream().sorted()).collect(Collectors.joining("\n"));
   }
 
   Values toValues() {
-    return new Values(Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", paths.glob().toRegex(), "excludePatterns",
-        paths.exclusions().stream().map(PathGlob::toRegex).toList(), "permissions", permissions.stream().sorted().map(Permission::wireName).toList()));
+    return new Values(
+        Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", paths.glob().toRegex(), "excludePatterns",
+            paths.exclusions().stream().map(PathGlob::toRegex).toList(), "permissions",
+            permissions.stream().sorted().map(Permission::wireName).toList()));
   }
 
   Optional<VaultGrant> without(Collection<PathGlob> excluded) {
@@ -53,7 +59,9 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
   Set<Permission> excessOver(Collection<VaultGrant> others) {
     // 'read' is no more than its two parts.
     return Stream.of(Permission.values()).filter(each -> each != Permission.READ && permits(each))
-        .filter(each -> !new PathSet(others.stream().filter(other -> other.permits(each)).map(VaultGrant::paths).toList()).covers(paths))
+        .filter(
+            each -> !new PathSet(others.stream().filter(other -> other.permits(each)).map(VaultGrant::paths).toList())
+                .covers(paths))
         .collect(Collectors.toSet());
   }
 

@@ -51,10 +51,12 @@ record VaultIdentities(List<Entity> entities, List<Group> groups, boolean isComp
     Map<String, Set<String>> inherited = new HashMap<>();
     groupsById.forEach((id, fields) -> {
       Set<String> policies = policiesOf(id, groupsById);
-      groups.add(new Group(fields.text("name"), fields.object("alias").text(ACCESSOR), fields.object("alias").text("name"), policies));
+      groups.add(new Group(fields.text("name"), fields.object("alias").text(ACCESSOR),
+          fields.object("alias").text("name"), policies));
       // The members of an external group are only those of the latest logins.
       if (!fields.text("type").equals("external"))
-        fields.texts("member_entity_ids").forEach(member -> inherited.computeIfAbsent(member, _ -> new TreeSet<>()).addAll(policies));
+        fields.texts("member_entity_ids")
+            .forEach(member -> inherited.computeIfAbsent(member, _ -> new TreeSet<>()).addAll(policies));
     });
     List<Entity> entities = new ArrayList<>();
     source.objects("identity/entity/id").forEach((id, fields) -> {

@@ -47,19 +47,31 @@ final class VaultImportCommand {
 
   static Command addTo(Command command) {
     return Confirmation.addTo(IssuerOverrides.addTo(command
-        .with(Flag.value("URL", "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
-            + "VAULT_CLIENT_CERT, VAULT_CLIENT_KEY)", FROM_VAULT))
+        .with(Flag.value("URL",
+            "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
+                + "VAULT_CLIENT_CERT, VAULT_CLIENT_KEY)",
+            FROM_VAULT))
         .with(Flag.value("PATH", "Vault KV or transit mount to import; repeatable (default: all)", MOUNT).repeatable())
-        .with(Flag.value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)", TENANT).allowingEmpty()))
-        .with(Flag.value("FILE", "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them", CONFIG_OUTPUT))
-        .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import", TransitMounts.RECREATE))
+        .with(Flag
+            .value("NAME",
+                "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)", TENANT)
+            .allowingEmpty()))
+        .with(Flag.value("FILE",
+            "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them",
+            CONFIG_OUTPUT))
+        .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import",
+            TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
-        .with(Flag.toggle("also change and remove what an import from this Vault wrote, and Vault has since changed or removed", PRUNE))
-        .with(Flag.value("TENANT", "with --prune, also destroy values; 'system' if there is no destination tenant", PrunePlan.CONFIRM_DESTROY)));
+        .with(Flag.toggle(
+            "also change and remove what an import from this Vault wrote, and Vault has since changed or removed",
+            PRUNE))
+        .with(Flag.value("TENANT", "with --prune, also destroy values; 'system' if there is no destination tenant",
+            PrunePlan.CONFIRM_DESTROY)));
   }
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
-    parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER, IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, TransitMounts.RECREATE);
+    parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER,
+        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, TransitMounts.RECREATE);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);
@@ -84,17 +96,23 @@ final class VaultImportCommand {
     String file = parsed.value(CONFIG_OUTPUT, "");
     if (file.equals("-"))
       throw CommandException.usage(CONFIG_OUTPUT + " needs a file, because the report goes to standard output.");
-    VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT), IssuerOverrides.read(parsed, console),
+    VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT),
+        IssuerOverrides.read(parsed, console),
         !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE));
-    Pruning.Approval approval = parsed.has(PRUNE) ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun) : null;
+    Pruning.Approval approval = parsed.has(PRUNE)
+        ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun)
+        : null;
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);
     VerifyReport differences = new VerifyReport(report);
     return target -> {
       try (RawHttpClient targetHttp = RawHttpClient.open(console, parsed)) {
-        VaultTransport transport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace), VaultTransport.FIRST_BACKOFF);
-        VaultImporter importer = new VaultImporter(new VaultApi(transport, new VaultToken(transport, InstantSource.system())),
-            ImportTarget.open(target, vaultApi(targetHttp, tenant), tenant, dryRun || verifies), options, report, console);
+        VaultTransport transport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
+            VaultTransport.FIRST_BACKOFF);
+        VaultImporter importer = new VaultImporter(
+            new VaultApi(transport, new VaultToken(transport, InstantSource.system())),
+            ImportTarget.open(target, vaultApi(targetHttp, tenant), tenant, dryRun || verifies), options, report,
+            console);
         if (verifies)
           importer.verify(differences);
         else
@@ -116,7 +134,8 @@ final class VaultImportCommand {
     };
   }
 
-  private static Pruning.Approval approval(ParsedArguments parsed, Console console, String tenant, boolean dryRun) throws CommandException {
+  private static Pruning.Approval approval(ParsedArguments parsed, Console console, String tenant, boolean dryRun)
+      throws CommandException {
     PrunePlan.requireTenantName(parsed, tenant);
     if (dryRun)
       return (_, _) -> Optional.of(parsed.has(PrunePlan.CONFIRM_DESTROY) ? Pruning.Kind.PERMANENT : Pruning.Kind.DATA);
@@ -124,19 +143,25 @@ final class VaultImportCommand {
       changes.print(console.out());
       if (!Confirmation.confirm(parsed, console, "Import into tenant " + tenant + " with these changes?"))
         return Optional.empty();
-      return Optional.of(hasPermanent && PrunePlan.confirmPermanent(parsed, console, tenant) ? Pruning.Kind.PERMANENT : Pruning.Kind.DATA);
+      return Optional.of(hasPermanent && PrunePlan.confirmPermanent(parsed, console, tenant)
+          ? Pruning.Kind.PERMANENT
+          : Pruning.Kind.DATA);
     };
   }
 
-  private static void writeConfiguration(ConfigWrites writes, String file, Console console, ImportReport report) throws CommandException {
+  private static void writeConfiguration(ConfigWrites writes, String file, Console console, ImportReport report)
+      throws CommandException {
     String text = file.endsWith(".json") ? ConfigWriter.json(writes.desired()) : ConfigWriter.yaml(writes.desired());
     OutputTarget.writeAll(file, console, text.getBytes(UTF_8));
     if (!writes.pending().isEmpty())
-      report.addStep("roles, policies and aliases", "they are only in the file; review it, and run 'spike config apply -f " + file + "'");
+      report.addStep("roles, policies and aliases",
+          "they are only in the file; review it, and run 'spike config apply -f " + file + "'");
   }
 
   private static VaultApi vaultApi(RawHttpClient http, String tenant) {
-    Map<String, String> headers = http.token().isEmpty() ? headers("X-Vault-Request", "true", tenant) : headers("X-Vault-Token", http.token(), tenant);
+    Map<String, String> headers = http.token().isEmpty()
+        ? headers("X-Vault-Request", "true", tenant)
+        : headers("X-Vault-Token", http.token(), tenant);
     headers.put(Headers.KV_VERSION, "2");
     return new VaultApi(new VaultTransport(http.client(), http.address(), headers, VaultTransport.FIRST_BACKOFF));
   }

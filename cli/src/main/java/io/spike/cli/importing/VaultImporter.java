@@ -88,11 +88,13 @@ final class VaultImporter {
     run.pruning().reportAll();
     transit.differences().forEach(each -> differences.add(VerifyReport.Result.DIFFERENT, each.what(), each.reason()));
     createConfiguration();
-    run.writes().pending().forEach(title -> differences.add(VerifyReport.Result.MISSING, title, "an import would create or extend it"));
+    run.writes().pending()
+        .forEach(title -> differences.add(VerifyReport.Result.MISSING, title, "an import would create or extend it"));
     ValueVerifier values = new ValueVerifier(run, differences);
     forEachSecret("comparing values", mount -> name -> values.compare(mount, name));
     try (Progress _ = Progress.start(console, "comparing access")) {
-      new AccessVerifier(run, VaultCaller.allOf(inventory, issuers::isImported), differences).compare(existingSecrets, aliasFolders, transit.foreignKeys());
+      new AccessVerifier(run, VaultCaller.allOf(inventory, issuers::isImported), differences).compare(existingSecrets,
+          aliasFolders, transit.foreignKeys());
     }
     run.report().markComplete();
   }
@@ -100,8 +102,9 @@ final class VaultImporter {
   /** What the token could not see would look as if the source had removed it. */
   private void findDifferences() throws IOException, InterruptedException {
     Set<String> selected = scope.mounts().stream().map(mount -> mount.targetPath("")).collect(Collectors.toSet());
-    Predicate<String> isInScope = path -> scope.isWhole() || selected.contains(Stream.concat(aliasFolders.stream(), selected.stream())
-        .filter(folder -> !folder.isEmpty() && path.startsWith(folder)).findFirst().orElse(""));
+    Predicate<String> isInScope = path -> scope.isWhole()
+        || selected.contains(Stream.concat(aliasFolders.stream(), selected.stream())
+            .filter(folder -> !folder.isEmpty() && path.startsWith(folder)).findFirst().orElse(""));
     for (VaultMount mount : scope.mounts()) {
       secrets.reportSettings(mount);
     }
@@ -123,7 +126,8 @@ final class VaultImporter {
 
   private boolean prune(Pruning.Approval approval) throws IOException, InterruptedException, CommandException {
     if (!listing.isComplete("") || run.provenance().vault().isEmpty())
-      run.pruning().refuse("--prune needs a token that may list and read everything, and that has Vault's default policy");
+      run.pruning()
+          .refuse("--prune needs a token that may list and read everything, and that has Vault's default policy");
     for (VaultMount mount : scope.mounts()) {
       new RemovedSecrets(run, existingSecrets).findVersions(mount);
     }
@@ -138,12 +142,15 @@ final class VaultImporter {
       boolean knowsAccess = knowsAccess();
       ExcessGrants excess = grants.findExcess(mount, knowsAccess);
       return name -> secrets.importSecret(mount, name,
-          excess.onSecret(run.target().fullPath(mount.targetPath(name))).filter(_ -> knowsAccess || !existingSecrets.contains(mount.targetPath(name))));
+          excess.onSecret(run.target().fullPath(mount.targetPath(name)))
+              .filter(_ -> knowsAccess || !existingSecrets.contains(mount.targetPath(name))));
     });
   }
 
-  private void forEachSecret(String activity, Function<VaultMount, ConcurrentTasks.Task<String>> tasks) throws IOException, InterruptedException {
-    try (Progress progress = Progress.start(console, activity, "secrets", scope.secretsByMount().values().stream().mapToLong(Set::size).sum())) {
+  private void forEachSecret(String activity, Function<VaultMount, ConcurrentTasks.Task<String>> tasks)
+      throws IOException, InterruptedException {
+    try (Progress progress = Progress.start(console, activity, "secrets",
+        scope.secretsByMount().values().stream().mapToLong(Set::size).sum())) {
       for (VaultMount mount : scope.mounts()) {
         ConcurrentTasks.Task<String> task = tasks.apply(mount);
         ConcurrentTasks.forEach(scope.secrets(mount), name -> {
@@ -160,11 +167,14 @@ final class VaultImporter {
     for (VaultMount mount : scope.mounts()) {
       if (!mount.targetPath("").isEmpty())
         grants.findExcess(mount, knowsAccess()).inFolder(run.target().fullPath(mount.targetPath(""))).ifPresent(
-            policy -> obstacles.put(mount.path(), "policy '" + policy + "' of an earlier import would grant access to what is written there"));
-      else if (existingSecrets.stream().anyMatch(path -> !secrets.isFrom(mount, path) && aliasFolders.stream().noneMatch(path::startsWith)
-          && scope.mountsOf(path).isEmpty()))
-        obstacles.put(mount.path(), "it would turn secret/ into KV version 1 for this tenant's other clients too; if that is fine, run "
-            + "'spike mount put secret / --type kv1" + run.target().tenantFlag() + "'");
+            policy -> obstacles.put(mount.path(),
+                "policy '" + policy + "' of an earlier import would grant access to what is written there"));
+      else if (existingSecrets.stream()
+          .anyMatch(path -> !secrets.isFrom(mount, path) && aliasFolders.stream().noneMatch(path::startsWith)
+              && scope.mountsOf(path).isEmpty()))
+        obstacles.put(mount.path(),
+            "it would turn secret/ into KV version 1 for this tenant's other clients too; if that is fine, run "
+                + "'spike mount put secret / --type kv1" + run.target().tenantFlag() + "'");
     }
     issuers.createMissing();
     grants.createMissing(boundaries(), issuers::isImported);
@@ -172,11 +182,13 @@ final class VaultImporter {
   }
 
   private MountBoundaries boundaries() {
-    return MountBoundaries.of(scope, run.target(), aliasFolders, existingSecrets, secrets::isFrom, transit.foreignKeys());
+    return MountBoundaries.of(scope, run.target(), aliasFolders, existingSecrets, secrets::isFrom,
+        transit.foreignKeys());
   }
 
   private void saveReceipts() {
     if (!run.target().dryRun() && !run.provenance().receipts().save())
-      run.report().warn("--prune", "this cluster records the origin of imports only from feature level 6; import again after the upgrade");
+      run.report().warn("--prune",
+          "this cluster records the origin of imports only from feature level 6; import again after the upgrade");
   }
 }

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Reads the source's auth methods, and converts or reports each of them. */
-record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies, VaultIdentities identities, ImportTarget target,
+record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies, VaultIdentities identities,
+    ImportTarget target,
     ImportReport report) {
   private static final Set<String> JWT_TYPES = Set.of("jwt", "oidc", "kubernetes");
 
@@ -21,9 +22,11 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
     List<VaultAuthMethod> methods = new ArrayList<>();
     for (String path : table.names()) {
       if (!table.object(path).isEmpty())
-        methods.add(new VaultAuthMethod(path.replaceFirst("/$", ""), table.object(path), source.fieldsIfPermitted("sys/auth/" + path + "tune")));
+        methods.add(new VaultAuthMethod(path.replaceFirst("/$", ""), table.object(path),
+            source.fieldsIfPermitted("sys/auth/" + path + "tune")));
     }
-    overrides.requireAmong(methods.stream().filter(method -> JWT_TYPES.contains(method.type())).map(VaultAuthMethod::name).collect(Collectors.toSet()));
+    overrides.requireAmong(methods.stream().filter(method -> JWT_TYPES.contains(method.type()))
+        .map(VaultAuthMethod::name).collect(Collectors.toSet()));
     List<ConvertedMethod> converted = new ArrayList<>();
     for (VaultAuthMethod method : methods) {
       if (method.type().equals(Issuer.APP_ROLE))
@@ -34,7 +37,8 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
     return converted;
   }
 
-  private Optional<ConvertedMethod> convert(VaultAuthMethod method, IssuerOverrides overrides) throws IOException, InterruptedException {
+  private Optional<ConvertedMethod> convert(VaultAuthMethod method, IssuerOverrides overrides)
+      throws IOException, InterruptedException {
     if (method.type().equals("cert"))
       return Optional.of(convertCertificateRoles(method));
     if (!JWT_TYPES.contains(method.type())) {
@@ -48,10 +52,13 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
       return Optional.empty();
     }
     if (!identities.isComplete()) {
-      roles.keySet().stream().filter(name -> SvidRoles.findObstacle(method, roles.getOrDefault(name, VaultFields.NONE), identities).isPresent()).toList().forEach(name -> {
-        report.skipRole(method.name() + "/" + name, "disabled entities could log in; let the token list and read identity/");
-        roles.remove(name);
-      });
+      roles.keySet().stream().filter(
+          name -> SvidRoles.findObstacle(method, roles.getOrDefault(name, VaultFields.NONE), identities).isPresent())
+          .toList().forEach(name -> {
+            report.skipRole(method.name() + "/" + name,
+                "disabled entities could log in; let the token list and read identity/");
+            roles.remove(name);
+          });
     }
     VaultFields config = source.fields(method.path("config"));
     return Optional.of(method.type().equals("kubernetes")
@@ -73,13 +80,15 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
       if (obstacle.isEmpty())
         converted.add(SvidRoles.convert(method, name, role));
       else if (counts(method, role))
-        report.skipPolicy("of role " + method.name() + "/" + name, obstacle.get() + "; create the policy with 'spike policy create'");
+        report.skipPolicy("of role " + method.name() + "/" + name,
+            obstacle.get() + "; create the policy with 'spike policy create'");
     });
     return new ConvertedMethod(method, null, converted, "", List.of());
   }
 
   private void reportUnsupported(VaultAuthMethod method) throws IOException, InterruptedException {
-    String reason = "SPIKE has no such " + method.type() + " logins; give their users an SVID, a JWT or an AppRole role";
+    String reason = "SPIKE has no such " + method.type()
+        + " logins; give their users an SVID, a JWT or an AppRole role";
     // This cluster has tokens of its own. Nothing shows whom an unknown type admits.
     if (method.roleFolders().isEmpty() || (scope.isWhole() && !method.type().equals("token")))
       report.skip("auth method " + method.name() + "/", reason);
@@ -97,7 +106,8 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
     return counts(VaultPolicies.ofRole(role))
         || identities.groupsAt(method.accessor()).stream().anyMatch(group -> counts(group.policies()))
         || identities.entitiesAt(method.accessor()).stream().anyMatch(entity -> counts(entity.policies()))
-        || (method.type().equals("token") && (allowed.isEmpty() || counts(allowed) || !role.texts("allowed_policies_glob").isEmpty()));
+        || (method.type().equals("token")
+            && (allowed.isEmpty() || counts(allowed) || !role.texts("allowed_policies_glob").isEmpty()));
   }
 
   private boolean counts(Collection<String> policyNames) {

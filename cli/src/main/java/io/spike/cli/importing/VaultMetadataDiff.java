@@ -49,7 +49,8 @@ record VaultMetadataDiff(SortedMap<String, RawJson> differences, boolean existsI
   /** Also those that only this cluster sets. */
   static Set<String> differingFields(VaultMount mount, Map<String, RawJson> source, Map<String, RawJson> target) {
     Set<String> fields = new TreeSet<>(of(mount, source, target).differences.keySet());
-    FIELDS.stream().filter(name -> isDefault(source.getOrDefault(name, RawJson.NULL)) && !isDefault(target.getOrDefault(name, RawJson.NULL))).forEach(fields::add);
+    FIELDS.stream().filter(name -> isDefault(source.getOrDefault(name, RawJson.NULL))
+        && !isDefault(target.getOrDefault(name, RawJson.NULL))).forEach(fields::add);
     return fields;
   }
 

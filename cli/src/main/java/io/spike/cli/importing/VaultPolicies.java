@@ -23,18 +23,23 @@ record VaultPolicies(SortedMap<String, List<VaultRule>> all, Map<String, List<Va
   static final String PATH = "sys/policies/acl";
 
   /** Fields of a policy that do not restrict it. Any other field, such as OpenBao's {@code expiration}, may. */
-  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
+  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified",
+      "cas_required");
 
-  static VaultPolicies read(VaultListing source, VaultScope scope, ImportReport report) throws IOException, InterruptedException {
+  static VaultPolicies read(VaultListing source, VaultScope scope, ImportReport report)
+      throws IOException, InterruptedException {
     VaultPolicies policies = new VaultPolicies(new TreeMap<>(), new HashMap<>());
     for (String name : source.names(PATH).stream().filter(each -> !each.equals("root")).toList()) {
       VaultFields policy = source.fields(PATH + "/" + name);
-      List<VaultRule> rules = policy.isEmpty() ? List.of(VaultRule.unreadable(name)) : VaultRule.parse(name, policy.text("policy"));
+      List<VaultRule> rules = policy.isEmpty()
+          ? List.of(VaultRule.unreadable(name))
+          : VaultRule.parse(name, policy.text("policy"));
       List<String> conditions = policy.findConditions(NON_RESTRICTING_FIELDS::contains);
       if (rules.contains(VaultRule.unreadable(name))) {
         report.skip("policy " + name, "its text cannot be read or parsed, so whoever has it gets no access");
       } else if (!conditions.isEmpty()) {
-        report.skip("policy " + name, "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
+        report.skip("policy " + name,
+            "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
         rules = rules.stream().map(VaultRule::asConditional).toList();
       }
       policies.all.put(name, rules);
@@ -61,6 +66,7 @@ record VaultPolicies(SortedMap<String, List<VaultRule>> all, Map<String, List<Va
   }
 
   boolean usesTemplate(Collection<String> names, String template) {
-    return names.stream().flatMap(name -> all.getOrDefault(name, List.of()).stream()).anyMatch(rule -> rule.templates().contains(template));
+    return names.stream().flatMap(name -> all.getOrDefault(name, List.of()).stream())
+        .anyMatch(rule -> rule.templates().contains(template));
   }
 }

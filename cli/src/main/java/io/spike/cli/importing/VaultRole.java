@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param aliasFields the values of templates such as {@code name} or {@code metadata.role}, which may contain the variables of {@code ids}
  * @param login null if its callers present an SVID here
  */
-record VaultRole(VaultAuthMethod method, String name, Set<String> policies, RoleIds ids, Map<String, String> aliasFields,
+record VaultRole(VaultAuthMethod method, String name, Set<String> policies, RoleIds ids,
+    Map<String, String> aliasFields,
     @Nullable IssuerRole login) {
 
   String fullName() {

@@ -27,23 +27,29 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
     SortedMap<String, List<String>> transitKeys, SortedMap<String, String> otherMounts, boolean isWhole) {
 
   /** @param requested empty for all mounts */
-  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested) throws IOException, InterruptedException {
+  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested)
+      throws IOException, InterruptedException {
     SortedMap<String, RawJson> selected = new TreeMap<>();
     for (String name : requested) {
       String path = name.replaceAll("^/+|/+$", "");
       RawJson entry = require(source, "sys/internal/ui/mounts/" + VaultApi.encodePath(path));
       // Vault also finds the mount of a path inside it.
       if (!List.of("", path + "/").contains(VaultFields.of(entry).text("path")))
-        throw new IOException(path + "/ is inside the mount " + VaultFields.of(entry).text("path") + "; select that one");
+        throw new IOException(
+            path + "/ is inside the mount " + VaultFields.of(entry).text("path") + "; select that one");
       selected.put(path + "/", entry);
     }
-    VaultFields all = requested.isEmpty() ? VaultFields.of(require(source, "sys/mounts")) : listing.fieldsIfPermitted("sys/mounts");
-    VaultScope scope = new VaultScope(new ArrayList<>(), new HashMap<>(), new TreeMap<>(), new TreeMap<>(), requested.isEmpty());
+    VaultFields all = requested.isEmpty()
+        ? VaultFields.of(require(source, "sys/mounts"))
+        : listing.fieldsIfPermitted("sys/mounts");
+    VaultScope scope = new VaultScope(new ArrayList<>(), new HashMap<>(), new TreeMap<>(), new TreeMap<>(),
+        requested.isEmpty());
     for (Map.Entry<String, RawJson> each : (scope.isWhole ? all.members() : selected).entrySet()) {
       String path = each.getKey();
       Optional<VaultMount> kv = VaultMount.of(path, each.getValue());
       if (kv.isPresent()) {
-        scope.mounts.add(kv.get().versioned() ? kv.get().withSettings(listing.fields(path + "config").members()) : kv.get());
+        scope.mounts
+            .add(kv.get().versioned() ? kv.get().withSettings(listing.fields(path + "config").members()) : kv.get());
         scope.secretsByMount.put(path, listing.secrets(kv.get()));
       } else if (typeOf(VaultFields.of(each.getValue())).equals("transit")) {
         scope.transitKeys.put(path, listing.names(path + "keys"));
@@ -82,6 +88,7 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
   boolean isReachedBy(VaultRule rule) {
     PathGlob reach = rule.reach();
     return Stream.concat(secretsByMount.keySet().stream(), transitKeys.keySet().stream())
-        .anyMatch(mount -> reach.overlaps(PathGlob.below(mount)) || reach.overlaps(PathGlob.literal(mount.replaceFirst("/$", ""))));
+        .anyMatch(mount -> reach.overlaps(PathGlob.below(mount))
+            || reach.overlaps(PathGlob.literal(mount.replaceFirst("/$", ""))));
   }
 }

@@ -56,20 +56,25 @@ final class VerifyReport {
   }
 
   synchronized void print(PrintStream out, Format format) {
-    Fields document = new Fields().add("equal", isEqual()).add("complete", omissions.isComplete()).add("secrets", secrets)
+    Fields document = new Fields().add("equal", isEqual()).add("complete", omissions.isComplete())
+        .add("secrets", secrets)
         .add("callersAskedOfVault", callersAskedOfVault).add("callersComputed", callersComputed)
         .add("differences", differences.entrySet().stream().map(each -> new Fields().add("result", word(each.getKey()))
-            .add("what", each.getKey().what).add("detail", each.getKey().detail).add("paths", List.copyOf(each.getValue()))).toList());
+            .add("what", each.getKey().what).add("detail", each.getKey().detail)
+            .add("paths", List.copyOf(each.getValue()))).toList());
     new Renderer(out, format).print(omissions.addOmissions(document), () -> printText(out));
   }
 
   private void printText(PrintStream out) {
     out.println("Secrets compared: " + secrets + "\nCallers compared: " + (callersAskedOfVault + callersComputed)
-        + (callersComputed == 0 ? "" : " (" + callersComputed + " by the text of their policies, because Vault cannot be asked about them)"));
+        + (callersComputed == 0
+            ? ""
+            : " (" + callersComputed + " by the text of their policies, because Vault cannot be asked about them)"));
     if (!differences.isEmpty()) {
       Table table = new Table("HERE", "WHAT", "DETAIL");
       differences.forEach((difference, paths) -> table.row(word(difference), difference.what,
-          difference.detail + (paths.isEmpty() ? "" : " on " + paths.stream().limit(SHOWN_PATHS).collect(Collectors.joining(", ")))
+          difference.detail
+              + (paths.isEmpty() ? "" : " on " + paths.stream().limit(SHOWN_PATHS).collect(Collectors.joining(", ")))
               + (paths.size() > SHOWN_PATHS ? " and " + (paths.size() - SHOWN_PATHS) + " more" : "")));
       out.print('\n');
       table.print(out);

@@ -15,6 +15,7 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The {@code spike mount list} command: lists mount aliases. */
 final class MountList extends ClusterVerb {
@@ -40,10 +41,12 @@ final class MountList extends ClusterVerb {
               mount.type().wire()))
           .toList();
       new Renderer(console.out(), format).print(document, () -> {
-        Table table = new Table("PATH", "FOLDER", "TYPE");
-        mounts.forEach(mount -> table.row(mount.path(),
+        // Scripts read two columns, so the third appears only once it is needed.
+        int columns = mounts.stream().allMatch(mount -> mount.type() == MountType.KV2) ? 2 : 3;
+        Table table = new Table(Stream.of("PATH", "FOLDER", "TYPE").limit(columns).toArray(String[]::new));
+        mounts.forEach(mount -> table.row(Stream.of(mount.path(),
             mount.type() == MountType.TRANSIT ? "-" : mount.folder().isEmpty() ? "/" : mount.folder(),
-            mount.type().wire()));
+            mount.type().wire()).limit(columns).toArray(String[]::new)));
         table.print(console.out());
       });
       return ExitCode.OK;

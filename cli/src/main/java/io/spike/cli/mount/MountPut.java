@@ -53,7 +53,9 @@ final class MountPut extends ClusterVerb {
     PutMountRequest request = new PutMountRequest(MountCommands.tenant(parsed), arguments.getFirst(),
         type == MountType.TRANSIT && arguments.size() == 1 ? "" : arguments.getLast(), false, false, type);
     return client -> {
-      Optional<String> warning = type == null ? Optional.empty() : KvVersionSwitch.warning(request.path(), currentType(client, request), type);
+      Optional<String> warning = type == null
+          ? Optional.empty()
+          : KvVersionSwitch.warning(request.path(), currentType(client, request), type);
       client.call(MountEndpoints.toPut(request), request);
       warning.ifPresent(console::notice);
       console.out().println("OK");

@@ -125,8 +125,11 @@ class VaultImporterTest {
         .sslParameters(Tls.parameters()).build();
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
       new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
-          ImportTarget.open(client, new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme", dryRun),
-          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun, false), report, console).runImport(null);
+          ImportTarget.open(client,
+              new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme",
+              dryRun),
+          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun, false),
+          report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report.print(new PrintStream(text, true, UTF_8), Format.HUMAN);
@@ -183,7 +186,8 @@ class VaultImporterTest {
     mount("taken", "y");
     assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
         "its secrets are at secret/taken/");
-    assertThat(aliases).contains("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true,'type':'kv2'}");
+    assertThat(aliases)
+        .contains("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true,'type':'kv2'}");
 
     assertThat(run(true, "team/kv")).contains("Mount aliases: team/kv/\n");
     assertThat(aliases).last().asString().contains("'dryRun':true");

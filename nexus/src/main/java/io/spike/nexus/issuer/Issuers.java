@@ -85,7 +85,8 @@ public final class Issuers {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     reader.catchUp(call.deadline());
-    return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(), old -> old == null ? new StoredIssuer(draft, Map.of()) : old.with(draft));
+    return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(),
+        old -> old == null ? new StoredIssuer(draft, Map.of()) : old.with(draft));
   }
 
   /** Gives the valid definition to store, for the current one. */

@@ -46,7 +46,8 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
   public StoredIssuer withRole(IssuerRole role, VaultRoleFields fields) {
     Map<String, VaultRoleFields> next = new TreeMap<>(vaultRoles);
     next.put(role.name(), fields);
-    return new StoredIssuer(definition.with(Stream.concat(rolesExcept(role.name()), Stream.of(role)).toList(), 0), next);
+    return new StoredIssuer(definition.with(Stream.concat(rolesExcept(role.name()), Stream.of(role)).toList(), 0),
+        next);
   }
 
   public StoredIssuer withoutRole(String name) {
@@ -70,8 +71,10 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
     JsonOutput out = new JsonOutput().beginObject();
     RawJson.of(json).members().forEach((name, value) -> out.name(name).raw(value));
     out.name(VAULT_ROLES).beginObject();
-    vaultRoles.forEach((role, fields) -> out.name(role).beginObject().name(ORDINARY_MAX_TTL).number(fields.ordinaryMaxTtlSeconds())
-        .name(EXPLICIT_MAX_TTL).number(fields.explicitMaxTtlSeconds()).name(DEFAULT_POLICY).bool(fields.defaultPolicy()).endObject());
+    vaultRoles.forEach(
+        (role, fields) -> out.name(role).beginObject().name(ORDINARY_MAX_TTL).number(fields.ordinaryMaxTtlSeconds())
+            .name(EXPLICIT_MAX_TTL).number(fields.explicitMaxTtlSeconds()).name(DEFAULT_POLICY)
+            .bool(fields.defaultPolicy()).endObject());
     return out.endObject().endObject().finish();
   }
 
@@ -95,7 +98,8 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
 
   private static VaultRoleFields decodeFields(Map<String, RawJson> members) {
     Function<String, String> text = name -> Objects.requireNonNull(members.get(name), name).text();
-    return new VaultRoleFields(Long.parseLong(text.apply(ORDINARY_MAX_TTL)), Long.parseLong(text.apply(EXPLICIT_MAX_TTL)),
+    return new VaultRoleFields(Long.parseLong(text.apply(ORDINARY_MAX_TTL)),
+        Long.parseLong(text.apply(EXPLICIT_MAX_TTL)),
         Boolean.parseBoolean(text.apply(DEFAULT_POLICY)));
   }
 }

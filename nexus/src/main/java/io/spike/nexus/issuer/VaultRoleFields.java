@@ -16,12 +16,15 @@ public record VaultRoleFields(long ordinaryMaxTtlSeconds, long explicitMaxTtlSec
 
   /** The limit that applies. For periodic tokens, only the explicit one does. */
   public long maxTtl(boolean isPeriodic) {
-    return LongStream.of(explicitMaxTtlSeconds, isPeriodic ? 0 : ordinaryMaxTtlSeconds).filter(limit -> limit > 0).min().orElse(0);
+    return LongStream.of(explicitMaxTtlSeconds, isPeriodic ? 0 : ordinaryMaxTtlSeconds).filter(limit -> limit > 0).min()
+        .orElse(0);
   }
 
   /** Replaces both limits, unless they already result in this one. */
   public VaultRoleFields withMaxTtl(long seconds, boolean isPeriodic) {
-    return maxTtl(isPeriodic) == seconds ? this : new VaultRoleFields(isPeriodic ? 0 : seconds, isPeriodic ? seconds : 0, defaultPolicy);
+    return maxTtl(isPeriodic) == seconds
+        ? this
+        : new VaultRoleFields(isPeriodic ? 0 : seconds, isPeriodic ? seconds : 0, defaultPolicy);
   }
 
   VaultRoleFields withMaxTtlOf(IssuerRole role) {

@@ -80,7 +80,8 @@ public final class MountResolver {
 
   /** Whether responses to the caller may depend on the tenant's state. */
   public boolean mayKnowState(Principal caller, String tenant) {
-    return tenant.isEmpty() || caller.tenant().equals(tenant) || caller.restrictedTenant().equals(tenant) || hasAccess(caller, tenant, "");
+    return tenant.isEmpty() || caller.tenant().equals(tenant) || caller.restrictedTenant().equals(tenant)
+        || hasAccess(caller, tenant, "");
   }
 
   /** Whether a tenant has this name in this node's state. */

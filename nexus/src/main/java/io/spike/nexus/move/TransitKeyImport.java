@@ -92,7 +92,8 @@ final class TransitKeyImport {
 
   private void reportOtherVersions(Slot slot, TransitKey local, TransitKey exported, String cause) throws Exception {
     addVersions(slot, local, exported);
-    run.report(describe(slot.name()), cause + ", which had " + versionsOf(local) + "; the source has " + versionsOf(exported));
+    run.report(describe(slot.name()),
+        cause + ", which had " + versionsOf(local) + "; the source has " + versionsOf(exported));
   }
 
   private void create(Slot slot, TransitKey exported) throws Exception {

@@ -170,7 +170,8 @@ final class RecordRevocations {
     for (var change : timeline.changes(transitMounts.apply(stored(RecordKind.MOUNTS).value().orElse(MountTable.EMPTY)),
         entry -> transitMounts.apply(contentAt(RecordKind.MOUNTS, entry)))) {
       if (change.after() == null && !change.key().equals(TransitPaths.DEFAULT_MOUNT)) {
-        add(change.entry(), label("transit mount " + change.key()) + "deleted", RecordKind.MOUNTS, EntryLifetime.PERMANENT,
+        add(change.entry(), label("transit mount " + change.key()) + "deleted", RecordKind.MOUNTS,
+            EntryLifetime.PERMANENT,
             table -> table.orElse(MountTable.EMPTY).without(change.key()));
       }
     }

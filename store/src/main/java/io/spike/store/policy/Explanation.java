@@ -41,8 +41,9 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     TRANSIT("does not grant transit access, because the matching alternative of its path pattern does not contain "
         + TransitAction.PREFIX),
     /** The alternative that matches does not spell out the paths of other transit mounts. */
-    TRANSIT_MOUNT("does not grant access at this transit mount, because the matching alternative of its path pattern does not contain "
-        + TransitPaths.MOUNTED_PREFIX);
+    TRANSIT_MOUNT(
+        "does not grant access at this transit mount, because the matching alternative of its path pattern does not contain "
+            + TransitPaths.MOUNTED_PREFIX);
 
     private final String description;
 

@@ -114,7 +114,10 @@ public final class PolicyLint {
   private static String describeUnused(PolicyText text) {
     if (text.grantsTransit()) {
       return "pathPattern does not match an action on any existing transit key, such as " + TransitAction.PREFIX
-          + "encrypt/KEY" + (text.pathPattern().contains("@") ? "; for another mount, it must spell out " + TransitPaths.MOUNTED_PREFIX : "");
+          + "encrypt/KEY"
+          + (text.pathPattern().contains("@")
+              ? "; for another mount, it must spell out " + TransitPaths.MOUNTED_PREFIX
+              : "");
     }
     return ReservedPaths.namesTransit(text.pathPattern())
         ? "pathPattern names transit paths, on which only execute has an effect; grant execute"

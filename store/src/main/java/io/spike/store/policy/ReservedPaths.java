@@ -133,8 +133,9 @@ public final class ReservedPaths {
 
     static PrefixGrant of(PolicyText text, String prefix) {
       Optional<PatternTree> found = transitAlternatives(text, prefix);
-      return new PrefixGrant(found.isPresent(), found.filter(tree -> !tree.equals(PatternTree.of(text.widestPathPattern())))
-          .map(tree -> Pattern.compile(tree.toPattern())).orElse(null));
+      return new PrefixGrant(found.isPresent(),
+          found.filter(tree -> !tree.equals(PatternTree.of(text.widestPathPattern())))
+              .map(tree -> Pattern.compile(tree.toPattern())).orElse(null));
     }
 
     /** For a path that the whole pattern matches. */

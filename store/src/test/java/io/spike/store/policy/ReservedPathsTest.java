@@ -73,7 +73,8 @@ class ReservedPathsTest {
       ^@\\%sops/decrypt:k$;   true
       """)
   void onlyAlternativesThatNameMountsGrantTheirKeys(String pattern, boolean isGranted) {
-    assertThat(policy(pattern).appliesTo("tenants/t/" + TRANSIT + "@sops/decrypt:k", Permission.EXECUTE)).isEqualTo(isGranted);
+    assertThat(policy(pattern).appliesTo("tenants/t/" + TRANSIT + "@sops/decrypt:k", Permission.EXECUTE))
+        .isEqualTo(isGranted);
     assertThat(text(pattern).losesReservedAccess()).isFalse();
   }
 

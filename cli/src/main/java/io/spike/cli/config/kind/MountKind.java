@@ -84,7 +84,8 @@ final class MountKind implements ObjectKind {
               + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
               + "', because --prune removes an alias only after all writes.");
     }
-    Optional<String> warning = KvVersionSwitch.warning(change.name(), change.isCreation() ? null : typeOf(change.before()), typeOf(change.after()));
+    Optional<String> warning = KvVersionSwitch.warning(change.name(),
+        change.isCreation() ? null : typeOf(change.before()), typeOf(change.after()));
     return Step.of(change, () -> put(cluster, change, false))
         .withEffectIf(warning.isPresent() && cluster.exists(change.tenant()), Step.Impact.BREAKING, warning.orElse(""))
         .wideningIf(typeOf(change.after()) == MountType.TRANSIT);

@@ -28,7 +28,8 @@ public record AclRule(VaultRule source, PathGlob glob, boolean isUncertain) {
     if (unknown.find())
       return new AclRule(source, PathGlob.parse(path.substring(0, unknown.start()) + "*"), true);
     // Vault ranks a path with wildcards by its first plus sign, even if that one is literal.
-    return new AclRule(source, PathGlob.parse(path), ("/" + path).contains("/+") && path.matches(".*([^/]\\+|\\+[^/]).*"));
+    return new AclRule(source, PathGlob.parse(path),
+        ("/" + path).contains("/+") && path.matches(".*([^/]\\+|\\+[^/]).*"));
   }
 
   private static long plusCount(PathGlob glob) {
@@ -58,7 +59,8 @@ public record AclRule(VaultRule source, PathGlob glob, boolean isUncertain) {
   }
 
   boolean overrides(AclRule other) {
-    return compare(other).map(order -> order > 0 || (order == 0 && source.capabilities().contains(VaultRule.DENY))).orElse(false);
+    return compare(other).map(order -> order > 0 || (order == 0 && source.capabilities().contains(VaultRule.DENY)))
+        .orElse(false);
   }
 
   /** Empty if it depends on the caller. */

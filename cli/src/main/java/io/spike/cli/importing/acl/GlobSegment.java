@@ -15,7 +15,9 @@ record GlobSegment(Kind kind, String text) {
   }
 
   static GlobSegment literalOrVariable(String text) {
-    return text.matches("\\{\\{\\w+}}") ? new GlobSegment(Kind.VARIABLE, text.substring(2, text.length() - 2)) : literal(text);
+    return text.matches("\\{\\{\\w+}}")
+        ? new GlobSegment(Kind.VARIABLE, text.substring(2, text.length() - 2))
+        : literal(text);
   }
 
   boolean isWildcard() {

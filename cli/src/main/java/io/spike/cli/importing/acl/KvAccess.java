@@ -41,22 +41,26 @@ public final class KvAccess {
   public Translation translate() {
     Map<Permission, PathSet> permitted = new EnumMap<>(Permission.class);
     for (KvOperation operation : KvOperation.of(isVersioned)) {
-      PathSet substituted = operation.substitutes().stream().sorted().map(this::granted).reduce(PathSet::intersect).orElse(PathSet.EMPTY);
-      KvOperation.of(isVersioned).stream().map(KvOperation::permission).distinct().filter(each -> each.includes(operation.permission()))
+      PathSet substituted = operation.substitutes().stream().sorted().map(this::granted).reduce(PathSet::intersect)
+          .orElse(PathSet.EMPTY);
+      KvOperation.of(isVersioned).stream().map(KvOperation::permission).distinct()
+          .filter(each -> each.includes(operation.permission()))
           .forEach(each -> permitted.merge(each, granted(operation).union(substituted), PathSet::intersect));
     }
     // 'metadata' also shows a secret in listings, which is no news for a name that the rule spells out.
     permitted.computeIfPresent(Permission.METADATA, (_, paths) -> paths.intersect(granted(KvOperation.LIST))
         .union(PathSet.of(paths.ranges().stream().filter(range -> range.glob().isExact()))));
     return new Translation(grants(permitted), KvOperation.of(isVersioned).stream()
-        .flatMap(operation -> losses(operation, permitted.getOrDefault(operation.permission(), PathSet.EMPTY))).distinct().toList());
+        .flatMap(operation -> losses(operation, permitted.getOrDefault(operation.permission(), PathSet.EMPTY)))
+        .distinct().toList());
   }
 
   private static Map<PathRange, Set<Permission>> grants(Map<Permission, PathSet> permitted) {
     PathSet writable = permitted.getOrDefault(Permission.WRITE, PathSet.EMPTY);
     Map<PathRange, Set<Permission>> grants = new LinkedHashMap<>();
     permitted.forEach((permission, paths) -> paths.ranges().stream()
-        .filter(range -> permission == Permission.WRITE || !Permission.WRITE.includes(permission) || !writable.covers(range))
+        .filter(range -> permission == Permission.WRITE || !Permission.WRITE.includes(permission)
+            || !writable.covers(range))
         .forEach(range -> grants.computeIfAbsent(range, _ -> EnumSet.noneOf(Permission.class)).add(permission)));
     Set<Permission> partsOfRead = Set.of(Permission.GET, Permission.METADATA);
     for (Set<Permission> permissions : grants.values()) {
@@ -83,9 +87,11 @@ public final class KvAccess {
         .filter(range -> !visible.covers(PathRange.of(range.glob().deep())))
         .flatMap(range -> PathRange.of(range.glob().deep()).select(names).filter(name -> !visible.mayContain(name))
             .flatMap(KvAccess::withFolders).distinct().filter(name -> range.mayContain(name.replaceFirst("/$", ""))))
-        .filter(name -> !name.endsWith("/") || PathRange.of(PathGlob.below(name)).select(names).noneMatch(visible::mayContain))
+        .filter(name -> !name.endsWith("/")
+            || PathRange.of(PathGlob.below(name)).select(names).noneMatch(visible::mayContain))
         .map(name -> PathGlob.parse("+").inside(name.replaceFirst("[^/]+/?$", "")));
-    return Stream.concat(listings.intended().ranges().stream().flatMap(range -> visible.missingFrom(range).stream()), existing.distinct());
+    return Stream.concat(listings.intended().ranges().stream().flatMap(range -> visible.missingFrom(range).stream()),
+        existing.distinct());
   }
 
   private static Stream<String> withFolders(String name) {

@@ -5,13 +5,14 @@ import java.util.Set;
 
 /** A request about a secret in Vault, and the permission that allows it here. */
 public enum KvOperation {
-  READ("data/", "read", Permission.GET), CREATE("data/", "create", Permission.PUT), UPDATE("data/", "update", Permission.PUT),
-  PATCH("data/", "patch", Permission.PUT), DELETE("data/", "delete", Permission.DELETE), LIST("metadata/", "list", Permission.LIST),
-  DELETE_VERSIONS("delete/", "update", Permission.DELETE), UNDELETE("undelete/", "update", Permission.UNDELETE),
-  DESTROY("destroy/", "update", Permission.WRITE), SUBKEYS("subkeys/", "read", Permission.METADATA),
-  READ_METADATA("metadata/", "read", Permission.METADATA), CREATE_METADATA("metadata/", "create", Permission.WRITE),
-  UPDATE_METADATA("metadata/", "update", Permission.WRITE), PATCH_METADATA("metadata/", "patch", Permission.WRITE),
-  DELETE_METADATA("metadata/", "delete", Permission.WRITE);
+  READ("data/", "read", Permission.GET), CREATE("data/", "create", Permission.PUT), UPDATE("data/", "update",
+      Permission.PUT), PATCH("data/", "patch", Permission.PUT), DELETE("data/", "delete", Permission.DELETE), LIST(
+          "metadata/", "list", Permission.LIST), DELETE_VERSIONS("delete/", "update", Permission.DELETE), UNDELETE(
+              "undelete/", "update", Permission.UNDELETE), DESTROY("destroy/", "update", Permission.WRITE), SUBKEYS(
+                  "subkeys/", "read", Permission.METADATA), READ_METADATA("metadata/", "read",
+                      Permission.METADATA), CREATE_METADATA("metadata/", "create", Permission.WRITE), UPDATE_METADATA(
+                          "metadata/", "update", Permission.WRITE), PATCH_METADATA("metadata/", "patch",
+                              Permission.WRITE), DELETE_METADATA("metadata/", "delete", Permission.WRITE);
 
   private final String folder;
   private final String capability;

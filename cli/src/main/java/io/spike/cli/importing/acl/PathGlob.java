@@ -73,7 +73,8 @@ public record PathGlob(List<GlobSegment> segments, boolean isDeep) {
   /** The text with which every match starts. */
   public String literalPrefix() {
     PathGlob widened = widened();
-    return widened.segments.stream().limit(widened.firstWildcard() + 1L).map(GlobSegment::text).collect(Collectors.joining("/"));
+    return widened.segments.stream().limit(widened.firstWildcard() + 1L).map(GlobSegment::text)
+        .collect(Collectors.joining("/"));
   }
 
   /** The number of segments if it has none. */
@@ -97,7 +98,9 @@ public record PathGlob(List<GlobSegment> segments, boolean isDeep) {
 
   /** Whether it matches all that {@code other} does, for every caller. */
   public boolean covers(PathGlob other) {
-    boolean fits = isDeep ? other.segments.size() >= segments.size() : !other.isDeep && other.segments.size() == segments.size();
+    boolean fits = isDeep
+        ? other.segments.size() >= segments.size()
+        : !other.isDeep && other.segments.size() == segments.size();
     for (int i = 0; fits && i < segments.size(); i++) {
       fits = segments.get(i).covers(other.segments.get(i));
     }
@@ -133,7 +136,8 @@ public record PathGlob(List<GlobSegment> segments, boolean isDeep) {
   /** The inverse of {@link #inside}; empty if it matches nothing there. */
   Optional<PathGlob> relativeTo(String folder) {
     PathGlob all = below(folder);
-    return intersect(all).map(part -> new PathGlob(part.segments.subList(all.segments.size() - 1, part.segments.size()), part.isDeep))
+    return intersect(all)
+        .map(part -> new PathGlob(part.segments.subList(all.segments.size() - 1, part.segments.size()), part.isDeep))
         .filter(part -> !part.segments.contains(GlobSegment.literal("")));
   }
 

@@ -31,7 +31,7 @@ public record PathRange(PathGlob glob, List<PathGlob> exclusions) {
   /** Whether some caller has this path. */
   public boolean mayContain(String path) {
     PathGlob one = PathGlob.literal(path);
- return glob.widened().covers(one) && !excludes(one);
+    return glob.widened().covers(one) && !excludes(one);
   }
 
   /** Its part in these paths, for any caller. */
@@ -42,7 +42,8 @@ public record PathRange(PathGlob glob, List<PathGlob> exclusions) {
   /** The paths that it {@linkplain #mayContain may contain}. */
   public Stream<String> select(NavigableSet<String> paths) {
     String prefix = glob.literalPrefix();
-    return Stream.iterate(paths.ceiling(prefix), path -> path != null && path.startsWith(prefix), paths::higher).filter(this::mayContain);
+    return Stream.iterate(paths.ceiling(prefix), path -> path != null && path.startsWith(prefix), paths::higher)
+        .filter(this::mayContain);
   }
 
   boolean excludes(PathGlob part) {

@@ -40,12 +40,16 @@ public record TransitAccess(VaultAcl acl, String mount) {
     }
     Map<PathRange, Set<Permission>> grants = new LinkedHashMap<>();
     permitted.forEach((action, keys) -> keys.ranges().forEach(range -> grants.put(
-        new PathRange(policyPaths(action, range.glob()), range.exclusions().stream().map(each -> policyPaths(action, each)).toList()), EXECUTE)));
+        new PathRange(policyPaths(action, range.glob()),
+            range.exclusions().stream().map(each -> policyPaths(action, each)).toList()),
+        EXECUTE)));
     List<Translation.Loss> losses = new ArrayList<>();
     for (TransitOperation operation : TransitOperation.values()) {
-      losses(operation, operation.capability(), permitted.getOrDefault(operation.action(), PathSet.EMPTY)).forEach(losses::add);
+      losses(operation, operation.capability(), permitted.getOrDefault(operation.action(), PathSet.EMPTY))
+          .forEach(losses::add);
     }
-    losses(TransitOperation.ENCRYPT, "create", permitted.getOrDefault(TransitOperation.CREATE.action(), PathSet.EMPTY)).forEach(losses::add);
+    losses(TransitOperation.ENCRYPT, "create", permitted.getOrDefault(TransitOperation.CREATE.action(), PathSet.EMPTY))
+        .forEach(losses::add);
     ListAccess listing = new ListAccess(acl, mount + "keys/");
     if (listing.granted(_ -> true).covers(PathRange.of(PathGlob.parse("+"))))
       grants.put(PathRange.of(PathGlob.literal(TransitPaths.policyPath(mount, "list", ""))), EXECUTE);
@@ -62,15 +66,19 @@ public record TransitAccess(VaultAcl acl, String mount) {
 
   private Stream<Translation.Loss> losses(TransitOperation operation, String capability, PathSet permitted) {
     boolean manages = capability.equals("create") || operation.action().equals(TransitOperation.CREATE.action());
-    return acl.possible(capability, operation.keysIn(mount)).ranges().stream().flatMap(range -> permitted.missingFrom(range).stream())
+    return acl.possible(capability, operation.keysIn(mount)).ranges().stream()
+        .flatMap(range -> permitted.missingFrom(range).stream())
         .map(keys -> operation.path(mount, keys.toString())).distinct()
         .map(paths -> new Translation.Loss(capability, paths, acl.describeRestriction(capability, PathGlob.parse(paths))
-            .orElse(manages ? "one permission allows creating, rotating, configuring, trimming and deleting a key" : "SPIKE policies cannot express its rule")));
+            .orElse(manages
+                ? "one permission allows creating, rotating, configuring, trimming and deleting a key"
+                : "SPIKE policies cannot express its rule")));
   }
 
   private PathGlob policyPaths(String action, PathGlob keys) {
     GlobSegment key = keys.segments().getFirst();
-    List<GlobSegment> segments = new ArrayList<>(PathGlob.literal(TransitPaths.policyPath(mount, action, key.text())).segments());
+    List<GlobSegment> segments = new ArrayList<>(
+        PathGlob.literal(TransitPaths.policyPath(mount, action, key.text())).segments());
     segments.add(new GlobSegment(key.kind(), segments.removeLast().text()));
     return new PathGlob(segments, false);
   }

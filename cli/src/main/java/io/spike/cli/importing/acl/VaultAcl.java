@@ -31,8 +31,9 @@ public record VaultAcl(List<AclRule> rules, List<AclRule> optional) {
   PathSet possible(String capability, Projection names) {
     return new PathSet(rules.stream().filter(rule -> rule.mayGrant(capability))
         .flatMap(rule -> names.apply(rule.glob()).or(() -> names.apply(rule.glob().widened()))
-            .flatMap(glob -> PathRange.of(glob).without(rules.stream().filter(other -> !other.mayGrant(capability) && other.overrides(rule))
-                .flatMap(other -> names.apply(other.glob()).stream()).toList()))
+            .flatMap(glob -> PathRange.of(glob)
+                .without(rules.stream().filter(other -> !other.mayGrant(capability) && other.overrides(rule))
+                    .flatMap(other -> names.apply(other.glob()).stream()).toList()))
             .stream())
         .toList());
   }
@@ -56,10 +57,15 @@ public record VaultAcl(List<AclRule> rules, List<AclRule> optional) {
 
   /** Names a rule that may keep some tokens from using the capability on these paths. */
   Optional<String> describeRestriction(String capability, PathGlob paths) {
-    return rules.stream().filter(rule -> (rule.isUncertain() || rule.source().isConditional()) && rule.glob().overlaps(paths)).findFirst()
-        .map(rule -> "policy " + rule.source().policy() + " has a condition or template that SPIKE policies cannot express")
+    return rules.stream()
+        .filter(rule -> (rule.isUncertain() || rule.source().isConditional()) && rule.glob().overlaps(paths))
+        .findFirst()
+        .map(rule -> "policy " + rule.source().policy()
+            + " has a condition or template that SPIKE policies cannot express")
         .or(() -> refusing(capability).stream().filter(rule -> !rules.contains(rule) && rule.glob().overlaps(paths))
-            .filter(rule -> granting(capability).anyMatch(own -> own.glob().overlaps(paths) && rule.mayOverride(own))).findFirst()
-            .map(rule -> "policy " + rule.source().policy() + " restricts it for some logins, and SPIKE has no deny rules"));
+            .filter(rule -> granting(capability).anyMatch(own -> own.glob().overlaps(paths) && rule.mayOverride(own)))
+            .findFirst()
+            .map(rule -> "policy " + rule.source().policy()
+                + " restricts it for some logins, and SPIKE has no deny rules"));
   }
 }

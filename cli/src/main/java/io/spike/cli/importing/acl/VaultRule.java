@@ -67,7 +67,7 @@ public record VaultRule(String policy, String path, Set<String> capabilities, bo
           texts(field.value())
               .forEach(name -> capabilities.addAll(LEGACY_CAPABILITIES.getOrDefault(name, Set.of(DENY))));
         case "comment", "subscribe_event_types" -> {
- // Neither affects a request for a secret.
+          // Neither affects a request for a secret.
         }
         default -> conditional = true;
       }
@@ -110,7 +110,8 @@ public record VaultRule(String policy, String path, Set<String> capabilities, bo
     if (templates().stream().map(values).anyMatch(Optional::isEmpty))
       return Optional.empty();
     return Optional.of(AclRule.of(this,
-        TEMPLATE.matcher(path).replaceAll(template -> Matcher.quoteReplacement(values.apply(template.group(1)).orElseThrow()))));
+        TEMPLATE.matcher(path)
+            .replaceAll(template -> Matcher.quoteReplacement(values.apply(template.group(1)).orElseThrow()))));
   }
 
   /** All that it can match, whatever its templates yield. */

@@ -30,7 +30,8 @@ final class AliasOverride {
 
   /** The reading that an alias takes. */
   Optional<NamespacedPath> find() {
-    return readings.stream().filter(each -> !yieldsToTenant(each)).filter(each -> aliases.overridesBuiltIn(each.namespace(), each.path())).findFirst();
+    return readings.stream().filter(each -> !yieldsToTenant(each))
+        .filter(each -> aliases.overridesBuiltIn(each.namespace(), each.path())).findFirst();
   }
 
   /** A system alias never takes the built-in paths of an existing tenant. */

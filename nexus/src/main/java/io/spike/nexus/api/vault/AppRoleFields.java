@@ -38,7 +38,8 @@ final class AppRoleFields {
   }
 
   /** As in Vault, the fields that the request omits keep their values. */
-  static StoredIssuer update(StoredIssuer issuer, IssuerRole old, VaultRequest request, int featureLevel) throws Failure {
+  static StoredIssuer update(StoredIssuer issuer, IssuerRole old, VaultRequest request, int featureLevel)
+      throws Failure {
     String spiffeId = request.text("spiffe_id").orElse(old.spiffeId());
     rejectUnsupported(request);
     AppRoleSettings settings = old.appRoleOrDefaults();
@@ -62,7 +63,8 @@ final class AppRoleFields {
         list(request, "token_policies").or(() -> list(request, "policies")).map(names -> !names.isEmpty())
             .orElse(before.defaultPolicy()));
     long maxTtl = keepsFields ? fields.maxTtl(isPeriodic) : maxTtlAtLevelFive(request, old, isPeriodic);
-    IssuerRole role = new IssuerRole(old.name(), spiffeId, Map.of(), isPeriodic ? "periodic" : type.equals("default") ? "" : type,
+    IssuerRole role = new IssuerRole(old.name(), spiffeId, Map.of(),
+        isPeriodic ? "periodic" : type.equals("default") ? "" : type,
         period != 0 ? period : ttl, maxTtl, 0, "",
         new AppRoleSettings(request.text("role_id").orElse(settings.roleId()),
             seconds(request, "secret_id_ttl").orElse(settings.secretIdTtlSeconds()),

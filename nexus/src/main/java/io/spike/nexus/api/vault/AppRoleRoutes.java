@@ -214,7 +214,8 @@ final class AppRoleRoutes {
   private HttpResponse readRole(Call call, Request request) throws Exception {
     Result<Issuer> issuer = issuers.get(call, request.tenant(), request.issuer());
     return findRole(issuer.value(), request.role)
-        .map(role -> VaultEnvelope.data(call, request.vault, issuer.position(), out -> AppRoleFields.write(out, role, issuers.withVaultFields(issuer.value()).vaultFields(role))))
+        .map(role -> VaultEnvelope.data(call, request.vault, issuer.position(),
+            out -> AppRoleFields.write(out, role, issuers.withVaultFields(issuer.value()).vaultFields(role))))
         .orElseGet(() -> VaultFailures.errors(404));
   }
 

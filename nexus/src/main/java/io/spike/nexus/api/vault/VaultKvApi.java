@@ -145,8 +145,9 @@ public final class VaultKvApi implements Api {
       return matchAliasPath(request, isValidNamespace);
     }
     String sent = sentPath(request);
-    boolean wantsBuiltIn = path.startsWith(MountRoutes.DEFAULT_MOUNT) && request.header(Headers.KV_VERSION).equals(Optional.of("2"));
- if (notReady.isPresent() || wantsBuiltIn || sent.startsWith("sys/") || sent.startsWith("auth/")) {
+    boolean wantsBuiltIn = path.startsWith(MountRoutes.DEFAULT_MOUNT)
+        && request.header(Headers.KV_VERSION).equals(Optional.of("2"));
+    if (notReady.isPresent() || wantsBuiltIn || sent.startsWith("sys/") || sent.startsWith("auth/")) {
       return matchBuiltIn(request, address, notReady);
     }
     // With a namespace in the path, there is none in the header.
@@ -206,7 +207,8 @@ public final class VaultKvApi implements Api {
         return matchAlias(request, found.get());
       }
       // While the tenant is sealed, an alias may have the path, and some clients delete their copy on 404.
-      if (!isValidNamespace && (!TenantPath.NAME.matcher(namespace(request)).matches() || aliases.mayKnowState(caller, namespace(request)))) {
+      if (!isValidNamespace && (!TenantPath.NAME.matcher(namespace(request)).matches()
+          || aliases.mayKnowState(caller, namespace(request)))) {
         throw VaultFailures.NAMESPACE_NOT_FOUND;
       }
       return new RouteMatch<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restrictedTenant()));
