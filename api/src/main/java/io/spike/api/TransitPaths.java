@@ -12,9 +12,10 @@ public final class TransitPaths {
   public static final String DEFAULT_MOUNT = "transit/";
   /** The start of every policy path. */
   public static final String PREFIX = "spike/system/transit/";
+  /** The start of the policy paths at other mounts than {@code transit/}. */
+  public static final String MOUNTED_PREFIX = PREFIX + "@";
 
   private static final String LIST = "list";
-  private static final String MOUNTED_PREFIX = PREFIX + "@";
 
   private TransitPaths() {}
 

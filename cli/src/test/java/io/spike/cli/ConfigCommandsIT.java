@@ -104,11 +104,26 @@ class ConfigCommandsIT {
     run(0, "apply", files);
     run(0, "plan --prune --tenant typed", nexus.run("config export --tenant typed").out());
     nexus.run("mount put kv a --tenant typed --type kv1", "mount put team/sops --tenant typed --type transit");
-    assertThat(run(0, "apply", files)).contains("- type:", "1 to update");
+    assertThat(run(0, "apply --yes", files)).contains("- type:", "1 to update");
     run(0, "plan --prune --tenant typed", files);
     assertThat(run(1, "plan", "{kind: Mount, tenant: typed, name: kv}")).contains("folder is required");
     assertThat(run(1, "plan", "{kind: Mount, tenant: typed, name: team, folder: a}")).contains("team/sops/",
         "spike mount delete --tenant typed");
+  }
+
+  @Test
+  void switchOfKvVersionIsAnnounced() {
+    run(0, "apply", tenant("switch"));
+    String file = "{kind: Mount, tenant: switch, name: secret, folder: /, type: kv1}";
+    assertThat(run(10, "plan", file)).contains("breaking: secret/ changes from KV version 2 to 1");
+    assertThat(run(1, "apply", file)).contains("--yes");
+    run(0, "apply --yes", file);
+    assertThat(run(10, "plan --prune --tenant switch", tenant("switch"))).contains("version 1 to 2");
+    assertThat(nexus.run("mount delete secret --tenant switch").err()).contains("version 1 to 2");
+    assertThat(nexus.run("mount put secret / --type kv1 --tenant switch").err()).contains("version 2 to 1");
+    assertThat(nexus.run("mount put secret / --type kv1 --tenant switch").err()).isEmpty();
+    assertThat(nexus.run("mount put kv --type kv1 --tenant switch-new").err()).isEmpty();
+    assertThat(nexus.run("mount put kv --type kv2 --tenant switch-new").err()).contains("version 1 to 2");
   }
 
   @Test

@@ -49,7 +49,9 @@ class RestoreToPositionIT {
         nexus.callVault("POST", keys + key + "/config", "{'deletion_allowed':true}");
       }
       nexus.callVault("POST", keys + "retired/rotate", "");
+      nexus.run("mount put sops --type transit --tenant acme", "mount put kv --tenant acme");
       beforeKeyChanges = position(nexus);
+      nexus.run("mount delete sops --tenant acme", "mount delete kv --tenant acme");
       nexus.callVault("DELETE", keys + "deleted", "");
       nexus.callVault("DELETE", keys + "recreated", "");
       for (String path : List.of("rotated/rotate", "rotated/rotate", "recreated", "new")) {
@@ -98,6 +100,12 @@ class RestoreToPositionIT {
     assertThat(result.err()).contains("tenant sealed: sealed", "of tenant sealed: 2 unreadable changes");
     assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(uploads).hasValue(0);
+  }
+
+  @Test
+  void deletedTransitMountIsAnUndoneRevocation() {
+    assertThat(restore(beforeKeyChanges + " --dry-run --shard shard").err())
+        .contains("transit mount sops/ of tenant acme: deleted").doesNotContain("kv/");
   }
 
   @Test

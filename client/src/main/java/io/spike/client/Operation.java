@@ -2,6 +2,7 @@ package io.spike.client;
 
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,11 @@ record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body,
     this(endpoint, endpoint.target(), body, null);
   }
 
-  /** Whether a healthy node may need longer than the attempt timeout, because it waits for the backup target. */
-  boolean isSlow() {
-    return endpoint.equals(OperatorEndpoints.START_MOVE) || endpoint.equals(OperatorEndpoints.CANCEL_MOVE);
+  /** How long a healthy node may need because it waits for the backup target; zero for operations that do not. */
+  Duration maxServerWait() {
+    if (endpoint.equals(OperatorEndpoints.START_MOVE))
+      return Duration.ofSeconds(40);
+    return endpoint.equals(OperatorEndpoints.CANCEL_MOVE) ? Duration.ofSeconds(10) : Duration.ZERO;
   }
 
   /** Shows only the target, because the body may contain a secret. */

@@ -124,8 +124,7 @@ final class RetryingCaller implements AutoCloseable {
     if (requestId == null)
       requestId = newRequestId();
     String token = currentToken();
-    Duration limit = options.deadline();
-    long deadlineNanos = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
+    long deadlineNanos = System.nanoTime() + timeLimit(options).toNanos();
     return new Call(operation, requestId, options, deadlineNanos, token);
   }
 
@@ -139,6 +138,11 @@ final class RetryingCaller implements AutoCloseable {
     long deadlineNanos = System.nanoTime() + settings.attemptTimeout().toNanos();
     Call call = new Call(operation, requestId, CallOptions.DEFAULT, deadlineNanos, token);
     return observe(call, () -> call.attemptOnce(address));
+  }
+
+  private Duration timeLimit(CallOptions options) {
+    Duration limit = options.deadline();
+    return limit == null ? settings.deadline() : limit;
   }
 
   private String currentToken() {
@@ -341,11 +345,13 @@ final class RetryingCaller implements AutoCloseable {
 
     /** The timeout of an attempt; a streamed body is given more time. */
     private long attemptTimeoutNanos() {
-      if (operation.isSlow())
-        return remainingNanos();
+      long serverWait = operation.maxServerWait().toNanos();
+      // A silent node must leave time for another one.
+      if (settings.addresses().size() > 1)
+        serverWait = Math.min(serverWait, timeLimit(options).toNanos() / 3 * 2);
       return operation.streamed() != null && operation.streamed().isLarge()
           ? CallOptions.MAX_DEADLINE.toNanos()
-          : Math.min(remainingNanos(), settings.attemptTimeout().toNanos());
+          : Math.min(remainingNanos(), Math.max(serverWait, settings.attemptTimeout().toNanos()));
     }
 
     private void recordFailure(URI address, AttemptFailure failure) {

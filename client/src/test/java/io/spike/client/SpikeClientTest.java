@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.spike.api.AsOf;
+import io.spike.api.CancelMoveRequest;
 import io.spike.api.Consistency;
 import io.spike.api.DecryptRequest;
 import io.spike.api.EncryptAnswer;
@@ -312,6 +313,15 @@ class SpikeClientTest {
     second.script(unused -> Reply.endless("{"));
     SpikeClient hurried = client.with(CallOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
     assertThat(failureOf(() -> hurried.put("a", null)).outcomeUnknown()).isTrue();
+  }
+
+  @Test
+  void moveFailsOverFromSilentNode() throws IOException {
+    FakeNode first = node(Reply.silence());
+    FakeNode second = node(Reply.ok("{}"));
+    client(Duration.ofSeconds(6), first.address(), second.address()).call(OperatorEndpoints.CANCEL_MOVE,
+        new CancelMoveRequest(false));
+    assertThat(second.requestIds()).hasSize(1);
   }
 
   @Test

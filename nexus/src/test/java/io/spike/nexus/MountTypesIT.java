@@ -13,6 +13,7 @@ import io.spike.api.TransitPaths;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.api.wire.Codecs;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -130,6 +131,51 @@ class MountTypesIT {
       delete("", "typed-kv");
       delete("", "typed-team/transit");
     }
+  }
+
+  @Test
+  void builtInPathsOfTenantWinOverSystemAlias() throws Exception {
+    admin.ok(PUT, alias("", "late-tenant", "captured", "kv1"));
+    try {
+      admin.ok(Routes.TENANTS, "{'name':'late-tenant'}");
+      call(admin.client(), 200, "POST", "late-tenant/secret/data/db", "{\"data\":" + VALUE + "}");
+      admin.read("tenants/late-tenant/db");
+      assertThat(call(admin.client(), 400, "POST", "late-tenant/auth/jwt/login", "{}").body())
+          .contains("missing token");
+      assertThat(text(call(follower, 200, "GET", "sys/internal/ui/mounts/late-tenant/secret/db", ""), "data", "path"))
+          .isEqualTo("late-tenant/secret/");
+      call(follower, 204, "POST", "late-tenant/db", VALUE);
+
+      admin.ok(PUT, alias("", "late-tenant", "captured", "kv2"));
+      assertThat(admin.post(PUT, alias("", "late-tenant", "captured", "kv1")).status()).isEqualTo(400);
+    } finally {
+      delete("", "late-tenant");
+    }
+  }
+
+  @Test
+  void callerWithoutAccessCannotTellTenantState() throws Exception {
+    List<String> absent = responsesToOutsider("discreet");
+    admin.put("tenants/discreet/db", "{}");
+    assertThat(responsesToOutsider("discreet")).isEqualTo(absent);
+    admin.ok(PUT, alias("discreet", "secret", "/", "kv1"));
+    List<String> active = responsesToOutsider("discreet");
+    admin.tenant("seal", "discreet");
+    try {
+      assertThat(responsesToOutsider("discreet")).isEqualTo(absent).isEqualTo(active);
+    } finally {
+      admin.tenant("unseal", "discreet");
+    }
+  }
+
+  private List<String> responsesToOutsider(String tenant) throws Exception {
+    List<String> responses = new ArrayList<>();
+    for (String path : List.of("sys/internal/ui/mounts/secret/x", "sys/mounts/secret", "sys/mounts", "secret/db",
+        "secret/data/db", "old/auth/db")) {
+      RawHttps.Response response = app.text("GET", "/v1/" + path, "", "X-Vault-Namespace: " + tenant);
+      responses.add(path + " " + response.status() + " " + response.body().replaceAll("[0-9a-f-]{36}", ""));
+    }
+    return responses;
   }
 
   @Test

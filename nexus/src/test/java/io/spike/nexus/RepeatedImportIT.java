@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
+import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.store.EventStore;
 import io.spike.store.metadata.MetadataFields;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -132,6 +135,32 @@ class RepeatedImportIT {
       assertThat(held.get("db", 1).status()).isEqualTo(200);
       assertThat(held.get("db", 21).status()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void earlierVersionsFromVaultFollowUnlessTrimmedHere() throws Exception {
+    from.put("db", "v");
+    importFromVault(3);
+    move();
+    for (int first = 2; first >= 1; first--) {
+      importFromVault(first);
+      assertThat(to.prune(export(), false)).isEmpty();
+    }
+    to.vault("POST", "transit/encrypt/k", "{'plaintext':'aGk=','key_version':1}");
+
+    to.vault("POST", "transit/keys/k/config", "{'min_decryption_version':3,'min_encryption_version':3}");
+    to.vault("POST", "transit/keys/k/trim", "{'min_available_version':3}");
+    assertThat(to.prune(export(), true)).containsExactly("transit key k");
+    to.transit().call(400, "POST keys/k/config", "{\"min_decryption_version\":1}");
+  }
+
+  private void importFromVault(int firstVersion) throws Exception {
+    String versions = IntStream.rangeClosed(firstVersion, 3)
+        .mapToObj(number -> "{'createdSeconds':1,'material':'" + number + "A".repeat(42) + "='}")
+        .collect(Collectors.joining(","));
+    from.admin().ok(CipherEndpoints.IMPORT_TRANSIT_KEY.target(),
+        "{'tenant':'%s','name':'k','minDecryptionVersion':%d,'versions':[%s]}".formatted(from.name(), firstVersion,
+            versions));
   }
 
   @Test

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends the requests of {@code vault login -method=oidc}, each to another node. */
 @SuppressWarnings("NullAway.Init")
@@ -78,6 +80,20 @@ class VaultOidcLoginIT {
     assertThat(callback("auth/oidc", signIn("auth/oidc", "absent"), "mine").body()).contains("has no role");
   }
 
+  @ParameterizedTest
+  @CsvSource({"Dev,dev", "DEV,upper"})
+  void roleNameFallsBackToLowerCase(String role, String segment) throws Exception {
+    RawHttps.Response oidc = callback("auth/oidc", signIn("auth/oidc", role), "mine");
+    RawHttps.Response jwt = new AuditCaller(cluster, cluster.tokenClient(0, "")).post("/v1/auth/oidc/login",
+        "{'role':'%s','jwt':'%s'}".formatted(role, SIGNER.sign(
+            TestIssuer.claims("ann").issuer(url).expirationTime(Date.from(Instant.now().plus(Duration.ofHours(1)))))));
+    assertThat(List.of(oidc, jwt)).allSatisfy(login -> {
+      assertThat(login.status()).as(login.body()).isEqualTo(200);
+      assertThat(cluster.tokenClient(2, VaultCalls.text(login, "auth", "client_token")).get(Routes.WHOAMI).body())
+          .contains("/tenant/acme/" + segment + "/ann");
+    });
+  }
+
   @Test
   void stateIsBoundToIssuerClientNonceAndItsFields() throws Exception {
     String redirect = signIn("auth/oidc", "");
@@ -124,7 +140,7 @@ class VaultOidcLoginIT {
   private static void createIssuer(String tenant, String name, String issuer) throws Exception {
     new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.ISSUERS,
         TestIssuer.definition(tenant, name, "'clientId':'spike','discoveryUrl':'" + issuer + "'",
-            "{'name':'default','spiffeId':'/tenant/acme/all/{sub}'},{'name':'dev','spiffeId':'/tenant/acme/dev/{sub}'}")
+            "{'name':'default','spiffeId':'/tenant/acme/all/{sub}'},{'name':'dev','spiffeId':'/tenant/acme/dev/{sub}'},{'name':'DEV','spiffeId':'/tenant/acme/upper/{sub}'}")
             .replace(TestIssuer.ISSUER, issuer));
   }
 

@@ -43,7 +43,11 @@ final class ConfigApply extends ClusterVerb {
           && !Confirmation.confirmByTyping(parsed, console, "Type 'delete' to make the irreversible changes", "delete"))
         throw CommandException.usage(
             "nothing was changed: the plan has irreversible changes; confirm them with " + ALLOW_DATA_LOSS + ".");
-      if (plan.removes() && !Confirmation.confirm(parsed, console, "Apply this plan, with its removals?"))
+      String risks = !plan.breaksClients()
+          ? "removals"
+          : plan.removes() ? "removals and breaking changes" : "breaking changes";
+      if ((plan.removes() || plan.breaksClients())
+          && !Confirmation.confirm(parsed, console, "Apply this plan, with its " + risks + "?"))
         return ExitCode.CHANGES;
       Applier.apply(plan,
           change -> console.out().println(Printable.line(change.object().title()) + switch (change.action()) {

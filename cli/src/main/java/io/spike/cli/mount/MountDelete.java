@@ -1,6 +1,7 @@
 package io.spike.cli.mount;
 
 import io.spike.api.MountRequest;
+import io.spike.api.MountType;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -27,6 +28,8 @@ final class MountDelete extends ClusterVerb {
     MountRequest request = new MountRequest(MountCommands.tenant(parsed), parsed.arguments(1, 1).getFirst());
     return client -> {
       client.call(MountEndpoints.DELETE_MOUNT, request);
+      // Only secret/ is served without an alias, and its alias is always version 1.
+      KvVersionSwitch.warning(request.path(), MountType.KV1, null).ifPresent(console::notice);
       console.out().println("OK");
       return ExitCode.OK;
     };

@@ -1,5 +1,7 @@
 package io.spike.cli.mount;
 
+import io.spike.api.Mount;
+import io.spike.api.MountRequest;
 import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
 import io.spike.api.endpoint.MountEndpoints;
@@ -10,7 +12,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code spike mount put} command: creates or changes a mount alias. */
 final class MountPut extends ClusterVerb {
@@ -47,9 +53,26 @@ final class MountPut extends ClusterVerb {
     PutMountRequest request = new PutMountRequest(MountCommands.tenant(parsed), arguments.getFirst(),
         type == MountType.TRANSIT && arguments.size() == 1 ? "" : arguments.getLast(), false, false, type);
     return client -> {
+      Optional<String> warning = type == null
+          ? Optional.empty()
+          : KvVersionSwitch.warning(request.path(), currentType(client, request), type);
       client.call(MountEndpoints.toPut(request), request);
+      warning.ifPresent(console::notice);
       console.out().println("OK");
       return ExitCode.OK;
     };
+  }
+
+  private static @Nullable MountType currentType(SpikeClient client, PutMountRequest request) {
+    try {
+      return client.call(MountEndpoints.LIST_MOUNTS, new MountRequest(request.tenant(), "")).mounts().stream()
+          .filter(mount -> mount.path().equals(request.path()) || mount.path().equals(request.path() + "/"))
+          .map(Mount::type).findFirst().orElse(null);
+    } catch (SpikeException e) {
+      // The put creates a missing tenant.
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
+        return null;
+      throw e;
+    }
   }
 }

@@ -94,8 +94,10 @@ public final class LoopbackLogins {
     if (!MixUpDefense.accepts(issuer.issuer(), /* untrusted= */ false, iss, "")) {
       throw Failure.badRequest("the authorization code is from another provider; tell the cluster's administrator");
     }
-    return logins.verify(request, trusted, decode(fields.group("role")), codeFlow.redeemFor(issuer,
-        decode(fields.group("redirect")), code, mac(Purpose.VERIFIER, issuer, fields.group("claims"), clientNonce)));
+    return logins.verify(request, trusted, trusted.resolveVaultRole(decode(fields.group("role"))),
+        codeFlow.redeemFor(issuer,
+            decode(fields.group("redirect")), code,
+            mac(Purpose.VERIFIER, issuer, fields.group("claims"), clientNonce)));
   }
 
   /** Vault's CLI reports neither {@code iss} nor the path at which the redirect arrived. */

@@ -2,7 +2,6 @@ package io.spike.nexus.issuer;
 
 import com.nimbusds.jose.jwk.JWK;
 import io.spike.api.Issuer;
-import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Credential;
@@ -181,10 +180,6 @@ public final class IssuerRegistry {
   }
 
   static Issuer decode(byte[] json) {
-    try {
-      return Codecs.of(Issuer.class).decode(json);
-    } catch (BadMessageException e) {
-      throw new IllegalStateException("a stored issuer is malformed: " + e.getMessage(), e);
-    }
+    return StoredIssuer.decode(json).definition();
   }
 }

@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -84,13 +85,14 @@ public final class Issuers {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     reader.catchUp(call.deadline());
-    return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(), _ -> draft);
+    return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(),
+        old -> old == null ? new StoredIssuer(draft, Map.of()) : old.with(draft));
   }
 
   /** Gives the valid definition to store, for the current one. */
   @FunctionalInterface
   private interface Draft {
-    Issuer replacing(@Nullable Issuer old) throws Failure;
+    StoredIssuer replacing(@Nullable StoredIssuer old) throws Failure;
   }
 
   private Result<Issuer> put(Call call, String tenantName, String name, OptionalLong cas, List<String> blockedSubjects,
@@ -102,8 +104,10 @@ public final class Issuers {
     Result<Issuer> result = updater.update(Cause.request(call), () -> {
       IssuerHead head = store.issuers().head(tenant, name);
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = complete(call, draft.replacing(old), old);
-      if (old != null && requested.equals(old.with(old.roles(), 0))) {
+      StoredIssuer stored = old == null ? null : withVaultFields(old);
+      StoredIssuer next = draft.replacing(stored);
+      Issuer requested = complete(call, next.definition(), old);
+      if (old != null && requested.equals(old.with(old.roles(), 0)) && next.with(old).equals(stored)) {
         return Plan.unchanged(old);
       }
       long version = old == null ? 0 : old.version();
@@ -113,7 +117,7 @@ public final class Issuers {
       requireAllowed(call, tenant, old, requested);
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
-      return planWrite(requested, call, tenant, head, old, requested);
+      return planWrite(requested, call, tenant, head, old, next.with(requested));
     });
     for (String subject : blockedSubjects) {
       if (before.filter(issuer -> !issuer.isBlocked(subject)).isPresent()
@@ -139,7 +143,7 @@ public final class Issuers {
   /** Changes an issuer's definition. */
   @FunctionalInterface
   public interface Change {
-    Issuer applyTo(Issuer current) throws Failure;
+    StoredIssuer applyTo(StoredIssuer current) throws Failure;
   }
 
   /** Changes an existing issuer, and starts again if another writer was faster. */
@@ -150,9 +154,10 @@ public final class Issuers {
       if (old == null) {
         throw issuerNotFound();
       }
-      Issuer draft = inTenant(change.applyTo(ClientSecrets.redact(old)), old.tenant());
+      StoredIssuer changed = change.applyTo(old.with(ClientSecrets.redact(old.definition())));
+      Issuer draft = inTenant(changed.definition(), existing.tenant());
       rules.validate(draft);
-      return draft;
+      return changed.with(draft);
     });
   }
 
@@ -215,7 +220,7 @@ public final class Issuers {
       requireAllowed(call, tenant, old, requested);
     }
     writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
-    return planWrite(Optional.empty(), call, tenant, head, old, requested);
+    return planWrite(Optional.empty(), call, tenant, head, old, withVaultFields(old).with(requested));
   }
 
   /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
@@ -248,6 +253,11 @@ public final class Issuers {
   /** The issuers of an unsealed tenant, without client secrets. The caller authorizes the read. */
   public List<Issuer> definitions(int tenant) {
     return registry.list(tenant).stream().map(ClientSecrets::redact).toList();
+  }
+
+  /** For an issuer that the caller has just read. */
+  public StoredIssuer withVaultFields(Issuer issuer) {
+    return StoredIssuer.read(store, issuer.version()).with(issuer);
   }
 
   /** The warnings about an issuer that the caller has just read or written. */
@@ -288,10 +298,9 @@ public final class Issuers {
   }
 
   private <R> Plan<R> planWrite(R result, Call call, int tenant, IssuerHead head, @Nullable Issuer old,
-      Issuer requested) {
-    boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested);
-    Mutation mutation = store.issuers().replace(requested.name(), head,
-        IssuerRegistry.encode(requested));
+      StoredIssuer requested) {
+    boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested.definition());
+    Mutation mutation = store.issuers().replace(requested.definition().name(), head, requested.encode());
     return new Plan<>(result, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (!onlyRevokes) {

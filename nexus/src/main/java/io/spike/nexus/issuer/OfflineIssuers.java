@@ -79,6 +79,7 @@ public final class OfflineIssuers {
     }
     writer.requireFeatureLevel(IssuerRules.minFeatureLevelOfOptions(next).orElse(FeatureLevel.FIRST));
     writer.write(original.tenant(), original,
-        writer.store().issuers().replace(old.name(), head, IssuerRegistry.encode(next)));
+        writer.store().issuers().replace(old.name(), head,
+            StoredIssuer.read(writer.store(), head.lastSequence()).with(next).encode()));
   }
 }

@@ -10,9 +10,11 @@ import io.spike.store.metadata.RoleStatus;
 import io.spike.store.policy.IdShape;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +135,12 @@ public final class TrustedIssuer {
   /** False if no login can have this subject. That of an AppRole login is its role. */
   public boolean canHaveSubject(String subject) {
     return !definition.isAppRole() || findRole(role -> role.name().equalsIgnoreCase(subject)).isPresent();
+  }
+
+  /** The role that a Vault client means. Vault lower-cases role names, so its clients may send any case. */
+  public String resolveVaultRole(String sent) {
+    return Stream.of(sent, sent.toLowerCase(Locale.ROOT))
+        .filter(name -> findRole(role -> role.name().equals(name)).isPresent()).findFirst().orElse(sent);
   }
 
   Optional<IssuerRoleBinding> findRole(Predicate<IssuerRole> test) {

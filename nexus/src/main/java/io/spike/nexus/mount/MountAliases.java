@@ -21,7 +21,6 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
-import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,6 +75,8 @@ public final class MountAliases {
       } else if (request.createOnly() && !old.equals(next)) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and "
             + (old.type() == next.type() ? "points to a different folder" : "has the type " + old.type().wire()));
+      } else if (next.type() != old.type() && next.type() != MountType.KV2) {
+        requireNotTenantName(name, path);
       }
       return table.with(next);
     };
@@ -139,8 +140,7 @@ public final class MountAliases {
   /** A system alias takes precedence over a namespace in the path, so it would capture that tenant's requests. */
   private void requireNotTenantName(String tenant, String path) throws Failure {
     String first = path.substring(0, path.indexOf('/'));
-    if (tenant.isEmpty() && store.tenants().number(first).map(store.state().tenants()::get)
-        .filter(other -> other.state() != Tenant.State.ERASED).isPresent()) {
+    if (tenant.isEmpty() && StoredMounts.isTenant(store, first)) {
       throw Failure.badRequest("/v1/" + first + "/ is the namespace of a tenant: choose another mount path");
     }
   }

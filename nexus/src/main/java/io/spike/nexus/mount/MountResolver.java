@@ -3,6 +3,7 @@ package io.spike.nexus.mount;
 import io.spike.api.Mount;
 import io.spike.api.MountType;
 import io.spike.identity.Role;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -11,6 +12,7 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.Permission;
+import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
@@ -66,13 +68,25 @@ public final class MountResolver {
     return aliasTable(caller, tenant);
   }
 
-  /** Like {@link #aliasTable}, but denies the callers to whom a sealed tenant would seem to have no aliases. */
+  /** Like {@link #aliasTable}, but denies callers without access, in every state of the tenant. */
   public MountTable requireAliasTable(Call call, String tenant) throws Exception {
     MountTable table = aliasTable(call.principal(), tenant, call.deadline());
-    if (isSealed(tenant)) {
+    if (isSealed(tenant) || !(mayKnowState(call.principal(), tenant)
+        || call.permissions().allowsIgnoringTenantState(Operation.SECRET_LIST, ReservedPaths.SECRETS, store.state()))) {
       throw call.permissions().denial("the tenant's mount aliases are not visible");
     }
     return table;
+  }
+
+  /** Whether responses to the caller may depend on the tenant's state. */
+  public boolean mayKnowState(Principal caller, String tenant) {
+    return tenant.isEmpty() || caller.tenant().equals(tenant) || caller.restrictedTenant().equals(tenant)
+        || hasAccess(caller, tenant, "");
+  }
+
+  /** Whether a tenant has this name in this node's state. */
+  public boolean isTenant(String name) {
+    return StoredMounts.isTenant(store, name);
   }
 
   public void catchUp(Instant deadline) throws Exception {
@@ -98,7 +112,7 @@ public final class MountResolver {
     return store.state().sequence();
   }
 
-  public boolean isSealed(String tenant) {
+  private boolean isSealed(String tenant) {
     return store.tenants().number(tenant)
         .filter(number -> StoredMounts.tenantState(store, number) == Tenant.State.SEALED)
         .isPresent();
@@ -116,7 +130,7 @@ public final class MountResolver {
     try {
       TenantClosedException.requireKeys(StoredMounts.tenantState(store, number.get()));
     } catch (TenantClosedException e) {
-      if (caller.tenant().equals(tenant) || caller.restrictedTenant().equals(tenant) || hasAccess(caller, tenant, "")) {
+      if (mayKnowState(caller, tenant)) {
         throw e;
       }
       // Others are denied without learning the tenant's state.

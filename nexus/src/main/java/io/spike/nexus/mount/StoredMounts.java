@@ -19,6 +19,11 @@ record StoredMounts(StoredRecord<MountTable> stored) {
     return stored.value().orElse(MountTable.EMPTY);
   }
 
+  static boolean isTenant(EventStore store, String name) {
+    return store.tenants().number(name).map(store.state().tenants()::get)
+        .filter(tenant -> tenant.state() != Tenant.State.ERASED).isPresent();
+  }
+
   static Tenant.State tenantState(EventStore store, int tenant) {
     return Optional.ofNullable(store.state().tenants().get(tenant)).map(Tenant::state).orElse(Tenant.State.ACTIVE);
   }

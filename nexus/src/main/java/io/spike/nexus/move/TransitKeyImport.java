@@ -78,14 +78,22 @@ final class TransitKeyImport {
         create(slot, exported);
       } else if (!local.sharesHistoryWith(exported)) {
         replace(slot, local, exported);
-      } else if (local.latestVersion() > exported.latestVersion() || local.firstVersion() > exported.firstVersion()) {
-        addVersions(slot, local, exported);
-        run.report(what, "it was rotated or trimmed in this cluster, which has " + versionsOf(local)
-            + "; the source has " + versionsOf(exported));
+      } else if (local.firstVersion() > exported.firstVersion() && !local.followsVault()) {
+        reportOtherVersions(slot, local, exported, exported.isImported(exported.firstVersion())
+            ? "it was trimmed or configured since its import from Vault, so earlier versions are not added to this cluster"
+            : "it was trimmed in this cluster");
+      } else if (local.latestVersion() > exported.latestVersion()) {
+        reportOtherVersions(slot, local, exported, "it was rotated in this cluster");
       } else {
         update(slot, local, exported);
       }
     }
+  }
+
+  private void reportOtherVersions(Slot slot, TransitKey local, TransitKey exported, String cause) throws Exception {
+    addVersions(slot, local, exported);
+    run.report(describe(slot.name()),
+        cause + ", which had " + versionsOf(local) + "; the source has " + versionsOf(exported));
   }
 
   private void create(Slot slot, TransitKey exported) throws Exception {
@@ -134,8 +142,8 @@ final class TransitKeyImport {
         + ", which the source has trimmed, and take the source's settings", () -> write(slot, exported))) {
       return;
     } else if (hasOtherSettings) {
-      try (TransitKey extended = local.withLaterVersionsOf(exported);
-          TransitKey next = extended.with(exported.settings())) {
+      try (TransitKey extended = local.withVersionsOf(exported);
+          TransitKey next = extended.withSettingsOf(exported)) {
         if (run.change(what, "take the source's settings", () -> write(slot, next))) {
           return;
         }
@@ -145,7 +153,7 @@ final class TransitKeyImport {
   }
 
   private void addVersions(Slot slot, TransitKey local, TransitKey exported) throws Exception {
-    try (TransitKey next = local.withLaterVersionsOf(exported)) {
+    try (TransitKey next = local.withVersionsOf(exported)) {
       if (!next.hasSameContentAs(local)) {
         run.add(describe(slot.name()), () -> write(slot, next));
       }

@@ -1,7 +1,10 @@
 package io.spike.nexus.restore;
 
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.TransitPaths;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.entry.Header;
@@ -9,6 +12,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.GroupMembership;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.StoredRecord;
@@ -63,6 +67,7 @@ final class RecordRevocations {
       case RecordKind.Groups _ -> compareGroups();
       case RecordKind.SecretIds _ -> compareSecretIds();
       case RecordKind.SecretMetadata _ -> compareAttributes();
+      case RecordKind.Mounts _ -> compareMounts();
       case RecordKind.Incident _ -> found.add(Revocation.manual(timeline.included().getFirst(), label("incident " + key)
           + (stored(RecordKind.INCIDENT).sequence() == 0
               ? "is lost; run 'spike incident open' again"
@@ -73,7 +78,7 @@ final class RecordRevocations {
       case RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.NewestLogin _ -> {
         // They are reapplied with a block, or superseded by a loss of groups.
       }
-      case RecordKind.TenantDefaults _,RecordKind.Mounts _,RecordKind.SecretIdCreator _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ -> {
+      case RecordKind.TenantDefaults _,RecordKind.SecretIdCreator _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ -> {
         // They take no access away.
       }
     }
@@ -154,6 +159,20 @@ final class RecordRevocations {
             label("secret ID " + change.key() + " of role " + StoredSecretId.roleOf(key))
                 + (after == null ? "revoked or used up" : "used"),
             RecordKind.SECRET_IDS, accessor, after == null ? null : new StoredSecretId(old.hash(), after));
+      }
+    }
+  }
+
+  /** Secrets stay reachable without their alias, but the keys at other mounts than {@code transit/} do not. */
+  private void compareMounts() {
+    Function<MountTable, Map<String, Mount>> transitMounts = table -> Timeline.byKey(
+        table.aliases().values().stream().filter(alias -> alias.type() == MountType.TRANSIT).toList(), Mount::path);
+    for (var change : timeline.changes(transitMounts.apply(stored(RecordKind.MOUNTS).value().orElse(MountTable.EMPTY)),
+        entry -> transitMounts.apply(contentAt(RecordKind.MOUNTS, entry)))) {
+      if (change.after() == null && !change.key().equals(TransitPaths.DEFAULT_MOUNT)) {
+        add(change.entry(), label("transit mount " + change.key()) + "deleted", RecordKind.MOUNTS,
+            EntryLifetime.PERMANENT,
+            table -> table.orElse(MountTable.EMPTY).without(change.key()));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.api.TransitPaths;
 import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +39,11 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     RESERVED("has exclusions, so it does not grant this reserved path"),
     /** The alternative that matches does not spell out the transit paths. */
     TRANSIT("does not grant transit access, because the matching alternative of its path pattern does not contain "
-        + TransitAction.PREFIX);
+        + TransitAction.PREFIX),
+    /** The alternative that matches does not spell out the paths of other transit mounts. */
+    TRANSIT_MOUNT(
+        "does not grant access at this transit mount, because the matching alternative of its path pattern does not contain "
+            + TransitPaths.MOUNTED_PREFIX);
 
     private final String description;
 

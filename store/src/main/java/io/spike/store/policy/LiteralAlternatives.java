@@ -17,7 +17,7 @@ final class LiteralAlternatives {
    * Empty if there are none. Alternatives are not multiplied out: the result has at most one copy of the pattern for each
    * occurrence of the text.
    *
-   * @param text letters and slashes
+   * @param text letters, slashes and at signs
    */
   static Optional<PatternTree> containing(String text, PatternTree tree) {
     return switch (tree) {

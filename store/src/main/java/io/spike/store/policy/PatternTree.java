@@ -81,8 +81,9 @@ sealed interface PatternTree {
   default boolean isLiteral(char c) {
     return this instanceof Repeated repeated
         ? repeated.element.isLiteral(c)
-        : this instanceof Atom(String atom) && List.of(String.valueOf(c), c == '/' ? "\\/" : "", Scan.quote(c))
-            .contains(atom.replace(Scan.IGNORING_CASE, ""));
+        : this instanceof Atom(String atom)
+            && List.of(String.valueOf(c), c == '/' || c == '@' ? "\\" + c : "", Scan.quote(c))
+                .contains(atom.replace(Scan.IGNORING_CASE, ""));
   }
 
   /** A single-pass, left-to-right parser. */

@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.api.TransitPaths;
 import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -113,7 +114,10 @@ public final class PolicyLint {
   private static String describeUnused(PolicyText text) {
     if (text.grantsTransit()) {
       return "pathPattern does not match an action on any existing transit key, such as " + TransitAction.PREFIX
-          + "encrypt/KEY";
+          + "encrypt/KEY"
+          + (text.pathPattern().contains("@")
+              ? "; for another mount, it must spell out " + TransitPaths.MOUNTED_PREFIX
+              : "");
     }
     return ReservedPaths.namesTransit(text.pathPattern())
         ? "pathPattern names transit paths, on which only execute has an effect; grant execute"

@@ -2,6 +2,7 @@ package io.spike.store.policy;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.spike.api.TransitPaths;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.transit.TransitAction;
 import java.util.Arrays;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <li>Go SPIKE's three paths keep its rule (its ADR-0033): the path pattern matches the whole path, and the identity
  * pattern the whole ID. A wildcard is enough, so {@code {{name}}} is excluded: a namespace can be named spike.
  * <li>A transit path needs an alternative that spells out the transit prefix, so that no wildcard for secrets allows
- * decryption. This restricts only {@code execute}, because a secret can have the same path.
+ * decryption. This restricts only {@code execute}, because a secret can have the same path. At another mount than
+ * {@code transit/}, the prefix includes the at sign, so that a new mount widens no policy.
  * <li>A secret ID gives another identity, so the whole pattern must begin with {@link #SECRET_IDS}.
  * </ul>
  *
@@ -68,25 +70,21 @@ public final class ReservedPaths {
   static final class Grants {
 
     private final PolicyText text;
-    private final String pathPattern;
     private final Set<String> operations;
     private final boolean hasSecretIds;
-    private final boolean hasTransit;
-    /** Null unless only some alternatives grant transit paths. */
-    private final @Nullable Pattern transitAlternatives;
+    private final PrefixGrant transit;
+    private final PrefixGrant mountedTransit;
 
     Grants(PolicyText text, PolicyPattern path) {
       this.text = text;
-      pathPattern = text.widestPathPattern();
+      String pathPattern = text.widestPathPattern();
       operations = text.hasExclusions() || CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())
           ? Set.of()
           : ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
               && isAnchoredOrWildcard(text.spiffeIdPattern())).collect(Collectors.toUnmodifiableSet());
       hasSecretIds = isSecretIds(path.prefix());
-      Optional<PatternTree> transit = transitAlternatives(text);
-      hasTransit = transit.isPresent();
-      transitAlternatives = transit.filter(tree -> !tree.equals(PatternTree.of(pathPattern)))
-          .map(tree -> Pattern.compile(tree.toPattern())).orElse(null);
+      transit = PrefixGrant.of(text, TransitPaths.PREFIX);
+      mountedTransit = PrefixGrant.of(text, TransitPaths.MOUNTED_PREFIX);
     }
 
     /**
@@ -105,17 +103,19 @@ public final class ReservedPaths {
       if (isSecretIds(fullPath) ? !hasSecretIds : ALL.contains(fullPath) && !operations.contains(fullPath)) {
         return Explanation.Mismatch.PRECISION;
       }
-      return permission == Permission.EXECUTE && TransitAction.ofFullPath(fullPath).isPresent()
-          && !(hasTransit && (transitAlternatives == null || transitAlternatives.matcher(matched).find()))
-              ? Explanation.Mismatch.TRANSIT
-              : null;
+      if (permission != Permission.EXECUTE || TransitAction.ofFullPath(fullPath).isEmpty()) {
+        return null;
+      }
+      if (TenantPath.find(fullPath).orElseThrow().path().startsWith(TransitPaths.MOUNTED_PREFIX)) {
+        return mountedTransit.allows(matched) ? null : Explanation.Mismatch.TRANSIT_MOUNT;
+      }
+      return transit.allows(matched) ? null : Explanation.Mismatch.TRANSIT;
     }
 
     /** Whether the rules provably withhold nothing from this policy that they leave to the other. */
     boolean covers(Grants other) {
       return operations.containsAll(other.operations) && (hasSecretIds || !other.hasSecretIds)
-          && (!other.hasTransit
-              || (hasTransit && (transitAlternatives == null || pathPattern.equals(other.pathPattern))));
+          && transit.covers(other.transit) && mountedTransit.covers(other.mountedTransit);
     }
 
     /** Those of Go SPIKE's paths that it may act on. */
@@ -124,20 +124,45 @@ public final class ReservedPaths {
     }
   }
 
+  /**
+   * The part of a path pattern that spells out a transit prefix.
+   *
+   * @param alternatives null unless only some alternatives do
+   */
+  private record PrefixGrant(boolean exists, @Nullable Pattern alternatives) {
+
+    static PrefixGrant of(PolicyText text, String prefix) {
+      Optional<PatternTree> found = transitAlternatives(text, prefix);
+      return new PrefixGrant(found.isPresent(),
+          found.filter(tree -> !tree.equals(PatternTree.of(text.widestPathPattern())))
+              .map(tree -> Pattern.compile(tree.toPattern())).orElse(null));
+    }
+
+    /** For a path that the whole pattern matches. */
+    boolean allows(String matched) {
+      return exists && (alternatives == null || alternatives.matcher(matched).find());
+    }
+
+    boolean covers(PrefixGrant other) {
+      return !other.exists || (exists && (alternatives == null
+          || (other.alternatives != null && alternatives.pattern().equals(other.alternatives.pattern()))));
+    }
+  }
+
   static boolean namesTransit(String pathPattern) {
     return pathPattern.replace("\\/", "/").contains(TransitAction.PREFIX);
   }
 
-  private static Optional<PatternTree> transitAlternatives(PolicyText text) {
+  private static Optional<PatternTree> transitAlternatives(PolicyText text, String prefix) {
     return namesTransit(text.pathPattern())
-        ? LiteralAlternatives.containing(TransitAction.PREFIX, PatternTree.of(text.widestPathPattern()))
+        ? LiteralAlternatives.containing(prefix, PatternTree.of(text.widestPathPattern()))
         : Optional.empty();
   }
 
-  /** Whether the pattern matches an action on some possible transit key without granting it; true if undecidable. */
+  /** Whether the pattern matches an action on some possible key at {@code transit/} without granting it; true if undecidable. */
   static boolean matchesWithheldTransitPath(PolicyText text) {
     String pattern = text.widestPathPattern();
-    PatternTree granting = transitAlternatives(text).orElse(PatternTree.Scan.NO_CHARACTER);
+    PatternTree granting = transitAlternatives(text, TransitPaths.PREFIX).orElse(PatternTree.Scan.NO_CHARACTER);
     String actions = Arrays.stream(TransitAction.values()).map(action -> action.path("\\w([\\w.-]*\\w)?"))
         .collect(Collectors.joining("|", text.form() == PatternForm.FULL ? "^(tenants/[a-z0-9-]+/)?(" : "^(", ")$"));
     try {

@@ -140,16 +140,24 @@ public final class TransitKey implements AutoCloseable {
    * settings and earlier versions, unless that would undo a change made here.
    */
   public TransitKey withImport(TransitKey source) {
-    TransitKey extended = withLaterVersionsOf(source);
-    if (!record.getFollowsSource()) {
+    TransitKey extended = withVersionsOf(source);
+    if (!followsVault()) {
       return extended;
     }
     try (extended) {
-      return of(source.record.toBuilder()
-          .setMinAvailableVersion(Math.min(minAvailableVersion(), source.minAvailableVersion()))
-          .clearVersions()
-          .addAllVersions(IntStream.range(source.firstVersion(), firstVersion()).mapToObj(source::version).toList())
-          .addAllVersions(extended.record.getVersionsList()));
+      return extended.withSettingsOf(source);
+    }
+  }
+
+  /** Whether it comes from Vault, and was neither configured nor trimmed since. */
+  public boolean followsVault() {
+    return record.getFollowsSource();
+  }
+
+  /** Takes the settings of another copy, which does not count as configuring it. */
+  public TransitKey withSettingsOf(TransitKey other) {
+    try (TransitKey configured = with(other.settings())) {
+      return of(configured.record.toBuilder().setFollowsSource(followsVault() && other.followsVault()));
     }
   }
 
@@ -204,13 +212,21 @@ public final class TransitKey implements AutoCloseable {
     });
   }
 
-  /** Adds the later versions of a key that {@linkplain #sharesHistoryWith shares its history}, and which ones it has exhausted. */
-  public TransitKey withLaterVersionsOf(TransitKey other) {
+  /**
+   * Adds the later versions of a key that {@linkplain #sharesHistoryWith shares its history}, and which ones it has exhausted. Adds
+   * its earlier versions only if this key {@linkplain #followsVault follows Vault}, so that no trim is undone.
+   */
+  public TransitKey withVersionsOf(TransitKey other) {
     TransitKeyRecord.Builder next = record.toBuilder();
     IntStream.rangeClosed(firstVersion(), latestVersion()).filter(other::hasVersion).filter(other::isExhausted)
         .forEach(number -> next.getVersionsBuilder(number - firstVersion()).setExhausted(true));
     IntStream.rangeClosed(latestVersion() + 1, other.latestVersion()).mapToObj(other::version)
         .forEach(next::addVersions);
+    if (followsVault() && other.firstVersion() < firstVersion()) {
+      next.setMinAvailableVersion(other.minAvailableVersion());
+      IntStream.range(other.firstVersion(), firstVersion())
+          .forEach(number -> next.addVersions(number - other.firstVersion(), other.version(number)));
+    }
     return of(next);
   }
 

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In the patterns, {@code @} stands for the prefix of the transit paths. */
+/** In the patterns, {@code @} stands for the prefix of the transit paths, and {@code %} for a literal at sign. */
 class ReservedPathsTest {
 
   private static final String TRANSIT = "spike/system/transit/";
   private static final List<String> ACTIONS = List.of("encrypt/a", "decrypt/a", "decrypt/b");
 
   private static PolicyText text(String pattern) {
-    String path = pattern.replace("@", TRANSIT);
+    String path = pattern.replace("@", TRANSIT).replace('%', '@');
     return new PolicyText("^spiffe://x/(?P<n>[^/]+)$", path, List.of(Permission.READ, Permission.EXECUTE),
         PatternForm.of("t", path));
   }
@@ -60,6 +60,29 @@ class ReservedPathsTest {
   void onlyAlternativesThatNameTransitGrantIt(String pattern, String actions, boolean losesAccess) {
     assertThat(String.join(" ", granted(pattern, "a"))).isEqualTo(actions);
     assertThat(text(pattern).losesReservedAccess()).isEqualTo(losesAccess);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      ^@.*$;                  false
+      ^@.sops/decrypt:k$;     false
+      ^@(%other/list|.*)$;    false
+      ^(@.*|@%other/.*)$;     false
+      ^(@.*|@%sops/.*)$;      true
+      ^@%.*$;                 true
+      ^@\\%sops/decrypt:k$;   true
+      """)
+  void onlyAlternativesThatNameMountsGrantTheirKeys(String pattern, boolean isGranted) {
+    assertThat(policy(pattern).appliesTo("tenants/t/" + TRANSIT + "@sops/decrypt:k", Permission.EXECUTE))
+        .isEqualTo(isGranted);
+    assertThat(text(pattern).losesReservedAccess()).isFalse();
+  }
+
+  @Test
+  void policyForDefaultMountDoesNotCoverOtherMounts() {
+    assertThat(policy("^@.*").covers(policy("^@decrypt/k$"))).isTrue();
+    assertThat(policy("^@%.*").covers(policy("^@%sops/list$"))).isTrue();
+    assertThat(policy("^@.*").covers(policy("^@%sops/list$"))).isFalse();
   }
 
   @Test

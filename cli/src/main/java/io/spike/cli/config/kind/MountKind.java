@@ -14,6 +14,7 @@ import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.mount.KvVersionSwitch;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,10 @@ final class MountKind implements ObjectKind {
               + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
               + "', because --prune removes an alias only after all writes.");
     }
+    Optional<String> warning = KvVersionSwitch.warning(change.name(),
+        change.isCreation() ? null : typeOf(change.before()), typeOf(change.after()));
     return Step.of(change, () -> put(cluster, change, false))
+        .withEffectIf(warning.isPresent() && cluster.exists(change.tenant()), Step.Impact.BREAKING, warning.orElse(""))
         .wideningIf(typeOf(change.after()) == MountType.TRANSIT);
   }
 
@@ -95,9 +99,10 @@ final class MountKind implements ObjectKind {
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) {
+    Optional<String> warning = KvVersionSwitch.warning(change.name(), typeOf(change.before()), null);
     return Step
         .of(change,
             () -> cluster.client().call(MountEndpoints.DELETE_MOUNT, new MountRequest(change.tenant(), change.name())))
-        .wideningIf(false);
+        .wideningIf(false).withEffectIf(warning.isPresent(), Step.Impact.BREAKING, warning.orElse(""));
   }
 }

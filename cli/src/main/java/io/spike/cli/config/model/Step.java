@@ -16,6 +16,8 @@ public record Step(ObjectChange change, Task write, boolean mayWiden, List<Effec
     NOTE,
     /** Removes a part of the object, which needs the same confirmation as pruning. */
     REMOVAL,
+    /** Changes what clients' requests mean, which needs a confirmation. */
+    BREAKING,
     /** May revoke the caller's token, so no other step can follow. */
     LOGOUT,
     /** Deletes data, or cannot be undone. */

@@ -23,6 +23,10 @@ public record Plan(List<Step> steps, List<String> kept, List<String> notices, Pr
         .anyMatch(step -> step.change().action() == ObjectChange.Action.REMOVE || step.has(Step.Impact.REMOVAL));
   }
 
+  public boolean breaksClients() {
+    return steps.stream().anyMatch(step -> step.has(Step.Impact.BREAKING));
+  }
+
   public boolean isIrreversible() {
     return steps.stream().anyMatch(step -> step.has(Step.Impact.IRREVERSIBLE));
   }

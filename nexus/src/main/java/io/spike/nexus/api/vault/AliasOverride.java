@@ -30,13 +30,20 @@ final class AliasOverride {
 
   /** The reading that an alias takes. */
   Optional<NamespacedPath> find() {
-    return readings.stream().filter(each -> aliases.overridesBuiltIn(each.namespace(), each.path())).findFirst();
+    return readings.stream().filter(each -> !yieldsToTenant(each))
+        .filter(each -> aliases.overridesBuiltIn(each.namespace(), each.path())).findFirst();
+  }
+
+  /** A system alias never takes the built-in paths of an existing tenant. */
+  private boolean yieldsToTenant(NamespacedPath reading) {
+    String tenant = readings.getLast().namespace();
+    return reading.namespace().isEmpty() && !tenant.isEmpty() && aliases.isTenant(tenant);
   }
 
   MountResolver.ResolvedAlias resolve(NamespacedPath taken, Principal caller, Instant deadline) throws Exception {
     return MountResolver.ResolvedAlias
         .find(aliases.aliasTable(caller, taken.namespace(), deadline), taken.namespace(), taken.path())
-        .orElseThrow(AliasOverride::changed);
+        .filter(_ -> !yieldsToTenant(taken)).orElseThrow(AliasOverride::changed);
   }
 
   /** Makes a built-in route fail if an alias turns out to take the request. */

@@ -13,6 +13,9 @@ import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.StoredIssuer;
+import io.spike.nexus.issuer.VaultRoleFields;
+import io.spike.store.cluster.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +38,8 @@ final class AppRoleFields {
   }
 
   /** As in Vault, the fields that the request omits keep their values. */
-  static IssuerRole update(IssuerRole old, VaultRequest request) throws Failure {
+  static StoredIssuer update(StoredIssuer issuer, IssuerRole old, VaultRequest request, int featureLevel)
+      throws Failure {
     String spiffeId = request.text("spiffe_id").orElse(old.spiffeId());
     rejectUnsupported(request);
     AppRoleSettings settings = old.appRoleOrDefaults();
@@ -50,17 +54,28 @@ final class AppRoleFields {
     // A periodic role with the default TTL has no period of its own, and stays periodic unless the request ends that.
     boolean isPeriodic = period != 0 || (wasPeriodic && request.field("token_period").isEmpty()
         && request.field("period").isEmpty() && !type.equals("batch"));
-    return new IssuerRole(old.name(), spiffeId, Map.of(), isPeriodic ? "periodic" : type.equals("default") ? "" : type,
-        period != 0 ? period : ttl, maxTtl(request, old, isPeriodic), 0, "",
+    boolean keepsFields = featureLevel >= FeatureLevel.VAULT_ROLE_FIELDS;
+    // A role that becomes periodic, or stops being so, keeps its limit.
+    VaultRoleFields before = issuer.vaultFields(old).withMaxTtl(old.maxTtlSeconds(), isPeriodic);
+    VaultRoleFields fields = new VaultRoleFields(
+        seconds(request, "token_max_ttl").orElse(before.ordinaryMaxTtlSeconds()),
+        seconds(request, "token_explicit_max_ttl").orElse(before.explicitMaxTtlSeconds()),
+        list(request, "token_policies").or(() -> list(request, "policies")).map(names -> !names.isEmpty())
+            .orElse(before.defaultPolicy()));
+    long maxTtl = keepsFields ? fields.maxTtl(isPeriodic) : maxTtlAtLevelFive(request, old, isPeriodic);
+    IssuerRole role = new IssuerRole(old.name(), spiffeId, Map.of(),
+        isPeriodic ? "periodic" : type.equals("default") ? "" : type,
+        period != 0 ? period : ttl, maxTtl, 0, "",
         new AppRoleSettings(request.text("role_id").orElse(settings.roleId()),
             seconds(request, "secret_id_ttl").orElse(settings.secretIdTtlSeconds()),
             request.number("secret_id_num_uses").orElse(settings.secretIdUses()),
             list(request, "secret_id_bound_cidrs").or(() -> list(request, "bound_cidr_list"))
                 .orElse(settings.boundCidrs())));
+    return issuer.withRole(role, keepsFields ? fields : VaultRoleFields.NONE);
   }
 
-  /** Vault has two limits, of which only the explicit one applies to periodic tokens. */
-  private static long maxTtl(VaultRequest request, IssuerRole old, boolean isPeriodic) throws Failure {
+  /** Only one limit is stored, so either field replaces it. */
+  private static long maxTtlAtLevelFive(VaultRequest request, IssuerRole old, boolean isPeriodic) throws Failure {
     OptionalLong explicit = seconds(request, "token_explicit_max_ttl");
     OptionalLong ordinary = seconds(request, "token_max_ttl");
     if (isPeriodic) {
@@ -90,19 +105,19 @@ final class AppRoleFields {
     TokenParameters.rejectIfSet(request, "token_bound_cidrs", "logins can be limited to addresses, but tokens cannot");
   }
 
-  static void write(JsonOutput out, IssuerRole role) {
+  static void write(JsonOutput out, IssuerRole role, VaultRoleFields fields) {
     AppRoleSettings settings = role.appRoleOrDefaults();
     boolean isPeriodic = role.tokenType().equals("periodic");
     out.name("spiffe_id").string(role.spiffeId()).name("bind_secret_id").bool(true).name("local_secret_ids").bool(false)
         .name("secret_id_num_uses").number(settings.secretIdUses()).name("secret_id_ttl")
         .number(settings.secretIdTtlSeconds()).name("token_ttl").number(isPeriodic ? 0 : role.ttlSeconds())
         .name("token_period").number(isPeriodic ? role.ttlSeconds() : 0).name("token_max_ttl")
-        .number(isPeriodic ? 0 : role.maxTtlSeconds()).name("token_explicit_max_ttl")
-        .number(isPeriodic ? role.maxTtlSeconds() : 0).name("token_type")
+        .number(fields.ordinaryMaxTtlSeconds()).name("token_explicit_max_ttl")
+        .number(fields.explicitMaxTtlSeconds()).name("token_type")
         .string(isPeriodic || role.tokenType().isEmpty() ? "default" : role.tokenType()).name("token_num_uses")
         .number(0)
         .name("token_no_default_policy").bool(false).name("alias_metadata").beginObject().endObject();
-    writeList(out, "token_policies", List.of());
+    writeList(out, "token_policies", fields.defaultPolicy() ? List.of("default") : List.of());
     writeList(out, "token_bound_cidrs", List.of());
     if (settings.boundCidrs().isEmpty()) {
       out.name("secret_id_bound_cidrs").nullValue();

@@ -12,12 +12,14 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.issuer.SecretIds;
+import io.spike.nexus.issuer.StoredIssuer;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.log.LogPosition;
 import java.util.HashMap;
@@ -31,7 +33,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Vault's routes that enable an AppRole method and manage its roles and secret IDs. {@link IssuerLoginRoute} has the login. */
 final class AppRoleRoutes {
@@ -44,6 +45,7 @@ final class AppRoleRoutes {
   private static final Failure NOT_APP_ROLE = Failure
       .notFound("this is not an AppRole method; manage an issuer of JWTs with 'spike auth'");
 
+  private final NodeState node;
   private final Issuers issuers;
   private final SecretIds secretIds;
   /** By HTTP method and the kind of path. */
@@ -75,7 +77,8 @@ final class AppRoleRoutes {
     }
   }
 
-  AppRoleRoutes(Issuers issuers, SecretIds secretIds) {
+  AppRoleRoutes(NodeState node, Issuers issuers, SecretIds secretIds) {
+    this.node = node;
     this.issuers = issuers;
     this.secretIds = secretIds;
     addIssuerRoute("POST method", Operation.ISSUER_PUT, this::enable);
@@ -84,7 +87,7 @@ final class AppRoleRoutes {
     addIssuerRoute("GET role", Operation.ISSUER_GET, this::readRole);
     addIssuerRoute("POST role", Operation.ISSUER_PUT, this::writeRole);
     addIssuerRoute("DELETE role", Operation.ISSUER_PUT,
-        (call, request) -> changeRole(call, request, (_, _) -> Optional.empty()));
+        (call, request) -> changeRole(call, request, (issuer, _) -> issuer.withoutRole(request.role)));
     addIssuerRoute("POST role/role-id", Operation.ISSUER_PUT, this::writeRoleId);
     addSecretIdRoute("GET role/role-id", Operation.SECRET_ID_LIST, this::readRoleId);
     addSecretIdRoute("POST role/secret-id", Operation.SECRET_ID_CREATE, (call, request) -> create(call, request, ""));
@@ -211,7 +214,8 @@ final class AppRoleRoutes {
   private HttpResponse readRole(Call call, Request request) throws Exception {
     Result<Issuer> issuer = issuers.get(call, request.tenant(), request.issuer());
     return findRole(issuer.value(), request.role)
-        .map(role -> VaultEnvelope.data(call, request.vault, issuer.position(), out -> AppRoleFields.write(out, role)))
+        .map(role -> VaultEnvelope.data(call, request.vault, issuer.position(),
+            out -> AppRoleFields.write(out, role, issuers.withVaultFields(issuer.value()).vaultFields(role))))
         .orElseGet(() -> VaultFailures.errors(404));
   }
 
@@ -220,28 +224,28 @@ final class AppRoleRoutes {
   }
 
   private HttpResponse writeRole(Call call, Request request) throws Exception {
-    return changeRole(call, request, (issuer, old) -> Optional
-        .of(AppRoleFields.update(old.orElseGet(() -> AppRoleFields.newRole(issuer, request.role)), request.vault)));
+    return changeRole(call, request, (issuer, old) -> AppRoleFields.update(issuer,
+        old.orElseGet(() -> AppRoleFields.newRole(issuer.definition(), request.role)), request.vault,
+        node.logState().requireCluster().featureLevel()));
   }
 
   private HttpResponse writeRoleId(Call call, Request request) throws Exception {
     String roleId = request.required("role_id");
-    return changeRole(call, request, (_, old) -> {
+    return changeRole(call, request, (issuer, old) -> {
       IssuerRole role = old.orElseThrow(() -> Failure.notFound("there is no such role"));
-      return Optional.of(role.withAppRole(role.appRoleOrDefaults().withRoleId(roleId)));
+      return issuer.withRole(role.withAppRole(role.appRoleOrDefaults().withRoleId(roleId)), issuer.vaultFields(role));
     });
   }
 
   /** An empty role does not exist. */
   @FunctionalInterface
   private interface RoleChange {
-    Optional<IssuerRole> apply(Issuer issuer, Optional<IssuerRole> old) throws Failure;
+    StoredIssuer apply(StoredIssuer issuer, Optional<IssuerRole> old) throws Failure;
   }
 
   private HttpResponse changeRole(Call call, Request request, RoleChange change) throws Exception {
     Result<Issuer> written = issuers.update(call, request.tenant(), request.issuer(),
-        issuer -> issuer.with(Stream.concat(issuer.roles().stream().filter(role -> !role.name().equals(request.role)),
-            change.apply(issuer, findRole(issuer, request.role)).stream()).toList(), 0));
+        issuer -> change.apply(issuer, findRole(issuer.definition(), request.role)));
     return VaultEnvelope.emptySuccess(call, request.vault, written.position());
   }
 

@@ -93,7 +93,8 @@ final class IssuerLoginRoute {
       Logins.VerifiedLogin verified = issuer.get().definition().isAppRole()
           ? logins.verifySecretId(request.http(), issuer.get(), request.text("role_id").orElse(""),
               request.text("secret_id").orElse(""))
-          : logins.verify(request.http(), issuer.get(), request.text("role").orElse(""), jwt(request));
+          : logins.verify(request.http(), issuer.get(), issuer.get().resolveVaultRole(request.text("role").orElse("")),
+              jwt(request));
       return new Login(request, verified.credential(), verified);
     }
     if (!isJwtPath) {

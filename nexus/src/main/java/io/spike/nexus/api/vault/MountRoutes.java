@@ -64,7 +64,9 @@ final class MountRoutes {
     aliases.aliasTable(call.principal(), namespace, call.deadline()).aliases().values().stream()
         .filter(alias -> alias.type() == MountType.TRANSIT
             ? transit.mayList(call, namespace, alias.path())
-            : alias.path().equals(DEFAULT_MOUNT) || aliases.hasAccess(call.principal(), namespace, alias.folder()))
+            : alias.path().equals(DEFAULT_MOUNT)
+                ? aliases.mayKnowState(call.principal(), namespace)
+                : aliases.hasAccess(call.principal(), namespace, alias.folder()))
         .forEach(alias -> visible.put(alias.path(), alias));
     if (transit.isListed(call, namespace)) {
       visible.putIfAbsent(TransitApi.MOUNT, BUILT_IN_TRANSIT);
@@ -109,13 +111,21 @@ final class MountRoutes {
   private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
     Optional<Mount> found = findMount(call, request);
     // A tenant can be named transit.
-    boolean isFinal = found.isPresent() && !found.get().equals(BUILT_IN_TRANSIT);
+    boolean isFinal = found.isPresent() && !found.get().equals(BUILT_IN_TRANSIT)
+        && !yieldsToTenant(request, found.get());
     return (isFinal ? found : findMountWithNamespacePrefix(call, request).or(() -> found))
         .map(mount -> VaultEnvelope.data(call, request, null,
             out -> writeMountFields(out.name("path").string(mount.path()), mount)))
         .orElseGet(() -> VaultFailures.error(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + request.path() + "/\""));
+  }
+
+  /** Whether {@link AliasOverride} gives the path to a tenant instead of this mount. */
+  private boolean yieldsToTenant(VaultRequest request, Mount mount) {
+    String[] parts = request.path().split("/", 2);
+    return request.namespace().isEmpty() && mount.type() != MountType.KV2 && !VaultKvApi.isBuiltIn(request.path())
+        && parts.length == 2 && VaultKvApi.isBuiltIn(parts[1]) && aliases.isTenant(parts[0]);
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {

@@ -89,7 +89,7 @@ public final class VaultKvApi implements Api {
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.oidcLogin = new OidcLoginRoutes(logins, loopbackLogins);
-    this.appRoles = new AppRoleRoutes(issuers, secretIds);
+    this.appRoles = new AppRoleRoutes(node, issuers, secretIds);
     this.routes = new PathTable<>(all);
     this.webhook = new ExternalSecretsWebhook(secrets, index);
     this.aliases = aliases;
@@ -145,8 +145,9 @@ public final class VaultKvApi implements Api {
       return matchAliasPath(request, isValidNamespace);
     }
     String sent = sentPath(request);
-    boolean wantsBuiltIn = path.startsWith(MountRoutes.DEFAULT_MOUNT) && request.header(Headers.KV_VERSION).equals(Optional.of("2"));
- if (notReady.isPresent() || wantsBuiltIn || sent.startsWith("sys/") || sent.startsWith("auth/")) {
+    boolean wantsBuiltIn = path.startsWith(MountRoutes.DEFAULT_MOUNT)
+        && request.header(Headers.KV_VERSION).equals(Optional.of("2"));
+    if (notReady.isPresent() || wantsBuiltIn || sent.startsWith("sys/") || sent.startsWith("auth/")) {
       return matchBuiltIn(request, address, notReady);
     }
     // With a namespace in the path, there is none in the header.
@@ -192,7 +193,7 @@ public final class VaultKvApi implements Api {
   }
 
   /** Whether a path without its namespace needs no alias. */
-  private static boolean isBuiltIn(String path) {
+  static boolean isBuiltIn(String path) {
     return MountRules.BUILT_IN_MOUNTS.contains(firstSegment(path)) || TransitApi.handlesPath(path);
   }
 
@@ -205,7 +206,9 @@ public final class VaultKvApi implements Api {
       if (found.isPresent()) {
         return matchAlias(request, found.get());
       }
-      if (!isValidNamespace && !aliases.isSealed(namespace(request))) {
+      // While the tenant is sealed, an alias may have the path, and some clients delete their copy on 404.
+      if (!isValidNamespace && (!TenantPath.NAME.matcher(namespace(request)).matches()
+          || aliases.mayKnowState(caller, namespace(request)))) {
         throw VaultFailures.NAMESPACE_NOT_FOUND;
       }
       return new RouteMatch<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restrictedTenant()));
