@@ -155,20 +155,20 @@ class MountTypesIT {
 
   @Test
   void callerWithoutAccessCannotTellTenantState() throws Exception {
-    List<String> absent = responsesToStranger("discreet");
+    List<String> absent = responsesToOutsider("discreet");
     admin.put("tenants/discreet/db", "{}");
-    assertThat(responsesToStranger("discreet")).isEqualTo(absent);
+    assertThat(responsesToOutsider("discreet")).isEqualTo(absent);
     admin.ok(PUT, alias("discreet", "secret", "/", "kv1"));
-    List<String> active = responsesToStranger("discreet");
+    List<String> active = responsesToOutsider("discreet");
     admin.tenant("seal", "discreet");
     try {
-      assertThat(responsesToStranger("discreet")).isEqualTo(absent).isEqualTo(active);
+      assertThat(responsesToOutsider("discreet")).isEqualTo(absent).isEqualTo(active);
     } finally {
       admin.tenant("unseal", "discreet");
     }
   }
 
-  private List<String> responsesToStranger(String tenant) throws Exception {
+  private List<String> responsesToOutsider(String tenant) throws Exception {
     List<String> responses = new ArrayList<>();
     for (String path : List.of("sys/internal/ui/mounts/secret/x", "sys/mounts/secret", "sys/mounts", "secret/db",
         "secret/data/db", "old/auth/db")) {
