@@ -194,10 +194,10 @@ class VaultSetupsIT {
           "{'bound_service_account_names':'app','bound_service_account_namespaces':'" + namespaces
               + "','token_policies':'" + name + "'}");
       String jwt = kubernetes.serviceAccountToken(name, "app", kubernetes.url());
-      String stranger = kubernetes.serviceAccountToken("not-" + name, "app",
+      String otherJwt = kubernetes.serviceAccountToken("not-" + name, "app",
           namespaces.equals("*") ? "another-service" : kubernetes.url());
       logins.add(side -> {
-        assertThat(side.logIn("kubernetes", name, stranger)).isEmpty();
+        assertThat(side.logIn("kubernetes", name, otherJwt)).isEmpty();
         return side.logIn("kubernetes", name, jwt);
       });
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class IssuerParts {
   private IssuerParts() {}
 
-  /** Whom it believes. Audiences are left to the roles, each of which binds its own. */
+  /** The provider that it trusts. Audiences are left to the roles, each of which binds its own. */
   static String trust(Issuer issuer) {
     return String.join("\n", issuer.type(), issuer.issuer(), issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys(),
         issuer.caBundle(),

@@ -136,7 +136,7 @@ record JwtConverter(IssuerOverrides overrides, VaultIdentities identities, Vault
     if (isInteractive(role))
       return config.texts("oidc_client_id").stream().filter(client -> bound.isEmpty() || bound.contains(client))
           .toList();
-    return bound.isEmpty() ? Stream.ofNullable(overrides.audiences().get(method.name())).toList() : bound;
+    return bound.isEmpty() ? Optional.ofNullable(overrides.audiences().get(method.name())).stream().toList() : bound;
   }
 
   private ClaimRole claims(VaultAuthMethod method, VaultFields config, String name, VaultFields role, Shared shared) {

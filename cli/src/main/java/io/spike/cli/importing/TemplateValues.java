@@ -1,6 +1,5 @@
 package io.spike.cli.importing;
 
-import io.spike.cli.importing.VaultIdentities.Entity;
 import io.spike.cli.importing.acl.AclRule;
 import io.spike.cli.importing.acl.VaultRule;
 import java.util.List;
