@@ -13,12 +13,15 @@ import io.spike.api.AuditTarget;
 import io.spike.api.Backoff;
 import io.spike.api.DerivedKey;
 import io.spike.api.LoginResult;
+import io.spike.api.Mount;
+import io.spike.api.MountType;
 import io.spike.api.PendingPaths;
 import io.spike.api.PublishedCredential;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.TransitPaths;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.entry.Event;
 import io.spike.store.proposal.Command;
@@ -43,7 +46,7 @@ class ArchitectureTest {
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
                   RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
                   LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
-                  AuditTarget.class))));
+                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

@@ -67,7 +67,14 @@ public final class VaultKeyImports {
         request.versions().stream().allMatch(each -> each.createdSeconds() >= 0 && each.createdSeconds() <= latest),
         "createdSeconds must be a past time in seconds since 1970");
     try {
-      return TransitKey.imported(request);
+      return TransitKey.imported(
+          new TransitKey.Settings(request.minDecryptionVersion(), request.minEncryptionVersion(),
+              request.deletionAllowed(),
+              TimeUnit.SECONDS.toNanos(request.autoRotateSeconds())),
+          request.derived(), request.versions().stream()
+              .map(each -> new TransitKey.ImportedVersion(TimeUnit.SECONDS.toNanos(each.createdSeconds()),
+                  each.material()))
+              .toList());
     } catch (IllegalArgumentException _) {
       throw Failure
           .badRequest("a key needs versions that all have 16 or all have 32 bytes, a positive minDecryptionVersion, "

@@ -3,7 +3,6 @@ package io.spike.store.transit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import io.spike.api.ImportTransitKeyRequest;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
@@ -13,7 +12,7 @@ import io.spike.store.proto.TransitKeyRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -120,18 +119,23 @@ public final class TransitKey implements AutoCloseable {
         now, isDerived, Crypto.KEY_BYTES);
   }
 
-  /** Throws {@link IllegalArgumentException} if the request does not describe a consistent key. */
-  public static TransitKey imported(ImportTransitKeyRequest request) {
-    int first = request.minDecryptionVersion();
+  /** @param created nanoseconds since 1970 */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record ImportedVersion(long created, byte[] material) {}
+
+  /**
+   * Throws {@link IllegalArgumentException} if the key is not consistent.
+   *
+   * @param versions from the minimum decryption version on
+   */
+  public static TransitKey imported(Settings settings, boolean isDerived, List<ImportedVersion> versions) {
+    int first = settings.minDecryptionVersion();
     TransitKeyRecord.Builder key = TransitKeyRecord.newBuilder().setFollowsSource(true)
         .setMinAvailableVersion(first == 1 ? 0 : first)
-        .setMinDecryptionVersion(first).setMinEncryptionVersion(request.minEncryptionVersion())
-        .setDeletionAllowed(request.deletionAllowed())
-        .setAutoRotatePeriod(TimeUnit.SECONDS.toNanos(request.autoRotateSeconds()));
-    request.versions()
-        .forEach(version -> key.addVersionsBuilder().setCreated(TimeUnit.SECONDS.toNanos(version.createdSeconds()))
-            .setImportedMaterial(UnsafeByteOperations.unsafeWrap(version.material()))
-            .setImportedAsDerived(request.derived()));
+        .setMinDecryptionVersion(first).setMinEncryptionVersion(settings.minEncryptionVersion())
+        .setDeletionAllowed(settings.deletionAllowed()).setAutoRotatePeriod(settings.autoRotatePeriod());
+    versions.forEach(version -> key.addVersionsBuilder().setCreated(version.created())
+        .setImportedMaterial(UnsafeByteOperations.unsafeWrap(version.material())).setImportedAsDerived(isDerived));
     return of(key);
   }
 
