@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -242,6 +243,24 @@ class IncidentReopeningIT {
     assertThat(t.responder.preview("corp:eve@example.org").items())
         .as("a system issuer's accounts are not the tenant's")
         .noneMatch(item -> item.kind().equals("login"));
+  }
+
+  @Test
+  void issuerThatMayHaveProvidersKeysReopensClosedIncident() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "copied-keys");
+    String role = "{'name':'default','spiffeId':'/tenant/copied-keys/people/{sub|escape}'}";
+    UnaryOperator<String> forPeople = definition -> definition.replace("\"roles\"", "'subjectClaim':'email','roles'")
+        .replace("issuer.example.org", "copied.example.org");
+    t.admin.ok(Routes.ISSUERS, forPeople.apply(t.provider.definition("", "copied", role)));
+    Responder superuser = new Responder(t.admin);
+    String id = superuser.open("zoe@example.org");
+    superuser.resolve(id, _ -> true, true);
+    assertThat(superuser.close(id)).isEqualTo(200);
+
+    t.pilot.ok(Routes.ISSUERS, forPeople.apply(new TestIssuer().definition(t.name, "copy", role)));
+
+    assertThat(superuser.unresolved(id)).containsExactly("unknown gap provider_unverified copied-keys");
+    t.admin.ok(Routes.ISSUERS + "?action=delete", "{'name':'copied'}");
   }
 
   @Test

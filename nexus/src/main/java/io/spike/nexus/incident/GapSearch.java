@@ -142,8 +142,8 @@ final class GapSearch {
     Finding finding = Item.newFinding(Kind.GAP, scan.store().tenants().number(gap.tenant()).orElse(0),
         GapIds.identityOf(gap), gap.reason(), 0);
     present.put(finding.id(), gap);
-    // A later erasure or lost node says nothing about an incident that had ended.
-    if (!scan.incident().isClosed()) {
+    // A later erasure or lost node says nothing about an incident that had ended, but a new way to log in does.
+    if (!scan.incident().isClosed() || gap.reason().equals(PROVIDER_UNVERIFIED)) {
       scan.incident().add(finding);
     }
   }
