@@ -107,6 +107,7 @@ class VaultRepeatedImportIT {
       assertThat(move.spike.logInWithAppRole("web")).isEmpty();
       assertThat(rows(move.run("--verify"), "differences")).anyMatch(row -> row.startsWith("missing | Issuer 'jwt'"));
       nexus.run("config apply -f " + home.resolve("review.yaml"));
+      assertThat(nexus.run("config export --tenant verified").err()).contains("only with --system: 2", "secret/config");
       String tokens = move.vault.call("LIST", "auth/token/accessors", "");
       Shell.Result equal = move.run("--verify");
       assertThat(equal.exitCode()).as(equal.out()).isZero();
@@ -295,6 +296,32 @@ class VaultRepeatedImportIT {
       move.runInTenant("auth role update jwt staff --groups-filter nothing --yes");
       move.runInTenant("auth issuer update jwt --audience other --yes");
       assertThat(move.run("--verify").out()).contains("groups of role jwt/staff", "audiences of issuer jwt");
+    }
+  }
+
+  @Test
+  void loginThatNeedsSecondFactorIsNotImported(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "mfa", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/db");
+      move.appRole("web", "secret/data/db read");
+      List<String> methods = List.of("by-method", "by-group", "by-entity");
+      for (String method : methods) {
+        move.authMethod(method, "jwt", provider.staticConfig());
+        move.vault.write("auth/" + method + "/role/ops", JWT_ROLE + "}");
+      }
+      String parent = move.vault.write("identity/group",
+          "{'member_group_ids':['" + move.withAlias("group", "{'type':'external'}", "by-group", "sre") + "']}");
+      move.vault.write("identity/mfa/login-enforcement/people",
+          "{'mfa_method_ids':['%s'],'auth_method_accessors':['%s'],'identity_group_ids':['%s'],'identity_entity_ids':['%s']}"
+              .formatted(
+                  VaultMove.json(move.vault.write("identity/mfa/method/totp", "{'issuer':'test'}"), "data", "method_id")
+                      .text(),
+                  move.accessor("by-method"), VaultMove.json(parent, "data", "id").text(),
+                  move.withAlias("entity", "{'name':'ann'}", "by-entity", "ann")));
+
+      assertThat(rows(move.run(), OMITTED)).filteredOn(row -> row.contains("MFA")).hasSameSizeAs(methods);
+      assertThat(methods).allMatch(method -> move.spike.logIn(method, "ops", provider.jwt("ann", Map.of())).isEmpty());
+      assertThat(move.spike.logInWithAppRole("web")).isPresent();
     }
   }
 }

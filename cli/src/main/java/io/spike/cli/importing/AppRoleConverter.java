@@ -42,7 +42,8 @@ record AppRoleConverter(VaultListing source, VaultIdentities identities, ImportT
           "secret IDs cannot be compared: check that each machine has one here, and revoke here what you revoke in Vault");
     else if (source.mayHaveNames(method.path("role/" + name + "/secret-id")))
       report.addStep("secret IDs of role " + fullName,
-          "Vault does not return them; create new ones with 'spike auth secret-id create'");
+          "Vault does not return them; create new ones with 'spike auth secret-id create " + method.name() + " " + name
+              + target.tenantFlag() + "'");
     String spiffeId = target.spiffeId(IssuerRole.defaultAppRoleId(target.tenant(), method.name(), name));
     TokenSettings tokens = TokenSettings.of(method, fields);
     return Optional.of(new VaultRole(method, name, VaultPolicies.ofRole(fields), RoleIds.of(spiffeId, List.of()),

@@ -81,6 +81,16 @@ record JwtConverter(IssuerOverrides overrides, VaultIdentities identities, Vault
           "claims must be in the ID token, which also logs in without a browser here, so share the client with no other application");
     if (!shared.groupsClaim.isEmpty())
       report.warn(what, "a role that reads groups rejects a JWT whose list of groups is empty");
+    if (!config.texts("jwt_supported_algs").isEmpty())
+      report.warn(what,
+          "jwt_supported_algs is not imported: SPIKE accepts every RSA and ECDSA algorithm with the issuer's keys");
+    if (roles.stream().anyMatch(role -> !role.findConditions(name -> !name.endsWith("_leeway")).isEmpty()))
+      report.warn(what, "the leeway of its roles is not imported: SPIKE tolerates one minute of clock skew");
+    if (identities.entitiesAt(method.accessor()).stream().anyMatch(entity -> !entity.policies().isEmpty())
+        || policies.usesTemplate(policies.all().keySet(), method.aliasTemplate() + "name")
+        || !identities.groupsAt(method.accessor()).isEmpty())
+      report.warn(what,
+          "the names of users and groups are case-sensitive here; check that the provider spells them as Vault's aliases do");
     if (config.texts("jwt_supported_algs").contains("EdDSA"))
       report.skip("EdDSA of " + what, "SPIKE verifies only RSA and ECDSA signatures");
     String discoveryUrl = config.text("oidc_discovery_url");

@@ -84,7 +84,9 @@ final class Pruning {
     differences.stream().filter(each -> each.origin != Origin.UNCHANGED).forEach(this::report);
     isRevoked &= differences.stream().noneMatch(each -> each.change.kind.revokes() && each.origin != Origin.UNCHANGED);
     for (Difference each : prunable) {
-      if (each.change.kind.compareTo(isRevoked ? approved.get() : Kind.REVOCATION) > 0)
+      if (!isRevoked && each.change.kind != Kind.REVOCATION)
+        report.skip(each.what, each.description + "; it stays until the remaining access is revoked");
+      else if (each.change.kind.compareTo(approved.get()) > 0)
         report(each);
       else if (!make(each) && each.change.kind.revokes())
         isRevoked = false;

@@ -74,7 +74,7 @@ final class SecretImporter {
     if (!differing.isEmpty())
       report.skip("settings of mount " + mount.path(),
           differing
-              + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put'");
+              + ": a mount has no settings of its own here; set them on its secrets with 'vault kv metadata put', or import only this mount into a tenant of its own and set them in its config");
   }
 
   /** @param policy the name of one that would grant more on the secret than the source does */
@@ -164,12 +164,13 @@ final class SecretImporter {
     if (there == VersionState.LIVE)
       return here == null || here == there
           ? importValues(secret, number, version)
-          : Optional.of("it is " + here.word() + " in this cluster");
+          : Optional.of("it is " + here.word() + " in this cluster"
+              + (here == VersionState.DELETED ? "; if the source is right, run 'spike secret undelete'" : ""));
     String removal = "it is " + there.word() + " in the source"
         + (there == VersionState.DELETED ? ", and Vault does not return deleted versions" : "");
     if (here != null && here.compareTo(there) < 0)
       return Optional.of(removal + "; this cluster still has its values, which --prune removes");
-    if (here == VersionState.DELETED)
+    if (here == there)
       return Optional.empty();
     // A tombstone, so that readers do not get an older version as the latest.
     Optional<String> rejection = isNewest && here == null
@@ -189,7 +190,7 @@ final class SecretImporter {
     if (!version.text("deletion_time").isEmpty())
       report.skipSecret(secret.path(),
           "version " + number + " expires in the source at " + version.text("deletion_time")
-              + "; the imported copy does not expire");
+              + "; the imported copy does not expire, so delete it then");
     try (RawJson data = found.get()) {
       return send(secret, number, data, createdTime(version));
     }

@@ -3,6 +3,7 @@ package io.spike.cli.importing;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -13,13 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The source's entities and groups.
  *
+ * @param mfaMethods the accessors and types of the auth methods at which some login needs a second factor
  * @param isComplete false if the token may not read them all
  */
-record VaultIdentities(List<Entity> entities, List<Group> groups, boolean isComplete) {
+record VaultIdentities(List<Entity> entities, List<Group> groups, Set<String> mfaMethods, boolean isComplete) {
   private static final String ACCESSOR = "mount_accessor";
 
   /** @param policies its own, and those of its internal groups */
@@ -50,7 +53,9 @@ record VaultIdentities(List<Entity> entities, List<Group> groups, boolean isComp
     List<Group> groups = new ArrayList<>();
     Map<String, Set<String>> inherited = new HashMap<>();
     groupsById.forEach((id, fields) -> {
-      Set<String> policies = policiesOf(id, groupsById);
+      Set<String> policies = withAncestors(id, groupsById).stream()
+          .flatMap(each -> VaultPolicies.assignedTo(groupsById.getOrDefault(each, VaultFields.NONE)).stream())
+          .collect(Collectors.toCollection(TreeSet::new));
       groups.add(new Group(fields.text("name"), fields.object("alias").text(ACCESSOR),
           fields.object("alias").text("name"), policies));
       // The members of an external group are only those of the latest logins.
@@ -65,19 +70,38 @@ record VaultIdentities(List<Entity> entities, List<Group> groups, boolean isComp
       entities.add(new Entity(id, fields, fields.objects("aliases"), policies));
     });
     groups.sort(Comparator.comparing(Group::name));
-    return new VaultIdentities(entities, groups, source.isComplete("identity/"));
+    return new VaultIdentities(entities, groups, readMfaMethods(source, entities, groupsById),
+        source.isComplete("identity/"));
   }
 
-  private static Set<String> policiesOf(String groupId, Map<String, VaultFields> groupsById) {
-    Set<String> policies = new TreeSet<>();
-    Set<String> seen = new HashSet<>();
-    Deque<String> pending = new ArrayDeque<>(List.of(groupId));
-    while (!pending.isEmpty()) {
-      VaultFields group = groupsById.getOrDefault(pending.pop(), VaultFields.NONE);
-      policies.addAll(VaultPolicies.assignedTo(group));
-      group.texts("parent_group_ids").stream().filter(seen::add).forEach(pending::push);
+  private static Set<String> readMfaMethods(VaultListing source, List<Entity> entities,
+      Map<String, VaultFields> groupsById)
+      throws IOException, InterruptedException {
+    Set<String> methods = new HashSet<>();
+    for (VaultFields enforcement : source.objects("identity/mfa/login-enforcement").values()) {
+      methods.addAll(enforcement.texts("auth_method_accessors"));
+      methods.addAll(enforcement.texts("auth_method_types"));
+      Set<String> entityIds = new HashSet<>(enforcement.texts("identity_entity_ids"));
+      groupsById.forEach((id, group) -> {
+        if (!Collections.disjoint(withAncestors(id, groupsById), enforcement.texts("identity_group_ids"))) {
+          methods.addAll(group.object("alias").texts(ACCESSOR));
+          entityIds.addAll(group.texts("member_entity_ids"));
+        }
+      });
+      entities.stream().filter(entity -> entityIds.contains(entity.id)).flatMap(entity -> entity.aliases.stream())
+          .forEach(alias -> methods.add(alias.text(ACCESSOR)));
     }
-    return policies;
+    return methods;
+  }
+
+  private static Set<String> withAncestors(String groupId, Map<String, VaultFields> groupsById) {
+    Set<String> ids = new HashSet<>(Set.of(groupId));
+    Deque<String> pending = new ArrayDeque<>(ids);
+    while (!pending.isEmpty()) {
+      groupsById.getOrDefault(pending.pop(), VaultFields.NONE).texts("parent_group_ids").stream().filter(ids::add)
+          .forEach(pending::push);
+    }
+    return ids;
   }
 
   List<Entity> entitiesAt(String accessor) {

@@ -90,11 +90,17 @@ final class VaultImporter {
     createConfiguration();
     run.writes().pending()
         .forEach(title -> differences.add(VerifyReport.Result.MISSING, title, "an import would create or extend it"));
-    ValueVerifier values = new ValueVerifier(run, differences);
-    forEachSecret("comparing values", mount -> name -> values.compare(mount, name));
     try (Progress _ = Progress.start(console, "comparing access")) {
       new AccessVerifier(run, VaultCaller.allOf(inventory, issuers::isImported), differences).compare(existingSecrets,
           aliasFolders, transit.foreignKeys());
+    }
+    // Last, to notice as many of the writes that Vault accepted meanwhile as possible.
+    ValueVerifier values = new ValueVerifier(run, differences);
+    forEachSecret("comparing values", mount -> name -> values.compare(mount, name));
+    for (VaultMount mount : scope.mounts()) {
+      if (!listing.secrets(mount).equals(scope.secrets(mount)))
+        differences.add(VerifyReport.Result.UNKNOWN, "mount " + mount.path(),
+            "its secrets changed meanwhile; stop writes to Vault, and import again");
     }
     run.report().markComplete();
   }

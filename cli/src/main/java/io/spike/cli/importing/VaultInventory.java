@@ -33,7 +33,7 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
     VaultPolicies policies = VaultPolicies.read(source, scope, report);
     VaultIdentities identities = scope.isWhole() || !policies.all().isEmpty()
         ? VaultIdentities.read(source)
-        : new VaultIdentities(List.of(), List.of(), false);
+        : new VaultIdentities(List.of(), List.of(), Set.of(), false);
     VaultInventory inventory = new VaultInventory(scope, policies, identities,
         new VaultLogins(source, scope, policies, identities, target, report).convert(overrides));
     if (scope.isWhole()) {

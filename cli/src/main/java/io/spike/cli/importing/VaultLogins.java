@@ -29,7 +29,9 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
         .map(VaultAuthMethod::name).collect(Collectors.toSet()));
     List<ConvertedMethod> converted = new ArrayList<>();
     for (VaultAuthMethod method : methods) {
-      if (method.type().equals(Issuer.APP_ROLE))
+      if (identities.mfaMethods().contains(method.accessor()) || identities.mfaMethods().contains(method.type()))
+        converted.add(withoutRoles(method));
+      else if (method.type().equals(Issuer.APP_ROLE))
         converted.add(new AppRoleConverter(source, identities, target, report).convert(method, readRoles(method)));
       else if (counts(policies.all().keySet()))
         convert(method, overrides).ifPresent(converted::add);
@@ -64,6 +66,12 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
     return Optional.of(method.type().equals("kubernetes")
         ? new KubernetesConverter(overrides, identities, target, report).convert(method, config, roles)
         : new JwtConverter(overrides, identities, policies, target, report).convert(method, config, roles));
+  }
+
+  private ConvertedMethod withoutRoles(VaultAuthMethod method) {
+    report.skip("auth method " + method.name() + "/", "some of its logins need MFA, which SPIKE does not have;"
+        + " require it at the provider, remove Vault's login enforcement, and import again");
+    return new ConvertedMethod(method, null, List.of(), "", List.of());
   }
 
   private SortedMap<String, VaultFields> readRoles(VaultAuthMethod method) throws IOException, InterruptedException {

@@ -46,11 +46,13 @@ record VaultMetadataDiff(SortedMap<String, RawJson> differences, boolean existsI
     return new VaultMetadataDiff(differences, !target.isEmpty());
   }
 
-  /** Also those that only this cluster sets. */
+  /** Also those that only this cluster sets, unless to the value of the source's mount. */
   static Set<String> differingFields(VaultMount mount, Map<String, RawJson> source, Map<String, RawJson> target) {
     Set<String> fields = new TreeSet<>(of(mount, source, target).differences.keySet());
     FIELDS.stream().filter(name -> isDefault(source.getOrDefault(name, RawJson.NULL))
-        && !isDefault(target.getOrDefault(name, RawJson.NULL))).forEach(fields::add);
+        && !isDefault(target.getOrDefault(name, RawJson.NULL)))
+        .filter(name -> differs(target.getOrDefault(name, RawJson.NULL), mount.settings().get(name)))
+        .forEach(fields::add);
     return fields;
   }
 

@@ -66,7 +66,8 @@ final class VerifyReport {
   }
 
   private void printText(PrintStream out) {
-    out.println("Secrets compared: " + secrets + "\nCallers compared: " + (callersAskedOfVault + callersComputed)
+    out.println("Secrets compared: " + secrets);
+    out.println("Callers compared: " + (callersAskedOfVault + callersComputed)
         + (callersComputed == 0
             ? ""
             : " (" + callersComputed + " by the text of their policies, because Vault cannot be asked about them)"));
@@ -80,9 +81,12 @@ final class VerifyReport {
       table.print(out);
     }
     omissions.printOmissions(out);
+    out.print('\n');
     out.println(omissions.isComplete()
-        ? isEqual() ? "\nValues and access are the same as in Vault." : "\nThis cluster differs from Vault."
-        : "\nThe verification did not finish.");
+        ? isEqual()
+            ? "Values and access are the same as in Vault, unless it has accepted writes since the start."
+            : "This cluster differs from Vault."
+        : "The verification did not finish.");
   }
 
   private static String word(Difference difference) {

@@ -33,7 +33,26 @@ public final class Exporter {
     problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
     if (cluster.isPilot() && selection.kinds().isEmpty())
       warnings.accept("audit retention and recording are not exported, because only a superuser manages them");
+    if (selection.kinds().isEmpty())
+      warnings.accept("defaults that were set with 'vault write secret/config' are not exported");
+    if (selection.kindsIn(cluster).contains(Kinds.POLICY) && !selection.tenantsIn(cluster).contains(""))
+      warnOfSystemPolicies(cluster, selection, warnings);
     return configuration;
+  }
+
+  /** A Vault import writes a tenant's access as system policies. */
+  private static void warnOfSystemPolicies(Cluster cluster, Selection selection, Consumer<String> warnings)
+      throws CommandException {
+    if (cluster.isPilot()) {
+      warnings.accept(
+          "system policies that grant access to this tenant are not exported, because only a superuser sees them");
+      return;
+    }
+    long count = Kinds.POLICY.read(cluster, "").stream().map(policy -> policy.values().text("pathPattern"))
+        .filter(paths -> selection.tenants().stream().anyMatch(tenant -> paths.contains("tenants/" + tenant + "/")))
+        .count();
+    if (count > 0)
+      warnings.accept("system policies that name the selected tenants, and are exported only with --system: " + count);
   }
 
   private static void requireTenant(Cluster cluster, String tenant) throws CommandException {
