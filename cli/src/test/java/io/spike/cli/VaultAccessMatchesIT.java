@@ -123,6 +123,7 @@ class VaultAccessMatchesIT {
   private static boolean isReported(String request, Login login, List<String> report) {
     String[] parts = request.replaceFirst("/$", "").split(" ", 2);
     return report.stream().filter(row -> login.subjects.stream().anyMatch(subject -> row.contains(subject + " | ")))
+        .filter(row -> !row.contains("other logins of") || login.subjects.contains("app@example.org"))
         .flatMap(row -> LOSS.matcher(row).results()).anyMatch(loss -> {
           String paths = loss.group(2).replaceAll("\\{\\{.*?}}", "+").replace("*", ".*").replace("+", "[^/]*");
           return loss.group(1).contains(parts[0]) && parts[1]

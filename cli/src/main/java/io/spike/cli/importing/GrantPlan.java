@@ -9,10 +9,10 @@ import io.spike.cli.importing.acl.Translation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +39,22 @@ final class GrantPlan {
     this.report = report;
     VaultScope scope = inventory.scope();
     Grantees grantees = new Grantees(inventory.policies(), inventory.identities(), target, report);
-    for (Grantee grantee : inventory.methods().stream().flatMap(method -> grantees.of(method).stream()).toList()) {
+    List<Grantee> all = inventory.methods().stream().flatMap(method -> grantees.of(method).stream()).toList();
+    for (Grantee grantee : all) {
       scope.mounts().forEach(mount -> add(grantee, mount.path(), mount.targetPath(""),
           new KvAccess(grantee.acl(), mount.path(), mount.versioned(), scope.secrets(mount)).translate()));
       scope.transitKeys().keySet()
           .forEach(mount -> add(grantee, mount, "", new TransitAccess(grantee.acl(), mount).translate()));
+    }
+    // The last grantee of a name stands for most of its logins. The others report only what they lose besides.
+    Map<String, Grantee> typical = all.stream()
+        .collect(Collectors.toMap(Grantee::name, each -> each, (_, last) -> last));
+    for (Grantee grantee : all) {
+      Grantee parent = grantee.parent();
+      Grantee usual = parent != null && !parent.name().equals(grantee.name())
+          ? parent
+          : typical.getOrDefault(grantee.name(), grantee);
+      report(grantee, usual.title().equals(grantee.title()) ? Set.of() : lossesOf(usual));
     }
   }
 
@@ -74,14 +85,15 @@ final class GrantPlan {
       if (!planned.grant.excessOver(inherited).isEmpty())
         byName.put(planned.grant.name(), planned);
     });
-    if (!grantee.title().isEmpty())
-      report(grantee, translation.losses());
+    lossesOf(grantee).addAll(translation.losses());
   }
 
-  private void report(Grantee grantee, List<Translation.Loss> lost) {
-    losses.computeIfAbsent(grantee, _ -> new HashSet<>()).addAll(lost);
-    Set<Translation.Loss> ofParent = losses.getOrDefault(grantee.parent(), Set.of());
-    lost.stream().filter(loss -> !ofParent.contains(loss))
+  private Set<Translation.Loss> lossesOf(Grantee grantee) {
+    return losses.computeIfAbsent(grantee, _ -> new LinkedHashSet<>());
+  }
+
+  private void report(Grantee grantee, Set<Translation.Loss> reported) {
+    lossesOf(grantee).stream().filter(loss -> !reported.contains(loss))
         .collect(Collectors.groupingBy(Translation.Loss::reason, TreeMap::new,
             Collectors.groupingBy(Translation.Loss::paths, TreeMap::new,
                 Collectors.mapping(Translation.Loss::capability, Collectors.joining(", ")))))

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Callers that get the same policies here: the logins of a role, some of them, or a group.
  *
  * @param name for the names of its policies
- * @param title for the report; empty if a more specific grantee reports its losses
+ * @param title for the report
  * @param pattern a policy's SPIFFE ID pattern
  * @param roles through which they log in
  * @param parent whose policies they have as well

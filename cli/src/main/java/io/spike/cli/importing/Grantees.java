@@ -40,8 +40,9 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     // Only Kubernetes guarantees values that a policy can compare with a path.
     boolean hasOtherValues = !values.variablesIn(rules).isEmpty() && !role.method().type().equals("kubernetes");
     if (hasOtherValues)
-      grantees.add(grantee(role.fullName(), "", new TemplateValues(role, null, Map.of(), false), rules,
-          possibleRules(role, false), null));
+      grantees.add(
+          grantee(role.fullName(), "other logins of " + title, new TemplateValues(role, null, Map.of(), false), rules,
+              possibleRules(role, false), null));
     Grantee all = grantee(role.fullName(), title, values, rules, possibleRules(role, true),
         hasOtherValues ? grantees.getFirst() : null);
     grantees.add(all);
