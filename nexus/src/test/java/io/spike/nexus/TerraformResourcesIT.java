@@ -63,6 +63,10 @@ class TerraformResourcesIT {
     assertThat(nativeIssuer("roles")).isEqualTo(plain);
     send(204, "POST", role, "{'token_explicit_max_ttl':0,'token_policies':[]}");
     assertThat(nativeIssuer("roles").roles().getFirst().maxTtlSeconds()).isEqualTo(7200);
+
+    send(204, "POST", role, "{'token_period':600,'token_max_ttl':3600,'token_explicit_max_ttl':0}");
+    send(204, "POST", role, "{'token_period':0}");
+    assertThat(nativeIssuer("roles").roles().getFirst().maxTtlSeconds()).isEqualTo(3600);
   }
 
   @Test

@@ -55,8 +55,10 @@ final class AppRoleFields {
     boolean isPeriodic = period != 0 || (wasPeriodic && request.field("token_period").isEmpty()
         && request.field("period").isEmpty() && !type.equals("batch"));
     boolean keepsFields = featureLevel >= FeatureLevel.VAULT_ROLE_FIELDS;
-    // A role that becomes periodic, or stops being so, keeps its limit.
-    VaultRoleFields before = issuer.vaultFields(old).withMaxTtl(old.maxTtlSeconds(), isPeriodic);
+    // A role that becomes periodic keeps its limit.
+    VaultRoleFields before = isPeriodic
+        ? issuer.vaultFields(old).withMaxTtl(old.maxTtlSeconds(), true)
+        : issuer.vaultFields(old);
     VaultRoleFields fields = new VaultRoleFields(
         seconds(request, "token_max_ttl").orElse(before.ordinaryMaxTtlSeconds()),
         seconds(request, "token_explicit_max_ttl").orElse(before.explicitMaxTtlSeconds()),
