@@ -324,4 +324,37 @@ class VaultRepeatedImportIT {
       assertThat(move.spike.logInWithAppRole("web")).isPresent();
     }
   }
+
+  @Test
+  void changedRulesApplyToLaterWritesOnBothSides(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "later", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/app/db");
+      move.appRole("web", "secret/data/app/* read");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + "}");
+      move.runCleanly("--issuer", "jwt=" + provider.url());
+      Session web = move.spike.logInWithAppRole("web").orElseThrow();
+      SoftAssertions softly = new SoftAssertions();
+
+      move.spike.write("secret/data/app/local", "{'data':{'v':'1'}}");
+      move.policy("web", "secret/data/app/* read create update");
+      move.run("--prune", "--yes", "--issuer", "jwt=" + provider.url());
+      softly.assertThat(web.read("secret/data/app/local")).as("an added permission takes nothing away").isEqualTo(200);
+      softly.assertThat(move.run("--prune", "--yes").out()).as("a flag without effect can be dropped")
+          .doesNotContain("--issuer");
+
+      move.policy("web", "secret/data/app/* create update delete");
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + ",'bound_subject':'new'}");
+      softly
+          .assertThat(rows(move.run("--prune", "--dry-run", "--issuer", "jwt=" + provider.url()), "changed").getFirst())
+          .as("old access ends before new callers are admitted").startsWith("policy");
+      move.vault.write("secret/data/app/db", "{'data':{'v':'rotated'}}");
+      move.appRole("importer", "* read list", "identity/mfa/* deny");
+      move.useToken(move.vault.logInWithAppRole("importer").orElseThrow().token());
+      softly.assertThat(move.run().out()).contains("may need MFA");
+      softly.assertThat(web.call("GET", "secret/data/app/db", "")).as("an unreadable path ends no withholding")
+          .doesNotContain("rotated");
+      softly.assertAll();
+    }
+  }
 }

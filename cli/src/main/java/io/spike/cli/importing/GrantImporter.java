@@ -42,8 +42,13 @@ final class GrantImporter {
     return boundaries.confine(planned, earlierByGrantee.getOrDefault(planned.grant().grantee(), List.of()));
   }
 
-  /** @param isInScope for a path inside the tenant; decides for the policies of which no import is on record */
+  /**
+   * Call it after the issuers have been compared.
+   *
+   * @param isInScope for a path inside the tenant; decides for the policies of which no import is on record
+   */
   void findDifferences(MountBoundaries boundaries, Predicate<String> isInScope) {
+    boolean changesCallers = run.pruning().has(Pruning.Kind.ACCESS);
     existing.forEach((name, stored) -> {
       String content = VaultGrant.contentOf(stored.values());
       Origin origin = run.provenance().originOf(item(name), content);
@@ -56,7 +61,12 @@ final class GrantImporter {
           .filter(next -> !next.excessOver(earlierByGrantee.getOrDefault(next.grantee(), List.of())).isEmpty())
           .isPresent();
       Pruning.Kind kind = !isWider ? Pruning.Kind.DATA : addsAccess ? Pruning.Kind.ACCESS : Pruning.Kind.REVOCATION;
-      if (wanted.isPresent() && !VaultGrant.contentOf(wanted.get().toValues()).equals(content)) {
+      if (changesCallers && kind == Pruning.Kind.ACCESS && origin == Origin.UNCHANGED) {
+        // In either order, a replacement would briefly give one set of callers the other's rights.
+        run.pruning().add(item(name), "it grants more than the source", origin,
+            new Pruning.Change(Pruning.Kind.REVOCATION, "delete it, and write it again after the secrets",
+                () -> remove(name, stored)));
+      } else if (wanted.isPresent() && !VaultGrant.contentOf(wanted.get().toValues()).equals(content)) {
         run.pruning().add(item(name), isWider ? "it grants more than the source" : "it differs from the source", origin,
             new Pruning.Change(kind, "replace it", () -> put(planned.orElseThrow(), wanted.get(), stored)));
       } else if (wanted.isEmpty() && switch (origin) {
@@ -68,14 +78,16 @@ final class GrantImporter {
       }) {
         run.pruning().add(item(name), "an earlier import wrote it, but this one did not find that access in the source",
             origin,
-            new Pruning.Change(kind, "delete it", () -> {
-              run.writes().remove(Kinds.POLICY, stored);
-              run.provenance().removeContent(item(name), content);
-              run.provenance().remove(item(name));
-              existing.remove(name);
-            }));
+            new Pruning.Change(kind, "delete it", () -> remove(name, stored)));
       }
     });
+  }
+
+  private void remove(String name, StoredObject stored) throws CommandException {
+    run.writes().remove(Kinds.POLICY, stored);
+    run.provenance().removeContent(item(name), VaultGrant.contentOf(stored.values()));
+    run.provenance().remove(item(name));
+    existing.remove(name);
   }
 
   private Optional<String> pathInTenant(String fullPath) {

@@ -220,6 +220,15 @@ final class IssuerImporter {
               + next.name() + run.target().tenantFlag() + " --client-secret-file FILE'");
   }
 
+  /** Whether this import has no reason to change whom the issuer of this name admits. */
+  boolean isInPlace(String name) {
+    Issuer next = wanted.get(name);
+    return issuers.find(name).map(stored -> next != null && IssuerParts.trust(stored).equals(IssuerParts.trust(next))
+        && stored.roles().stream().map(IssuerParts::identity)
+            .allMatch(next.roles().stream().map(IssuerParts::identity).collect(Collectors.toSet())::contains))
+        .orElse(true);
+  }
+
   /** Call it after {@link #createMissing}. */
   boolean isImported(VaultRole role) {
     return role.login() == null || importedRoles.contains(role.fullName());

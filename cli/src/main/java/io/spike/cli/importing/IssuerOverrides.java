@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the user says about auth methods because Vault does not know it. Each map is by the method's name. */
@@ -70,12 +71,14 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
   }
 
   /** Without a flag that an earlier import had, roles would look as if Vault had changed or removed them. */
-  void record(List<ConvertedMethod> methods, ImportRun run) {
+  void record(List<ConvertedMethod> methods, ImportRun run, Predicate<String> isInPlace) {
     Map.of(ISSUER, issuers, KEYS, keys, AUDIENCE, audiences)
         .forEach((flag, values) -> methods.stream().map(ConvertedMethod::source).forEach(method -> {
           String item = flag + " " + method.accessor();
           if (values.containsKey(method.name()))
             run.provenance().add(Provenance.LOGINS, item, "");
+          else if (isInPlace.test(method.name()))
+            run.provenance().remove(item);
           else if (run.provenance().isFrom(Provenance.LOGINS, item))
             run.pruning().refuse(
                 "--prune needs the flags of the earlier import, such as " + flag + " " + method.name() + "=...");

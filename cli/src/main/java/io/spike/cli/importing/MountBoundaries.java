@@ -92,8 +92,10 @@ record MountBoundaries(VaultScope scope, ImportTarget target, Set<String> reserv
   private static boolean isAlreadyGranted(VaultGrant grant, String path, List<VaultGrant> earlier) {
     List<VaultGrant> onPath = earlier.stream()
         .filter(old -> old.paths().mayContain(path) && old.paths().glob().covers(grant.paths().glob())).toList();
-    return grant.permissions().stream()
-        .allMatch(permission -> onPath.stream().anyMatch(old -> old.permits(permission)));
+    // A secret whose values it already uses counts as part of the mount.
+    return onPath.stream().anyMatch(old -> old.permits(Permission.GET) || old.permits(Permission.PUT))
+        || grant.permissions().stream()
+            .allMatch(permission -> onPath.stream().anyMatch(old -> old.permits(permission)));
   }
 
   private Optional<VaultGrant> withoutReservedFolders(VaultGrant grant, VaultMount mount, List<PathGlob> lost) {

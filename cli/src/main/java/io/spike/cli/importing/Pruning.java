@@ -47,6 +47,10 @@ final class Pruning {
     differences.add(new Difference(what, description, origin, change));
   }
 
+  boolean has(Kind kind) {
+    return differences.stream().anyMatch(each -> each.change.kind == kind && each.origin == Origin.UNCHANGED);
+  }
+
   /** Prevents all changes. */
   synchronized void refuse(String reason) {
     refusal = reason;

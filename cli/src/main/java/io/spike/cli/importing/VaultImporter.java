@@ -24,6 +24,7 @@ final class VaultImporter {
   record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys) {}
 
   private final Console console;
+  private final IssuerOverrides overrides;
   private final VaultListing listing;
   private final VaultScope scope;
   private final VaultInventory inventory;
@@ -40,13 +41,13 @@ final class VaultImporter {
   VaultImporter(VaultApi source, ImportTarget target, Options options, ImportReport report, Console console)
       throws IOException, InterruptedException, CommandException {
     this.console = console;
+    this.overrides = options.overrides();
     try (Progress _ = Progress.start(console, "reading the source's inventory")) {
       listing = new VaultListing(source, report);
       scope = VaultScope.read(source, listing, options.mounts());
       inventory = VaultInventory.read(listing, scope, options.overrides(), target, report);
       run = new ImportRun(source, scope, target, Provenance.load(listing, scope, target),
           new ConfigWrites(target.cluster(), options.appliesConfiguration()), new Pruning(report), report);
-      options.overrides().record(inventory.methods(), run);
       existingSecrets = target.secrets();
       secrets = new SecretImporter(run);
       transit = new TransitMounts(run, options.recreatesKeys());
@@ -114,11 +115,12 @@ final class VaultImporter {
     for (VaultMount mount : scope.mounts()) {
       secrets.reportSettings(mount);
     }
-    if (knowsAccess()) {
+    if (knowsAccess() && listing.isComplete("auth/") && listing.isComplete("identity/")) {
       issuers.findDifferences();
       grants.findDifferences(boundaries(), isInScope);
     }
     issuers.findUnblocked();
+    overrides.record(inventory.methods(), run, issuers::isInPlace);
     if (scope.mounts().stream().map(VaultMount::path).allMatch(listing::isComplete))
       new RemovedSecrets(run, existingSecrets).findSecrets(isInScope);
     if (scope.transitKeys().keySet().stream().allMatch(listing::isComplete))
@@ -127,7 +129,7 @@ final class VaultImporter {
   }
 
   private boolean knowsAccess() {
-    return Stream.of("sys/auth", "auth/", "identity/", VaultPolicies.PATH).allMatch(listing::isComplete);
+    return Stream.of("sys/auth", VaultPolicies.PATH).allMatch(listing::isComplete);
   }
 
   private boolean prune(Pruning.Approval approval) throws IOException, InterruptedException, CommandException {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the source's auth methods, and converts or reports each of them. */
 record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies, VaultIdentities identities,
@@ -29,13 +30,16 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
         .map(VaultAuthMethod::name).collect(Collectors.toSet()));
     List<ConvertedMethod> converted = new ArrayList<>();
     for (VaultAuthMethod method : methods) {
-      if (identities.mfaMethods().contains(method.accessor()) || identities.mfaMethods().contains(method.type()))
+      if (needsMfa(method))
         converted.add(withoutRoles(method));
       else if (method.type().equals(Issuer.APP_ROLE))
         converted.add(new AppRoleConverter(source, identities, target, report).convert(method, readRoles(method)));
       else if (counts(policies.all().keySet()))
         convert(method, overrides).ifPresent(converted::add);
     }
+    if (!source.isComplete("identity/") && converted.stream().anyMatch(method -> !method.roles().isEmpty()))
+      report.skip("restrictions of the imported roles",
+          "in the source, their logins may need MFA or be disabled; let the token read identity/, and import with --prune");
     return converted;
   }
 
@@ -68,9 +72,16 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
         : new JwtConverter(overrides, identities, policies, target, report).convert(method, config, roles));
   }
 
-  private ConvertedMethod withoutRoles(VaultAuthMethod method) {
-    report.skip("auth method " + method.name() + "/", "some of its logins need MFA, which SPIKE does not have;"
-        + " require it at the provider, remove Vault's login enforcement, and import again");
+  /** Other types are reported anyway. */
+  private boolean needsMfa(VaultAuthMethod method) {
+    return (JWT_TYPES.contains(method.type()) || List.of(Issuer.APP_ROLE, "cert").contains(method.type()))
+        && Stream.of(method.accessor(), method.type()).anyMatch(identities.mfaMethods()::contains);
+  }
+
+  private ConvertedMethod withoutRoles(VaultAuthMethod method) throws IOException, InterruptedException {
+    if (scope.isWhole() || readRoles(method).values().stream().anyMatch(role -> counts(method, role)))
+      report.skip("auth method " + method.name() + "/", "some of its logins need MFA, which SPIKE does not have;"
+          + " require it at the provider, remove Vault's login enforcement, and import again");
     return new ConvertedMethod(method, null, List.of(), "", List.of());
   }
 
