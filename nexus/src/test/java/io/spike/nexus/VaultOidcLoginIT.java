@@ -119,7 +119,12 @@ class VaultOidcLoginIT {
   void stateExpires() throws Exception {
     String redirect = signIn("auth/oidc", "");
     cluster.advanceLoginClock(Duration.ofMinutes(10));
-    assertThat(callback("auth/oidc", redirect, "mine").body()).contains("has expired");
+    try {
+      assertThat(callback("auth/oidc", redirect, "mine").body()).contains("has expired");
+    } finally {
+      // The last node to stop waits for a leader until a deadline from this clock.
+      cluster.advanceLoginClock(Duration.ofMinutes(-10));
+    }
   }
 
   @Test
