@@ -17,9 +17,9 @@ import java.util.List;
  * @param dryRun only compare it with the stored key
  */
 @Json(strict = "the request")
-public record ImportTransitKeyRequest(@OmitEmpty String tenant, String name, @OmitEmpty boolean derived,
-    int minDecryptionVersion,
-    List<Version> versions, @OmitEmpty int minEncryptionVersion, @OmitEmpty boolean deletionAllowed,
+public record ImportTransitKeyRequest(@OmitEmpty String tenant, @OmitEmpty String name, @OmitEmpty boolean derived,
+    @OmitEmpty int minDecryptionVersion,
+    @OmitEmpty List<Version> versions, @OmitEmpty int minEncryptionVersion, @OmitEmpty boolean deletionAllowed,
     @OmitEmpty long autoRotateSeconds,
     @OmitEmpty boolean dryRun) implements AutoCloseable {
 
