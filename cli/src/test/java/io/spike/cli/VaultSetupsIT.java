@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves six kinds of Vault installation, with a real Kubernetes API server, and counts the logins and reads that still work. */
@@ -35,11 +34,11 @@ class VaultSetupsIT {
 
   @Test
   @Tag("nightly")
-  void nineInTenIdentitiesAndReadsCarryOver(@TempDir Path directory, TestReporter reporter) throws Exception {
+  void nineInTenIdentitiesAndReadsCarryOver(@TempDir Path directory) throws Exception {
     List<Result> results = move(directory,
         List.of(Setup::homeCluster, Setup::regionalServices, Setup::buildFarm, Setup::springApplication,
             Setup::orchestratedApplication, Setup::pipelineServer));
-    reporter.publishEntry(results.toString());
+    results.forEach(System.out::println);
     assertThat(results.stream().mapToInt(each -> 10 * each.keptIdentities - 9 * each.identities).sum())
         .as("%s", results).isNotNegative();
     assertThat(results.stream().mapToInt(each -> 10 * each.keptReads - 9 * each.reads).sum()).as("%s", results)
