@@ -144,7 +144,6 @@ public final class RealNexus implements AutoCloseable {
     }
   }
 
-  /** A new shell of a superuser. */
   URI tokenListener() {
     return URI.create("https://" + tokenListener);
   }
@@ -154,6 +153,7 @@ public final class RealNexus implements AutoCloseable {
     return HttpClient.newBuilder().sslContext(Tls.client(identity("presenter"), FakeNexus.NEXUS::equals)).build();
   }
 
+  /** A new shell of a superuser. */
   Shell shell() {
     return shell(SUPERUSER);
   }

@@ -104,12 +104,6 @@ class BackupDiskUsageIT {
       long used = allocatedBytes(cluster.data());
       lowest = Math.min(lowest, used);
       peakGrowth = Math.max(peakGrowth, used - lowest);
-      System.out
-          .println("DBG " + (used - lowest) / 1000000 + " "
-              + new String(new ProcessBuilder("sh", "-c",
-                  "du -sm " + cluster.data() + "/*/backup/*.backup " + cluster.data() + "/*/backup/*/* "
-                      + cluster.data() + "/*/* | sed 's,/.*/,,'")
-                  .start().getInputStream().readAllBytes()).replaceAll("\\s", " "));
       return !verified(target).contains(previous);
     });
   }

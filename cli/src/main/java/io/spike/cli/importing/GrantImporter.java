@@ -85,8 +85,7 @@ final class GrantImporter {
 
   private void remove(String name, StoredObject stored) throws CommandException {
     run.writes().remove(Kinds.POLICY, stored);
-    run.provenance().removeContent(item(name), VaultGrant.contentOf(stored.values()));
-    run.provenance().remove(item(name));
+    run.provenance().remove(item(name), VaultGrant.contentOf(stored.values()));
     existing.remove(name);
   }
 

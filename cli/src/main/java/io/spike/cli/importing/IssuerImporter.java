@@ -85,7 +85,7 @@ final class IssuerImporter {
         run.pruning().add(item(stored), "the source no longer has this auth method", origin,
             new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
               issuers.remove(stored.name());
-              forget(item(stored), IssuerParts.trust(stored));
+              run.provenance().remove(item(stored), IssuerParts.trust(stored));
             }));
       }
     }
@@ -100,7 +100,7 @@ final class IssuerImporter {
         new Pruning.Change(origin == Origin.UNRECORDED ? Pruning.Kind.DATA : Pruning.Kind.REVOCATION, "delete it",
             () -> {
               issuers.put(IssuerParts.withoutRole(issuers.get(stored.name()), role.name()));
-              forget(item(stored, role), IssuerParts.content(role));
+              run.provenance().remove(item(stored, role), IssuerParts.content(role));
             }));
   }
 
@@ -114,7 +114,7 @@ final class IssuerImporter {
             List<IssuerRole> kept = next.roles().stream()
                 .filter(role -> IssuerParts.findRole(stored, role.name()).isPresent()).toList();
             issuers.put(IssuerParts.withRoles(IssuerParts.withTrust(issuers.get(stored.name()), next), kept));
-            forget(item(stored), IssuerParts.trust(stored));
+            run.provenance().remove(item(stored), IssuerParts.trust(stored));
             run.provenance().add(Provenance.LOGINS, item(next), IssuerParts.trust(next));
             kept.forEach(role -> record(stored, role));
           }));
@@ -139,7 +139,7 @@ final class IssuerImporter {
       run.pruning().add("token lifetimes of role " + fullName(stored, old), "they differ from the source's", origin,
           new Pruning.Change(Pruning.Kind.DATA, update.action(), update.task()));
     if (!old.groupsFilter().isEmpty())
-      report.skip("groups of role " + fullName(stored, old), "it has a groups filter here, which the source has not");
+      report.skip("groups of role " + fullName(stored, old), "it has a groups filter here, but none in the source");
     if (!stored.audiences().containsAll(old.boundClaims().getOrDefault(ClaimRole.AUDIENCE, List.of())))
       report.skip("audiences of " + item(stored),
           "they lack one that role " + old.name() + " needs; add it with 'spike auth issuer update'");
@@ -239,13 +239,9 @@ final class IssuerImporter {
   }
 
   private void record(Issuer before, IssuerRole role) {
-    IssuerParts.findRole(before, role.name()).ifPresent(old -> forget(item(before, old), IssuerParts.content(old)));
+    IssuerParts.findRole(before, role.name())
+        .ifPresent(old -> run.provenance().remove(item(before, old), IssuerParts.content(old)));
     run.provenance().add(Provenance.LOGINS, item(before, role), IssuerParts.content(role));
-  }
-
-  private void forget(String item, String content) {
-    run.provenance().removeContent(item, content);
-    run.provenance().remove(item);
   }
 
   private void skip(Issuer issuer, IssuerRole role, String reason) {

@@ -56,8 +56,7 @@ final class MountImporter {
                 : "the source no longer has this mount",
             origin, new Pruning.Change(Pruning.Kind.DATA, "delete it", () -> {
               run.writes().remove(Kinds.MOUNT, stored);
-              run.provenance().removeContent(item(path), content);
-              run.provenance().remove(item(path));
+              run.provenance().remove(item(path), content);
               if (run.writes().isEnabled())
                 existing.remove(path);
             }));

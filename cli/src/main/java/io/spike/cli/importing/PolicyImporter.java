@@ -4,7 +4,6 @@ import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,20 +25,10 @@ final class PolicyImporter {
     target.policies("", "").forEach(policy -> existingByName.put(policy.name(), policy));
   }
 
-  Collection<PolicyDetails> existing() {
-    return existingByName.values();
-  }
-
-  /** Whether an identical policy exists. */
-  boolean hasIdentical(PutPolicyRequest policy) {
-    PolicyDetails existing = existingByName.get(policy.name());
-    return existing != null && isSame(existing, policy);
-  }
-
   /** Imports one policy; throws {@link SpikeException} for errors that affect all policies. */
   void importPolicy(PutPolicyRequest policy) {
     PolicyDetails existing = existingByName.get(policy.name());
-    if (hasIdentical(policy)) {
+    if (existing != null && isSame(existing, policy)) {
       report.countPolicy(false);
     } else if (existing != null) {
       report.skipPolicy(policy.name(), "a different policy with this name already exists in this cluster");
@@ -63,11 +52,7 @@ final class PolicyImporter {
       }
       report.countPolicy(true);
     } catch (SpikeException e) {
-      switch (e.kind()) {
-        case INVALID, CONFLICT, NOT_FOUND, CLOSED ->
-          report.skipPolicy(policy.name(), "rejected by this cluster: " + e.getMessage());
-        case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
-      }
+      report.skipPolicy(policy.name(), ImportTarget.describeRejection(e));
     }
   }
 }

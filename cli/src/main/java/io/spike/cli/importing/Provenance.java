@@ -39,6 +39,11 @@ record Provenance(ImportReceipts receipts, String vault, VaultScope scope) {
     remove(item + "\n" + content);
   }
 
+  void remove(String item, String content) {
+    removeContent(item, content);
+    remove(item);
+  }
+
   void remove(String item) {
     receipts.sourcesOf(item).stream().filter(this::isInScope).forEach(source -> receipts.remove(source, item));
   }

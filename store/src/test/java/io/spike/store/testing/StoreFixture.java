@@ -7,13 +7,11 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.BatchFrame;
-import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proto.AppliedBatch;
 import io.spike.store.rocks.DiskFaultHook;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantMutation;
@@ -25,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 
 /** An initialized, unsealed store without a cluster. Proposals are applied directly and recorded for replay. */
 public final class StoreFixture implements AutoCloseable {
@@ -186,17 +183,5 @@ public final class StoreFixture implements AutoCloseable {
   @Override
   public void close() {
     store.close();
-  }
-
-  /** A list that receives every later batch. */
-  public List<AppliedBatch> recordBatches() {
-    List<AppliedBatch> batches = new ArrayList<>();
-    store.log().addApplyListener(new LogStore.ApplyListener() {
-      @Override
-      public void onBatchApplied(Supplier<AppliedBatch> batch) {
-        batches.add(batch.get());
-      }
-    });
-    return batches;
   }
 }

@@ -93,7 +93,7 @@ public final class WhoCanReport {
     });
   }
 
-  /** The question who can write has always found everyone who can delete or undelete. */
+  /** The answer to who can write includes everyone who can delete or undelete. */
   private static Stream<Permission> reportedParts(Permission action) {
     return action == Permission.WRITE ? Stream.of(Permission.DELETE, Permission.UNDELETE) : Stream.empty();
   }
