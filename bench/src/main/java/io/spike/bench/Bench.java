@@ -61,7 +61,8 @@ public final class Bench {
     all.addAll(List.of(new AllCommand(), new FailoverCommand(), new DuringCommand(), new BaselineCommand(),
         new CompareCommand(),
         new TenantsCommand(), new RotationDebtCommand(), new NoisyNeighborCommand(), new FollowerCommand(),
-        new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(),
+        new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(), new RecoveryCommand(),
+        new MaintenanceCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
         new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),
         new GrowthCommand(new TemporaryDirectories("growth-"))));

@@ -1,6 +1,5 @@
 package io.spike.bench;
 
-import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -89,21 +87,7 @@ final class ConfigPlanCommand extends ReportingCommand {
     return new Series(key, count + " tenants", rounds);
   }
 
-  private static Duration run(Cluster cluster, String verb, Path file)
-      throws BenchException, IOException, InterruptedException {
-    DevFile dev = cluster.devFile().orElseThrow();
-    ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString(), "config", verb, "--prune", "--all", "-f",
-        file.toString());
-    dev.addresses().forEach(address -> builder.command().addAll(List.of("--addr", address)));
-    TemporaryCluster.isolateEnvironment(builder.environment());
-    // The user's own contexts and tokens belong to other clusters.
-    builder.environment().putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "HOME", cluster.directory().toString(),
-        "XDG_CONFIG_HOME", cluster.directory().toString()));
-    long begin = System.nanoTime();
-    int status = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start().waitFor();
-    if (status != 0)
-      throw new BenchException("'spike config " + verb + "' exited with status " + status);
-    return Duration.ofNanos(System.nanoTime() - begin);
+  private static Duration run(Cluster cluster, String verb, Path file) throws BenchException, InterruptedException {
+    return TimedCommand.run(cluster, "config", verb, "--prune", "--all", "-f", file.toString());
   }
 }

@@ -1,0 +1,34 @@
+package io.spike.bench;
+
+import io.spike.cli.context.DevFile;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Times a {@code spike} command against a temporary cluster, including the start of the CLI. */
+final class TimedCommand {
+  private TimedCommand() {}
+
+  static Duration run(Cluster cluster, String... arguments) throws BenchException, InterruptedException {
+    DevFile dev = cluster.devFile().orElseThrow();
+    ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString());
+    builder.command().addAll(List.of(arguments));
+    TemporaryCluster.isolateEnvironment(builder.environment());
+    // The user's own contexts and tokens belong to other clusters.
+    builder.environment()
+        .putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "SPIKE_ADDR", String.join(",", dev.addresses()),
+            "HOME", cluster.directory().toString(), "XDG_CONFIG_HOME", cluster.directory().toString()));
+    String name = "'spike " + String.join(" ", arguments) + "'";
+    long begin = System.nanoTime();
+    try {
+      int status = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+          .redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor();
+      if (status != 0)
+        throw new BenchException(name + " exited with status " + status);
+    } catch (IOException e) {
+      throw new BenchException(name + " cannot be run: " + e.getMessage(), e);
+    }
+    return Duration.ofNanos(System.nanoTime() - begin);
+  }
+}
