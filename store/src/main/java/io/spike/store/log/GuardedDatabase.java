@@ -150,7 +150,7 @@ final class GuardedDatabase implements Rows {
     withReadLock(() -> requireOpen().copyTo(copy));
   }
 
-  private void withReadLock(Work work) throws IOException {
+  void withReadLock(Work work) throws IOException {
     lock.readLock().lock();
     try {
       work.run();
@@ -179,21 +179,11 @@ final class GuardedDatabase implements Rows {
     }
   }
 
-  void purgeRemoved(RewriteRunner runner) throws IOException, InterruptedException {
-    awaitSnapshotClosed();
-    List<KeyRange> slices = read(open -> open.slices(Family.PAYLOADS, KeyRange.ALL));
-    for (KeyRange slice : slices) {
-      if (!(slices.size() == 1 ? RewriteRunner.IMMEDIATE : runner)
-          .run(cancellation -> withReadLock(() -> requireOpen().purge(Family.PAYLOADS, slice, cancellation)))) {
-        throw new IOException("the disk has no room to erase removed values; add disk space unless this recovers");
-      }
+  /** For the families whose keys ascend. */
+  void mergeSmallFiles() throws IOException {
+    for (Family family : List.of(Family.ENTRIES, Family.MERKLE, Family.PAYLOADS)) {
+      withReadLock(() -> requireOpen().mergeSmallFiles(family));
     }
-    withReadLock(() -> {
-      requireOpen().compact(Family.KEYS);
-      // Each erasure flushes several times, however little was written.
-      requireOpen().mergeSmallFiles(Family.ENTRIES);
-      requireOpen().mergeSmallFiles(Family.MERKLE);
-    });
   }
 
   /** Returns false if the runner canceled any slice of the range. */
@@ -207,7 +197,7 @@ final class GuardedDatabase implements Rows {
     return isComplete;
   }
 
-  private void awaitSnapshotClosed() throws IOException {
+  void awaitSnapshotClosed() throws IOException {
     StoreSnapshot current = openSnapshot;
     if (current == null) {
       return;

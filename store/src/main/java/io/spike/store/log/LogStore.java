@@ -457,8 +457,8 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Rewrites the files that hold payloads and wrapped keys, to purge removed ones, and merges small files of the log.
-   * Takes seconds per gigabyte and blocks only a replacement of the whole state.
+   * Rewrites the files that hold removed payloads and wrapped keys, and merges small files of the log. Blocks only a
+   * replacement of the whole state.
    */
   public void purgeRemoved() throws IOException {
     purgeRemoved(RewriteRunner.IMMEDIATE);
@@ -467,7 +467,7 @@ public final class LogStore extends LogReads implements Replica {
   /** As {@link #purgeRemoved()}. On a filling disk, {@code runner} paces the rewrite; throws if it cancels it. */
   public void purgeRemoved(RewriteRunner runner) throws IOException {
     try {
-      rows.purgeRemoved(runner);
+      new RemovedRowPurge(rows, runner).run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while rewriting store " + directory, e);
@@ -518,7 +518,17 @@ public final class LogStore extends LogReads implements Replica {
 
   @Override
   public void prepareCopy() throws IOException {
+    flush();
+  }
+
+  /** Makes the applied state durable, so that a restart need not replay it. Entries are applied meanwhile. */
+  public void flush() throws IOException {
     rows.flush();
+  }
+
+  /** Merges some of the small files that flushes leave. May wait for other compactions. */
+  public void mergeSmallFiles() throws IOException {
+    rows.mergeSmallFiles();
   }
 
   @Override

@@ -35,10 +35,12 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBufferManager;
@@ -62,6 +64,8 @@ public final class Database implements AutoCloseable {
   /** A compaction frees its input only when it ends, so its output must fit on a nearly full disk. */
   static final long MAX_COMPACTION_BYTES = 256L << 20;
   private static final long MIN_COMPACTION_BYTES = 4L << 20;
+  /** The unit in which an erasure rewrites values. Smaller files would slow snapshots, which link each one. */
+  private static final long PAYLOAD_FILE_BYTES = 16L << 20;
   /** Eight shards keep contention low. */
   private static final int CACHE_SHARD_BITS = 3;
   /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
@@ -77,6 +81,7 @@ public final class Database implements AutoCloseable {
   /** Range deletes are never used, so RocksDB need not check each file for them. */
   private final ReadOptions withoutRangeDeletes = new ReadOptions().setIgnoreRangeDeletions(true);
   private final Consumer<DamagedException> damageListener;
+  private final StaleRowFinder stalePayloads = new StaleRowFinder(() -> liveFiles(Family.PAYLOADS));
 
   private Database(Path directory, DiskFaultHook faultHook, RocksDB db, List<ColumnFamilyHandle> handles,
       List<AutoCloseable> resources, Consumer<DamagedException> damageListener) {
@@ -198,19 +203,26 @@ public final class Database implements AutoCloseable {
           .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
       // Hardly any request id is looked up.
       ColumnFamilyOptions requests = rarelyCompacted(resources, table, 32);
-      for (ColumnFamilyOptions each : List.of(family, heads, requests)) {
+      ColumnFamilyOptions payloads = family(resources, table);
+      for (ColumnFamilyOptions each : List.of(family, heads, requests, payloads)) {
         // RocksDB's default proportions.
         each.setMaxCompactionBytes(compactionBytes).setMaxBytesForLevelBase(compactionBytes)
             .setTargetFileSizeBase(compactionBytes / 4)
             .setWriteBufferSize(Math.min(MEMTABLE_BYTES / 3, compactionBytes / 4));
       }
+      // A flushed file with an old key overlaps the whole level below it, so that level is small. The prefix separates
+      // the rows of audit segments, which change all the time, from the newest values.
+      long fileBytes = Math.min(PAYLOAD_FILE_BYTES, compactionBytes / 4);
+      payloads.setTargetFileSizeBase(fileBytes).setMaxBytesForLevelBase(fileBytes).setMaxCompactionBytes(2 * fileBytes)
+          .setSstPartitionerFactory(track(resources, new SstPartitionerFixedPrefixFactory(1)));
       List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
       descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
       for (Family f : Family.values()) {
         descriptors.add(new ColumnFamilyDescriptor(f.label().getBytes(US_ASCII), switch (f) {
           case HEADS -> heads;
           case REQUESTS -> requests;
-          case META, ENTRIES, KEYS, PAYLOADS, MERKLE -> family;
+          case PAYLOADS -> payloads;
+          case META, ENTRIES, KEYS, MERKLE -> family;
         }));
       }
       return new Setup(options, List.copyOf(descriptors));
@@ -367,21 +379,44 @@ public final class Database implements AutoCloseable {
 
   /**
    * Splits a range into slices that can be rewritten one at a time on a filling disk, where snapshots must release the
-   * old files in between. Returns the range itself if the disk has ample room for two more copies of the family.
+   * old files in between. Returns the range itself if the disk has ample room.
    */
   public List<KeyRange> slices(Family family, KeyRange range) {
-    List<TableFile> files = files(family);
-    long compactionBytes = compactionBytes(directory);
-    return directory.toFile().getUsableSpace() > 2 * files.stream().mapToLong(TableFile::bytes).sum()
-        + 8 * compactionBytes
-            ? List.of(range)
-            : range.split(files, compactionBytes / 2);
+    return hasAmpleRoom(family) ? List.of(range) : range.split(files(family), compactionBytes(directory) / 2);
+  }
+
+  /** Whether the disk has room for two more copies of the family. */
+  public boolean hasAmpleRoom(Family family) {
+    return directory.toFile().getUsableSpace() > 2 * files(family).stream().mapToLong(TableFile::bytes).sum()
+        + 8 * compactionBytes(directory);
   }
 
   private List<TableFile> files(Family family) {
+    return liveFiles(family).stream().map(file -> new TableFile(file.smallestKey(), file.size())).toList();
+  }
+
+  private List<LiveFileMetaData> liveFiles(Family family) {
     byte[] name = family.label().getBytes(US_ASCII);
-    return db.getLiveFilesMetaData().stream().filter(file -> Arrays.equals(file.columnFamilyName(), name))
-        .map(file -> new TableFile(file.smallestKey(), file.size())).toList();
+    return db.getLiveFilesMetaData().stream().filter(file -> Arrays.equals(file.columnFamilyName(), name)).toList();
+  }
+
+  public StaleRowFinder stalePayloads() {
+    return stalePayloads;
+  }
+
+  /** RocksDB's sequence number of the newest write. */
+  public long lastWrite() {
+    return db.getLatestSequenceNumber();
+  }
+
+  /** Moves the files that hold a range to the bottom level, and rewrites only those that overlap others. */
+  public void mergeDown(Family family, KeyRange range, Cancellation cancellation) throws IOException {
+    compact(family, range.from(), range.to(), BottommostLevelCompaction.kSkip, cancellation);
+  }
+
+  /** Whether files that a compaction has replaced are still on disk, as they are until scans that use them end. */
+  public boolean hasReplacedFiles() {
+    return sum("rocksdb.live-sst-files-size") != bytes() || sum("rocksdb.obsolete-sst-files-size") > 0;
   }
 
   /**
