@@ -13,8 +13,10 @@ import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,23 @@ class BackupCommandsTest {
         .contains("its recovery shards have not been exported");
     assertThat(shell.run("operator backup restore spike.backup").err())
         .contains("everything after 2026-01-02T03:04:05", "including revocations");
+  }
+
+  @Test
+  void damagedDownloadDoesNotReplaceTheEarlierBackup() throws Exception {
+    byte[] intact = backup();
+    byte[] flipped = intact.clone();
+    flipped[flipped.length / 2] ^= 1;
+    Path file = Files.write(directory.resolve("spike.backup"), intact);
+    Shell shell = nexus.shell();
+    shell.directory = directory;
+
+    for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, intact.length - 1), new byte[1 << 20])) {
+      nexus.respond(Routes.BACKUP_SAVE, damaged);
+
+      assertThat(shell.run("operator backup save spike.backup").err()).contains("failed verification");
+      assertThat(file).hasBinaryContent(intact);
+    }
   }
 
   private byte[] backup() throws Exception {

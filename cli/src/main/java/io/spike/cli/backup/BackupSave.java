@@ -9,6 +9,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.store.backup.Backup;
+import io.spike.store.files.DamagedException;
 import java.io.IOException;
 
 /** The {@code spike operator backup save} command: downloads an encrypted backup of the cluster and verifies it. */
@@ -30,14 +31,17 @@ public final class BackupSave extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
+      Backup backup;
       try (OutputTarget file = OutputTarget.of(name, console);
           Progress progress = Progress.start(console, "saving the backup")) {
-        client.backups().save(progress.counting(file));
+        backup = VerifiedDownload.copy(client.backups()::save, progress.counting(file));
         file.finish();
+      } catch (DamagedException e) {
+        throw new CommandException(ExitCode.VERIFICATION_FAILED,
+            "the backup '" + name + "' failed verification and was not saved: " + e.getMessage() + "; try again.");
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
       }
-      Backup backup = BackupInspector.read(name, console);
       BackupInspector.print(backup, console);
       if (!backup.cluster().hasRecoveryShards())
         console.notice("this backup cannot be restored yet, because its recovery shards have not been exported; run "

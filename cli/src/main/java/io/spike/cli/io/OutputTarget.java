@@ -5,7 +5,7 @@ import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class OutputTarget extends OutputStream {
   private final Console console;
   private @Nullable Path file;
   private @Nullable Path temporary;
-  private @Nullable SeekableByteChannel channel;
+  private @Nullable FileChannel channel;
   private boolean finished;
 
   private OutputTarget(String name, Console console) {
@@ -64,7 +64,7 @@ public final class OutputTarget extends OutputStream {
       return;
     }
     try {
-      SeekableByteChannel out = open();
+      FileChannel out = open();
       for (ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length); rest.hasRemaining();) {
         out.write(rest);
       }
@@ -73,28 +73,40 @@ public final class OutputTarget extends OutputStream {
     }
   }
 
-  /** Completes the output and moves the file into place. */
+  /** Completes the output and moves the file into place. It then survives a power failure. */
   public void finish() throws IOException {
     write(new byte[0], 0, 0);
     if (channel == null || file == null)
       return;
-    channel.close();
     try {
       if (temporary != null)
+        channel.force(true);
+      channel.close();
+      if (temporary != null) {
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectoryOf(file);
+      }
     } catch (IOException e) {
       throw new IOException("the file '" + name + "' cannot be written: " + e.getMessage(), e);
     }
     finished = true;
   }
 
-  private SeekableByteChannel open() throws IOException {
+  private static void syncDirectoryOf(Path file) {
+    try (FileChannel directory = FileChannel.open(file.resolveSibling("."))) {
+      directory.force(true);
+    } catch (IOException _) {
+      // Write-only directories and some network file systems do not allow it.
+    }
+  }
+
+  private FileChannel open() throws IOException {
     if (channel == null) {
       file = console.directory().resolve(name);
       // Write directly to a device or pipe.
       boolean direct = Files.exists(file) && !Files.isRegularFile(file);
       if (direct) {
-        channel = Files.newByteChannel(file, Set.of(StandardOpenOption.WRITE));
+        channel = FileChannel.open(file, Set.of(StandardOpenOption.WRITE));
       } else {
         channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
       }
@@ -103,13 +115,13 @@ public final class OutputTarget extends OutputStream {
   }
 
   /** Synchronized with the shutdown hook, which must not run between its registration and the file's creation. */
-  private synchronized SeekableByteChannel createTemporary(Path path) throws IOException {
+  private synchronized FileChannel createTemporary(Path path) throws IOException {
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(this::discardOnExit));
     } catch (IllegalStateException e) {
       throw new IOException("the command was interrupted", e);
     }
-    SeekableByteChannel created = Files.newByteChannel(path,
+    FileChannel created = FileChannel.open(path,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
         PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     temporary = path;
