@@ -94,6 +94,7 @@ import io.spike.nexus.shipping.BatchBuffer;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.storage.AuditStorage;
 import io.spike.nexus.storage.CompactionTask;
+import io.spike.nexus.storage.FlushTask;
 import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.nexus.storage.SpaceReclaimTask;
 import io.spike.nexus.storage.StorageMonitor;
@@ -226,11 +227,14 @@ public final class NexusNode implements AutoCloseable {
     // Closed after everything that writes.
     ContinuousBackup continuous = components.add(new ContinuousBackup(store, raft, config.backups(), unshipped));
     state.useHistory(raft);
+    state.useCatchUpProgress(raft::catchUpProgress);
     state.useIdentity(identity);
     PeerStatusCache peers = components.add(new PeerStatusCache(raft));
     state.usePeerAddresses(peers);
     DiskReserve reserve = new DiskReserve(config.dataDirectory());
     state.useDiskReserve(components.add(new DiskReserveTask(raft, peers, reserve, store.log())));
+    components.add(new FlushTask(store.log(), () -> !reserve.isNear()));
+
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),

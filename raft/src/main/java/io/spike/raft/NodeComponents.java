@@ -28,6 +28,7 @@ import io.spike.raft.model.TransferCandidates;
 import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.node.GroupAdapter;
 import io.spike.raft.node.PeerRpcHandler;
+import io.spike.raft.node.ReplayProgress;
 import io.spike.raft.node.SelfCheck;
 import io.spike.raft.node.SnapshotInstaller;
 import io.spike.raft.node.StateMachineEvents;
@@ -101,6 +102,7 @@ final class NodeComponents {
   final ProposalRouter proposals;
   final ApplicationRpc applicationRpc;
   final SnapshotInstaller snapshotInstaller;
+  final ReplayProgress replayProgress = new ReplayProgress();
   final RaftFiles files;
   final RaftServer server;
   final RatisGroup group;
@@ -292,9 +294,18 @@ final class NodeComponents {
       retrier.expire();
     }, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(selfCheck::run), 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(() -> executor.execute(this::checkReplay), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(historyExchange::exchangeReports), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
         settings.localMember().port());
+  }
+
+  private void checkReplay() {
+    if (closing || snapshotInstaller.isInProgress() || group.leader() == null) {
+      replayProgress.reset();
+    } else {
+      replayProgress.check(replica.appliedPosition().index(), group.highestCommitIndex());
+    }
   }
 
   private CompletableFuture<List<PeerReport>> collectReports(Duration timeout) {

@@ -160,6 +160,11 @@ public final class RaftNode implements AutoCloseable {
         components.stateMachine.snapshotsInstalled());
   }
 
+  /** How far this node is with a snapshot transfer or a replay of the log, as a clause; empty without one. */
+  public Optional<String> catchUpProgress() {
+    return components.snapshotInstaller.progress().or(components.replayProgress::describe);
+  }
+
   /** How this node's data relates to its peers'; makes no network call. */
   public HistoryStatus historyStatus() {
     return components.historyExchange.status();

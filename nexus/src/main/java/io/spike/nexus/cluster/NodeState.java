@@ -53,6 +53,7 @@ public final class NodeState {
   private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
   private volatile Supplier<Optional<String>> historyConflict = Optional::empty;
   private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
+  private volatile Supplier<Optional<String>> catchUpProgress = Optional::empty;
   private volatile Supplier<String> members = () -> "";
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
       Optional::empty, Optional::empty, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
@@ -109,6 +110,11 @@ public final class NodeState {
   public void useHistory(RaftNode raft) {
     history = () -> Optional.of(raft.historyStatus());
     historyConflict = raft::findHistoryConflict;
+  }
+
+  /** From now on, a node that is not serving reports how far it has caught up. */
+  public void useCatchUpProgress(Supplier<Optional<String>> progress) {
+    catchUpProgress = progress;
   }
 
   /** From now on, this node is not serving while its SVID is unusable. */
@@ -229,7 +235,8 @@ public final class NodeState {
 
   /** Why the node is not serving, as a clause; empty if it is. */
   public String notServingReason() {
-    Optional<String> problem = identityProblem.get().or(historyConflict);
+    Optional<String> problem = identityProblem.get().or(historyConflict)
+        .or(() -> catchUpProgress.get().filter(_ -> !isServing()));
     if (problem.isPresent()) {
       return problem.get();
     }

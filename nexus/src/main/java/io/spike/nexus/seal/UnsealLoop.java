@@ -74,10 +74,15 @@ public final class UnsealLoop implements AutoCloseable {
       retryRequested = false;
       retries = 0;
     }
+    long appliedBefore = store.state().raftPosition().index();
     if (!shouldUnseal() || tryUnseal()) {
       retries = 0;
       polling = false;
       return POLL_INTERVAL;
+    }
+    if (!polling && store.state().raftPosition().index() != appliedBefore) {
+      // The node is catching up, and a backoff would outlast that.
+      retries = 0;
     }
     return BACKOFF.delay(retries++);
   }

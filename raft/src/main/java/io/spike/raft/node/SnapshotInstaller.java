@@ -8,6 +8,7 @@ import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,14 @@ public final class SnapshotInstaller {
   /** Whether the replica is about to be replaced, so it will not advance and must not be waited for. */
   public boolean isInProgress() {
     return fetchThread != null || replica.appliedPosition().index() < fetchedIndex;
+  }
+
+  /** A clause; empty unless {@link #isInProgress}. */
+  public Optional<String> progress() {
+    if (fetchThread != null) {
+      return Optional.of(fetcher.progress().orElse("looking for a node that can send a snapshot"));
+    }
+    return isInProgress() ? Optional.of("installing a snapshot") : Optional.empty();
   }
 
   public boolean deleteLeftovers() throws IOException {

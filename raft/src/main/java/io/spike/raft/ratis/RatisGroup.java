@@ -171,6 +171,11 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .mapToLong(follower -> TimeUnit.MILLISECONDS.toNanos(follower.getLastRpcElapsedTimeMs())).findFirst();
   }
 
+  /** The highest commit index that any member has reported; a follower's own covers only what it has received. */
+  public long highestCommitIndex() {
+    return division.getCommitInfos().stream().mapToLong(peer -> peer.getCommitIndex()).reduce(commitIndex(), Math::max);
+  }
+
   /** Whether every follower that responds has committed {@code index}; true if this node is not the leader. */
   public boolean haveResponsiveFollowersCommitted(long index) {
     return division.getCommitInfos().stream().filter(peer -> peer.getCommitIndex() < index)

@@ -241,7 +241,9 @@ final class ConfirmedReads {
           read.complete(readIndex);
         } else {
           read.completeExceptionally(new UnavailableException(failure,
-              failure == Reason.NO_MAJORITY ? "a quorum of nodes did not respond" : "this node is not the leader"));
+              failure == Reason.NO_MAJORITY
+                  ? "a quorum of nodes did not respond"
+                  : "this node is not the leader, or is still replaying the log"));
         }
       }
     }

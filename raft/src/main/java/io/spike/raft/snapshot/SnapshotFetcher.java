@@ -59,6 +59,7 @@ public final class SnapshotFetcher {
   private final long bytesPerSecond;
   private final ReceivedFilesTracker receivedFiles;
   private final Function<String, PeerChannel> channelFactory;
+  private final FetchProgress progress = new FetchProgress();
 
   /**
    * @param temporary scratch directory on the same file system as the snapshots
@@ -87,10 +88,13 @@ public final class SnapshotFetcher {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       for (String peer : peers) {
         try (PeerChannel channel = channelFactory.apply(peer)) {
+          progress.onRequest(peer);
           return fetchFrom(channel, afterIndex);
         } catch (IOException | StatusRuntimeException | IllegalArgumentException e) {
           failure = new IOException("node " + peer + ": " + e.getMessage(), e);
           LOG.info("cannot fetch a snapshot newer than Raft index {}: {}", afterIndex, failure.getMessage());
+        } finally {
+          progress.onEnd();
         }
         if (Thread.interrupted()) {
           throw new IOException("cancelled because the leader changed or this node is shutting down");
@@ -119,8 +123,10 @@ public final class SnapshotFetcher {
     Files.createDirectories(target);
     deleteStaleFiles(manifest, target);
     Throttle throttle = new Throttle(bytesPerSecond);
+    progress.onManifest(manifest);
     for (Manifest.Entry file : manifest.files()) {
       fetchFile(channel, position, file, target, throttle);
+      progress.onFile(file);
     }
     FileTrees.forceAll(target);
     snapshots.moveIntoPlace(target, position);
@@ -128,6 +134,11 @@ public final class SnapshotFetcher {
         manifest.files().size(),
         throttle.bytes);
     return position;
+  }
+
+  /** How far the current attempt is, as a clause; empty between attempts. Thread-safe. */
+  public Optional<String> progress() {
+    return progress.describe();
   }
 
   /** Deletes the leftovers of failed attempts. Do not call during a fetch. */
@@ -206,6 +217,7 @@ public final class SnapshotFetcher {
         while (bytes.hasRemaining()) {
           offset += out.write(bytes, offset);
         }
+        progress.onPartialFile(offset);
         throttle.acquire(chunk.length);
       }
     }

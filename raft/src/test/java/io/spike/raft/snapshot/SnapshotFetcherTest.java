@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,12 +50,14 @@ class SnapshotFetcherTest {
   private final AtomicInteger lists = new AtomicInteger();
   private final AtomicInteger chunks = new AtomicInteger();
   private int failingChunk = -1;
+  private final List<String> progress = new CopyOnWriteArrayList<>();
 
   /** Counts requests and fails one chunk. */
   private final ServerInterceptor interceptor = new ServerInterceptor() {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
         ServerCallHandler<Q, A> next) {
+      fetcher.progress().ifPresent(progress::add);
       boolean list = call.getMethodDescriptor().getFullMethodName().equals(Grpc.NEWEST_METHOD.getFullMethodName());
       if ((list ? lists : chunks).getAndIncrement() == failingChunk && !list) {
         call.close(Status.UNAVAILABLE.withDescription("not now"), new Metadata());
@@ -143,6 +146,17 @@ class SnapshotFetcherTest {
     Files.createDirectories(scratch.resolve("install.files"));
     fetcher.deleteLeftovers();
     assertThat(scratch()).isEmpty();
+  }
+
+  @Test
+  void reportsProgressOnlyWhileFetching() throws IOException {
+    adopt(source, AT, "big", random(4 << 20));
+
+    fetcher.fetch(400, List.of("a"));
+
+    assertThat(progress).containsSubsequence("waiting for a to prepare a snapshot",
+        "copying a snapshot from a: 0.0 of 4.0 MiB (0%)", "copying a snapshot from a: 2.0 of 4.0 MiB (50%)");
+    assertThat(fetcher.progress()).isEmpty();
   }
 
   @Test

@@ -96,6 +96,8 @@ public final class SecretPathProjection extends SynchronousProjection {
 
   /** Loads the available tenants that can have a path with this prefix, as each query does. */
   public void load(String prefix) {
+    // Its paths have no common prefix.
+    loader.load(SYSTEM);
     String tenant = TenantPath.tenantOfPrefix(prefix);
     if (!tenant.isEmpty()) {
       tenants.number(tenant).ifPresent(loader::load);
@@ -163,8 +165,6 @@ public final class SecretPathProjection extends SynchronousProjection {
   void updateFrom(LogState now) {
     rebuildSequence = now.sequence();
     now.tenants().keySet().stream().filter(tenant -> !keys.isUnavailable(tenant)).forEach(loader::defer);
-    // Its paths have no common prefix.
-    loader.load(SYSTEM);
   }
 
   /** Reads the names in disk order, and uses all cores for a large tenant. */

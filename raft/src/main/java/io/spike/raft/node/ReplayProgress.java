@@ -1,0 +1,52 @@
+package io.spike.raft.node;
+
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports a node's progress while it is behind on committed entries, as after a crash or an absence. Thread-safe.
+ */
+public final class ReplayProgress {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplayProgress.class);
+  private static final int CHECKS_PER_LOG_LINE = 5;
+
+  private long previousCommitted = -1;
+  private long previousApplied = -1;
+  private long start;
+  private int checksBehind;
+  private volatile Optional<String> description = Optional.empty();
+
+  /** Call every second with Raft indexes. The node is behind if it lacks entries that the previous call knew of. */
+  public synchronized void check(long applied, long committed) {
+    if (applied < previousCommitted) {
+      if (checksBehind == 0) {
+        start = previousApplied;
+      }
+      long total = Math.max(committed, previousCommitted) - start;
+      String text = "replaying the Raft log: " + (applied - start) + " of " + total + " entries ("
+          + 100 * (applied - start) / total + "%)";
+      description = Optional.of(text);
+      if (checksBehind++ % CHECKS_PER_LOG_LINE == 0) {
+        LOG.info("{}", text);
+      }
+    } else if (checksBehind > 0) {
+      LOG.info("replayed the Raft log up to index {}", applied);
+      reset();
+    }
+    previousCommitted = committed;
+    previousApplied = applied;
+  }
+
+  /** Ends the replay, for example because a snapshot takes its place. */
+  public synchronized void reset() {
+    previousCommitted = -1;
+    checksBehind = 0;
+    description = Optional.empty();
+  }
+
+  /** A clause; empty unless the node was behind at the last check. */
+  public Optional<String> describe() {
+    return description;
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of a node's own checks. */
+@NullMarked
+package io.spike.raft.node;
+
+import org.jspecify.annotations.NullMarked;
