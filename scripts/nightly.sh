@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup recovery maintenance growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -137,6 +137,8 @@ step bench-commands tests bench AuditCommandIT,MicroCommandIT,ReplayCommandIT
 step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
 step backup ./spike bench backup
+step recovery ./spike bench recovery
+step maintenance ./spike bench maintenance
 step growth ./spike bench growth --plot "$work/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
 step cold-start scripts/cold-start.sh --own 41
@@ -181,6 +183,8 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section '`./spike bench write --own --rounds 3`' "$work/write.txt"
   section '`./spike bench read --own`' "$work/read.txt"
   section '`./spike bench backup`' "$work/backup.txt"
+  section '`./spike bench recovery`' "$work/recovery.txt"
+  section '`./spike bench maintenance`' "$work/maintenance.txt"
   section '`./spike bench growth`' "$work/growth.txt"
   section '`./spike bench vault --rounds 1`' "$work/vault-comparison.txt"
   section '`scripts/cold-start.sh --own 41`' "$work/cold-start.txt"
