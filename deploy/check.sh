@@ -41,6 +41,7 @@ tar -C "$place" -xzf "$packages"/spike-*-linux-*.tar.gz
 spike=$(echo "$place"/spike-*/bin/spike)
 chmod -R a-w "$place"
 has_notices "${spike%/bin/spike}"
+[ -s "${spike%/bin/spike}/README.txt" ] || fail "the archive has no README"
 [ ! -e "${spike%/bin/spike}/runtime/lib/security/cacerts" ] || fail "the runtime contains the build machine's CA certificates"
 for program in bash readlink; do
   ln -s "$(type -P "$program")" "$work/bin"

@@ -84,6 +84,12 @@ make_image() {
   cp "$image/THIRD-PARTY-NOTICES.txt" "$to"
   "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.dev.FinishDistribution "$image" \
     ${caches:+"$caches"}
+  # The build only warns about this, but everyone who installs the package would get slow starts.
+  if [ -z "$caches" ] && ! { [ -s "$image/spike.aot" ] && [ -s "$image/server.aot" ]; }; then
+    note "an AOT cache could not be built; the warning above has the cause"
+    exit 1
+  fi
+  cp "$root/deploy/archive-readme.txt" "$image/README.txt"
   echo runtime/bin/java > "$image/java"
   open_to_all "$image"
 }
