@@ -25,11 +25,18 @@ final class RemovedRowPurge {
   }
 
   void run() throws IOException, InterruptedException {
-    // In this order: a snapshot that opens later retains nothing that these writes removed.
-    long upTo = read(database::lastWrite);
-    rows.awaitSnapshotClosed();
-    rewrite(_ -> database.flush());
-    for (KeyRange range : mergeOverlappingFiles(upTo)) {
+    List<KeyRange> remaining;
+    // Otherwise a second write to a removed row could replace the first, by which the old value is found.
+    long upTo = read(database::pinWrites);
+    try {
+      // A snapshot that opens later retains nothing that the pinned writes removed.
+      rows.awaitSnapshotClosed();
+      rewrite(_ -> database.flush());
+      remaining = mergeOverlappingFiles(upTo);
+    } finally {
+      rows.withReadLock(database::unpinWrites);
+    }
+    for (KeyRange range : remaining) {
       rewrite(cancellation -> database.purge(Family.PAYLOADS, range, cancellation));
     }
     rows.withReadLock(() -> {
@@ -38,7 +45,8 @@ final class RemovedRowPurge {
     });
     // Each erasure flushes several times, however little was written.
     rows.mergeSmallFiles();
-    awaitReplacedFilesDeleted();
+    awaitReplacedFilesDeleted(Family.PAYLOADS);
+    awaitReplacedFilesDeleted(Family.KEYS);
   }
 
   /** Returns the ranges that still need a rewrite. */
@@ -54,8 +62,8 @@ final class RemovedRowPurge {
     }
   }
 
-  private void awaitReplacedFilesDeleted() throws IOException, InterruptedException {
-    for (long waited = 0; read(database::hasReplacedFiles); waited += POLL_MILLIS) {
+  private void awaitReplacedFilesDeleted(Family family) throws IOException, InterruptedException {
+    for (long waited = 0; !read(() -> database.deleteReplacedFiles(family)); waited += POLL_MILLIS) {
       if (waited > READER_TIMEOUT_MILLIS) {
         throw new IOException("a long read still uses files with removed values; the erasure continues after it");
       }

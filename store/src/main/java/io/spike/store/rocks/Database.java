@@ -18,6 +18,10 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
@@ -81,6 +86,7 @@ public final class Database implements AutoCloseable {
   /** Range deletes are never used, so RocksDB need not check each file for them. */
   private final ReadOptions withoutRangeDeletes = new ReadOptions().setIgnoreRangeDeletions(true);
   private final Consumer<DamagedException> damageListener;
+  private final AtomicReference<@Nullable Snapshot> pinned = new AtomicReference<>();
   private final StaleRowFinder stalePayloads = new StaleRowFinder(() -> liveFiles(Family.PAYLOADS));
 
   private Database(Path directory, DiskFaultHook faultHook, RocksDB db, List<ColumnFamilyHandle> handles,
@@ -243,9 +249,15 @@ public final class Database implements AutoCloseable {
     }
 
     private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
+      // By default, closing a snapshot makes RocksDB rewrite all new files at once. This option has no setter.
+      Properties delayed = new Properties();
+      delayed.setProperty("bottommost_file_compaction_delay", Long.toString(TimeUnit.DAYS.toSeconds(1)));
       // Ciphertext does not compress; what is left is small.
-      return track(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
-          .setCompressionType(CompressionType.NO_COMPRESSION);
+      return track(resources, Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(delayed)))
+          .setTableFormatConfig(table)
+          .setCompressionType(CompressionType.NO_COMPRESSION)
+          // Small, frequent flushes must not throttle writes while another family is compacted.
+          .setLevel0SlowdownWritesTrigger(48).setLevel0StopWritesTrigger(72);
     }
   }
 
@@ -404,9 +416,24 @@ public final class Database implements AutoCloseable {
     return stalePayloads;
   }
 
-  /** RocksDB's sequence number of the newest write. */
-  public long lastWrite() {
-    return db.getLatestSequenceNumber();
+  /**
+   * Keeps the newest write to each row in the files until {@link #unpinWrites} or {@link #close}, even if the row is
+   * written again. Returns RocksDB's sequence number of the last. For one caller at a time.
+   */
+  public long pinWrites() {
+    Snapshot snapshot = db.getSnapshot();
+    if (!pinned.compareAndSet(null, snapshot)) {
+      db.releaseSnapshot(snapshot);
+      throw new IllegalStateException("store " + directory + " is already being erased");
+    }
+    return snapshot.getSequenceNumber();
+  }
+
+  public void unpinWrites() {
+    Snapshot snapshot = pinned.getAndSet(null);
+    if (snapshot != null) {
+      db.releaseSnapshot(snapshot);
+    }
   }
 
   /** Moves the files that hold a range to the bottom level, and rewrites only those that overlap others. */
@@ -414,9 +441,19 @@ public final class Database implements AutoCloseable {
     compact(family, range.from(), range.to(), BottommostLevelCompaction.kSkip, cancellation);
   }
 
-  /** Whether files that a compaction has replaced are still on disk, as they are until scans that use them end. */
-  public boolean hasReplacedFiles() {
-    return sum("rocksdb.live-sst-files-size") != bytes() || sum("rocksdb.obsolete-sst-files-size") > 0;
+  /** Deletes the files that compactions have replaced; false if a scan still uses one of this family. */
+  public boolean deleteReplacedFiles(Family family) {
+    try {
+      // In this order, because a file that the last scan releases becomes obsolete.
+      boolean isUnused = db.getLongProperty(handle(family), "rocksdb.live-sst-files-size") == db
+          .getLongProperty(handle(family), "rocksdb.total-sst-files-size");
+      // Otherwise a file that a lookup used last stays until the next flush.
+      db.disableFileDeletions();
+      db.enableFileDeletions();
+      return isUnused && db.getLongProperty("rocksdb.obsolete-sst-files-size") == 0;
+    } catch (RocksDBException e) {
+      throw new UncheckedIOException(report(failure("cannot delete its replaced files", directory, e)));
+    }
   }
 
   /**
@@ -437,8 +474,11 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Merges at most one sequence of {@link SmallFiles}. */
+  /** Merges at most one sequence of {@link SmallFiles}, unless the disk is nearly full. */
   public void mergeSmallFiles(Family family) throws IOException {
+    if (directory.toFile().getUsableSpace() < 4 * SmallFiles.MAX_BYTES) {
+      return;
+    }
     // On a small volume every file is small, and merging full ones would never end.
     long fileBytes = compactionBytes(directory) / 4;
     List<TableFile> selected = SmallFiles.select(files(family).stream()
@@ -512,6 +552,7 @@ public final class Database implements AutoCloseable {
       // Nothing is lost: what is not flushed is replayed from the Raft log.
       LOG.warn("{}", e.getMessage());
     } finally {
+      unpinWrites();
       handles.values().forEach(ColumnFamilyHandle::close);
       db.close();
       withoutWal.close();

@@ -42,7 +42,7 @@ public final class StaleRowFinder {
   /** No files overlap, so all stale rows are gone once these ranges are rewritten. */
   public record Remaining(List<KeyRange> ranges) implements Result {}
 
-  /** @param upTo RocksDB's sequence number of the last write of interest, which must have been flushed */
+  /** @param upTo from {@link Database#pinWrites}; those writes must be flushed and still pinned */
   public Result find(long upTo) {
     List<LiveFileMetaData> files = liveFiles.get().stream().filter(file -> file.smallestSeqno() <= upTo)
         .sorted(NEWEST_FIRST).toList();

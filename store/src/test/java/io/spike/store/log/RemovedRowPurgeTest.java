@@ -3,7 +3,6 @@ package io.spike.store.log;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.regex.Pattern;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
@@ -25,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +93,27 @@ class RemovedRowPurgeTest {
   }
 
   @Test
+  void erasesAValueWhoseRowIsDeletedAgainDuringTheErasure() throws Exception {
+    put(key(1), 32);
+    purge();
+    delete(key(1));
+    FutureTask<Set<Integer>> remaining = new FutureTask<>(() -> {
+      purge();
+      return valuesInFiles();
+    });
+
+    try (StoreSnapshot _ = rows.snapshot()) {
+      Thread erasure = Thread.ofPlatform().start(remaining);
+      while (erasure.isAlive() && erasure.getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait();
+      }
+      delete(key(1));
+    }
+
+    assertThat(remaining.get()).isEmpty();
+  }
+
+  @Test
   void reportsReplacedFilesThatAScanStillUses() throws Exception {
     put(key(1), 32);
     rows.flush();
@@ -101,7 +123,7 @@ class RemovedRowPurgeTest {
       database.compact(Family.PAYLOADS);
 
       assertThat(valuesInFiles()).containsExactly(1);
-      assertThat(database.hasReplacedFiles()).isTrue();
+      assertThat(database.deleteReplacedFiles(Family.PAYLOADS)).isFalse();
     }
     purge();
     assertThat(valuesInFiles()).isEmpty();
