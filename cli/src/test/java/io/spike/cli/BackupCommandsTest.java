@@ -62,6 +62,12 @@ class BackupCommandsTest {
     }
   }
 
+  @Test
+  void saveRefusesStandardOutput() {
+    assertThat(nexus.shell().run("operator backup save /dev/stdout").err())
+        .contains("cannot be saved to standard output");
+  }
+
   private byte[] backup() throws Exception {
     try (EventStore store = EventStore.open(directory.resolve("store"));
         SecretBytes key = Crypto.randomKey();

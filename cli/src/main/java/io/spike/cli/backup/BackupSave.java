@@ -11,6 +11,9 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.store.backup.Backup;
 import io.spike.store.files.DamagedException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 
 /** The {@code spike operator backup save} command: downloads an encrypted backup of the cluster and verifies it. */
 public final class BackupSave extends ClusterVerb {
@@ -30,6 +33,9 @@ public final class BackupSave extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
+    // The summary would become part of the backup.
+    if (name.isEmpty() || isStandardOutput(name, console))
+      throw CommandException.usage("a backup cannot be saved to standard output; name a file.");
     return client -> {
       Backup backup;
       try (OutputTarget file = OutputTarget.of(name, console);
@@ -48,5 +54,13 @@ public final class BackupSave extends ClusterVerb {
             + "'spike operator recover' now");
       return ExitCode.OK;
     };
+  }
+
+  private static boolean isStandardOutput(String name, Console console) {
+    try {
+      return Files.isSameFile(console.directory().resolve(name), Path.of("/dev/stdout"));
+    } catch (IOException | InvalidPathException _) {
+      return false;
+    }
   }
 }

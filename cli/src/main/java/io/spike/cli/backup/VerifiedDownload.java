@@ -47,7 +47,8 @@ final class VerifiedDownload {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
         int count = super.read(bytes, offset, length);
-        file.write(bytes, offset, Math.max(0, count));
+        if (count > 0)
+          file.write(bytes, offset, count);
         return count;
       }
     })) {
