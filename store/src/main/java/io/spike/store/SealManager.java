@@ -1,6 +1,5 @@
 package io.spike.store;
 
-import io.spike.store.tenant.TenantEvent;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
@@ -18,6 +17,7 @@ import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.UnsealedState;
+import io.spike.store.tenant.TenantEvent;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Seals and unseals this node's store. Unsealing decrypts the system tenant's keys with the root key and builds the
- * in-memory state that needs them (policies, secret paths) while the log keeps applying. Other tenants are added on first
+ * in-memory state that needs them (such as policies) while the log keeps applying. Secret paths and other tenants are added on first
  * use. The apply thread keeps that state current until sealing wipes it. Thread-safe.
  */
 public final class SealManager implements LogStore.ApplyListener {

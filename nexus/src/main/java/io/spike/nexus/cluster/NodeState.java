@@ -235,8 +235,12 @@ public final class NodeState {
 
   /** Why the node is not serving, as a clause; empty if it is. */
   public String notServingReason() {
-    Optional<String> problem = identityProblem.get().or(historyConflict)
-        .or(() -> catchUpProgress.get().filter(_ -> !isServing()));
+    String reason = describeObstacle();
+    return reason.isEmpty() ? "" : catchUpProgress.get().map(progress -> progress + "; " + reason).orElse(reason);
+  }
+
+  private String describeObstacle() {
+    Optional<String> problem = identityProblem.get().or(historyConflict);
     if (problem.isPresent()) {
       return problem.get();
     }

@@ -10,11 +10,13 @@ import org.slf4j.LoggerFactory;
 public final class ReplayProgress {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayProgress.class);
   private static final int CHECKS_PER_LOG_LINE = 5;
+  private static final int CHECKS_UNTIL_STALLED = 10;
 
   private long previousCommitted = -1;
   private long previousApplied = -1;
   private long start;
   private int checksBehind;
+  private int checksWithoutProgress;
   private volatile Optional<String> description = Optional.empty();
 
   /** Call every second with Raft indexes. The node is behind if it lacks entries that the previous call knew of. */
@@ -26,6 +28,10 @@ public final class ReplayProgress {
       long total = Math.max(committed, previousCommitted) - start;
       String text = "replaying the Raft log: " + (applied - start) + " of " + total + " entries ("
           + 100 * (applied - start) / total + "%)";
+      checksWithoutProgress = checksBehind > 0 && applied == previousApplied ? checksWithoutProgress + 1 : 0;
+      if (checksWithoutProgress >= CHECKS_UNTIL_STALLED) {
+        text += ", with no progress for " + checksWithoutProgress + " s";
+      }
       description = Optional.of(text);
       if (checksBehind++ % CHECKS_PER_LOG_LINE == 0) {
         LOG.info("{}", text);

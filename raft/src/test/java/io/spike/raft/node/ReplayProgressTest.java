@@ -25,4 +25,12 @@ class ReplayProgressTest {
     progress.check(2200, 2210);
     assertThat(progress.describe()).isEmpty();
   }
+
+  @Test
+  void saysWhenTheReplayHasStalled() {
+    for (int second = 0; second < 12; second++) {
+      progress.check(10, 20);
+    }
+    assertThat(progress.describe().orElseThrow()).endsWith("(0%), with no progress for 10 s");
+  }
 }

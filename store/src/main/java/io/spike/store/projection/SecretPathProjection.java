@@ -96,12 +96,14 @@ public final class SecretPathProjection extends SynchronousProjection {
 
   /** Loads the available tenants that can have a path with this prefix, as each query does. */
   public void load(String prefix) {
-    // Its paths have no common prefix.
-    loader.load(SYSTEM);
     String tenant = TenantPath.tenantOfPrefix(prefix);
     if (!tenant.isEmpty()) {
       tenants.number(tenant).ifPresent(loader::load);
-    } else if (TENANTS_FOLDER.startsWith(prefix)) {
+      return;
+    }
+    // Its paths have no common prefix.
+    loader.load(SYSTEM);
+    if (TENANTS_FOLDER.startsWith(prefix)) {
       load(loader.deferredTenants());
     } else if (prefix.startsWith(TENANTS_FOLDER)) {
       load(loader.deferredTenants().stream()
