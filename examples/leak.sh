@@ -20,7 +20,7 @@ unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
 : > "$home/out"
-"$root/spike" dev --data "$home/.spike" --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
+"$root/spike" dev --data-dir "$home/.spike" --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
 dev=$!
 until grep -qx ready "$home/out"; do
   if ! kill -0 "$dev" 2> /dev/null; then
@@ -49,7 +49,7 @@ expect() {
 # The day before: a workload reads the database password.
 spike secret put db/creds user=app password=old
 spike secret put db/other key=value
-spike policy create --name payments --path-pattern '^db/creds$' --spiffeid-pattern '^spiffe://spike\.ist/workload/payments$' --permissions read
+spike policy create --name payments --path-pattern '^db/creds$' --spiffe-id-pattern '^spiffe://spike\.ist/workload/payments$' --permissions read
 spike dev as "$payments" -- "$root/spike" secret get db/creds user > user
 grep -qx app user
 # Reads reach the audit log within a second.

@@ -24,7 +24,7 @@ trap 'stop; rm -rf "$home"' EXIT
 begin() {
   mkdir "$home/$1"
   : > "$home/$1/out"
-  "$root/spike" dev --data "$home/$1/.spike" --port "$2" --nodes 1 --keepers 1 > "$home/$1/out" 2> "$home/$1/err" &
+  "$root/spike" dev --data-dir "$home/$1/.spike" --port "$2" --nodes 1 --keepers 1 > "$home/$1/out" 2> "$home/$1/err" &
   running+=($!)
 }
 ready() {
@@ -62,7 +62,7 @@ at old tenant restore acme --as-of "$before"
 
 echo "-- move the tenant"
 ready new
-at new tenant import-key > "$home/new.key"
+at new tenant get-import-key > "$home/new.key"
 at old tenant suspend acme
 at old tenant export acme --for "@$home/new.key" -o "$home/acme.tenant"
 at old audit key > "$home/old.log.key"

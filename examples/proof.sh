@@ -21,7 +21,7 @@ unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
 : > "$home/out"
-"$root/spike" dev --data "$home/.spike" --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
+"$root/spike" dev --data-dir "$home/.spike" --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
 dev=$!
 until grep -qx ready "$home/out"; do
   if ! kill -0 "$dev" 2> /dev/null; then

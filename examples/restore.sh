@@ -22,7 +22,7 @@ trap 'stop; rm -rf "$home"' EXIT
 
 start() { # directory, flags of 'spike dev'...
   : > out
-  "$root/spike" dev --data "$1" "${@:2}" > out 2> err &
+  "$root/spike" dev --data-dir "$1" "${@:2}" > out 2> err &
   dev=$!
   until grep -qx ready out; do
     kill -0 "$dev" 2> /dev/null || { cat err >&2; exit 2; }
@@ -31,20 +31,20 @@ start() { # directory, flags of 'spike dev'...
 }
 spike() { "$root/spike" "$@"; }
 as() { # directory, role, spike arguments...
-  spike dev as --data "$1" "spiffe://spike.ist/spike/pilot/role/$2" -- "$root/spike" "${@:3}"
+  spike dev as --data-dir "$1" "spiffe://spike.ist/spike/pilot/role/$2" -- "$root/spike" "${@:3}"
 }
 
 start old --nodes 1
 as old superuser secret put db/creds user=app
 # Backups are available once the feature level has risen, about a second after startup.
 until as old superuser operator backup save spike.backup 2> refused; do sleep 1; done
-as old recover operator recover --dir shards
+as old recover operator shards export --dir shards
 stop
 spike operator backup inspect spike.backup
 
 start new --empty --nodes 1 --keepers 4 --fresh
 as new restore operator backup restore spike.backup
 for shard in 1 3; do
-  as new restore operator restore < "shards/spike.recovery.$shard.txt"
+  as new restore operator shards submit < "shards/spike.recovery.$shard.txt"
 done
 until as new superuser secret get db/creds 2> refused; do sleep 1; done

@@ -21,7 +21,7 @@ unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
 : > "$home/out"
-"$root/spike" dev --data "$home/.spike" --trust-root example.org --port 23443 --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
+"$root/spike" dev --data-dir "$home/.spike" --trust-root example.org --port 23443 --nodes 1 --keepers 1 > "$home/out" 2> "$home/err" &
 dev=$!
 until grep -qx ready "$home/out"; do
   if ! kill -0 "$dev" 2> /dev/null; then
@@ -52,7 +52,7 @@ may_not() {
   echo "denied   $*"
 }
 
-# A well-formed shard as input for 'operator restore'.
+# A well-formed shard as input for 'operator shards submit'.
 printf 'spike:1:%064d\n' 1 > "$home/shard"
 
 # The operator writes secrets for both tenants.
@@ -64,29 +64,29 @@ done
 # Pepsi workloads can only access pepsi secrets
 spike policy create --name=pepsi-workload-read \
   --path-pattern="^tenants/pepsi/.*$" \
-  --spiffeid-pattern="^spiffe://example\.org/tenant/pepsi/workload/.*$" \
+  --spiffe-id-pattern="^spiffe://example\.org/tenant/pepsi/workload/.*$" \
   --permissions="read"
 
 spike policy create --name=pepsi-workload-write \
   --path-pattern="^tenants/pepsi/.*$" \
-  --spiffeid-pattern="^spiffe://example\.org/tenant/pepsi/workload/.*$" \
+  --spiffe-id-pattern="^spiffe://example\.org/tenant/pepsi/workload/.*$" \
   --permissions="write"
 
 # Coca workloads can only access coca secrets
 spike policy create --name=coca-workload-read \
   --path-pattern="^tenants/coca/.*$" \
-  --spiffeid-pattern="^spiffe://example\.org/tenant/coca/workload/.*$" \
+  --spiffe-id-pattern="^spiffe://example\.org/tenant/coca/workload/.*$" \
   --permissions="read"
 
 spike policy create --name=coca-workload-write \
   --path-pattern="^tenants/coca/.*$" \
-  --spiffeid-pattern="^spiffe://example\.org/tenant/coca/workload/.*$" \
+  --spiffe-id-pattern="^spiffe://example\.org/tenant/coca/workload/.*$" \
   --permissions="write"
 
 # Pepsi admin workload can manage all pepsi secrets
 spike policy create --name=pepsi-admin \
   --path-pattern="^tenants/pepsi/.*$" \
-  --spiffeid-pattern="^spiffe://example\.org/tenant/pepsi/admin$" \
+  --spiffe-id-pattern="^spiffe://example\.org/tenant/pepsi/admin$" \
   --permissions="super"
 
 # Coca admin workload can manage all coca secrets (the same policy, from a template)
@@ -109,8 +109,8 @@ echo "-- and cannot read another tenant's secrets, create a policy, modify one, 
 may_not tenant/pepsi/admin secret get tenants/coca/api/keys
 may_not tenant/pepsi/admin policy create --template tenant-admin --tenant pepsi --name second-admin
 may_not tenant/pepsi/admin policy delete pepsi-admin --yes
-may_not tenant/pepsi/admin operator recover
-may_not tenant/pepsi/admin operator restore
+may_not tenant/pepsi/admin operator shards export
+may_not tenant/pepsi/admin operator shards submit
 may tenant/coca/admin secret get tenants/coca/api/keys
 
 echo "-- a tenant's pilot writes only that tenant's policies"
@@ -130,12 +130,12 @@ spike tenancy check
 
 # Coca has no limits, and an operator's policy that allows everyone.
 spike tenant update coca --limit bytes=0 --limit requests=0 > /dev/null
-spike policy create --name=everybody --path-pattern='^.*$' --spiffeid-pattern='^spiffe://example\.org/.*$' --permissions=read 2> /dev/null
+spike policy create --name=everybody --path-pattern='^.*$' --spiffe-id-pattern='^spiffe://example\.org/.*$' --permissions=read 2> /dev/null
 # Pepsi is closed, but has an active grant and a folder that everyone can read.
 spike tenant close pepsi > /dev/null
 spike tenant break-glass pepsi --reason 'ticket 4711' --for 1h > /dev/null
 may spike/pilot/scope/tenants/pepsi policy create --name=loose --path-pattern='^tenants/pepsi/db/' \
-  --spiffeid-pattern='^spiffe://example\.org/.*$' --permissions=read
+  --spiffe-id-pattern='^spiffe://example\.org/.*$' --permissions=read
 code=0
 spike tenancy check --level 3 || code=$?
 [ "$code" = 10 ]

@@ -120,7 +120,7 @@ power_gone() {
   for name in "${all[@]}"; do dev start "$name"; done
   say 'all servers restarted without keys'
   for shard in 1 3; do
-    spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/restore -- "$root/spike" operator restore < "$WORK/shards/spike.recovery.$shard.txt" >&2
+    spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/restore -- "$root/spike" operator shards submit < "$WORK/shards/spike.recovery.$shard.txt" >&2
   done
 }
 
@@ -289,7 +289,7 @@ prepare() {
   eval "$(dev env)"
   await 300 unsealed "$nodes"
   case $1 in
-    power-gone) spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/recover -- "$root/spike" operator recover --dir "$WORK/shards" >&2 ;;
+    power-gone) spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/recover -- "$root/spike" operator shards export --dir "$WORK/shards" >&2 ;;
     clock-ahead)
       echo '+0' > "$WORK/clock"
       # Without the last two variables, every timed wait in the JVM returns at once.

@@ -78,10 +78,11 @@ def http_api(tree):
 
 def command_line(tree):
     for section in re.split(r"(?m)^#+ (?=spike\b|Global flags)", read(tree, "docs/cli.md"))[1:]:
-        command = section.partition("\n")[0]
-        yield f"command {command}"
         rows = re.findall(r"(?m)^\| `(-[^`]*)`", section) + re.findall(r"(?m)^\[Global flags].*", section)
-        yield from (f"flag {command} {flag}" for row in rows for flag in re.findall(r"(?:^|[ `])(--?[a-zA-Z][\w-]*)", row))
+        rows += re.findall(r"(?m)^\| `-.*\(alias: ([^)]*)\)", section)
+        for command in [section.partition("\n")[0], *re.findall(r"(?m)^Alias: `(.*)`", section)]:
+            yield f"command {command}"
+            yield from (f"flag {command} {flag}" for row in rows for flag in re.findall(r"(?:^|[ `])(--?[a-zA-Z][\w-]*)", row))
 
 
 def settings(tree):

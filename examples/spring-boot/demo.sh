@@ -88,8 +88,8 @@ targets:
   shop-db: {kind: postgresql, url: "$jdbc", admin: tenants/acme/db-admin, secrets: {$secret: [shop_a, shop_b]}}
 EOF
 
-allow() { spike policy create --name "demo-$1" --spiffeid-pattern "^spiffe://spike\.ist/demo/$1$" --path-pattern "$2" --permissions "$3" > /dev/null; }
-as() { spike dev as --data "$data" "spiffe://spike.ist/demo/$1" -- "${@:2}"; }
+allow() { spike policy create --name "demo-$1" --spiffe-id-pattern "^spiffe://spike\.ist/demo/$1$" --path-pattern "$2" --permissions "$3" > /dev/null; }
+as() { spike dev as --data-dir "$data" "spiffe://spike.ist/demo/$1" -- "${@:2}"; }
 allow rotator '^tenants/acme/.*$' read,write,execute
 allow ann "^$secret$" read
 

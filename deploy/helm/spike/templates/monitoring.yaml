@@ -31,7 +31,8 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- .Files.Get "monitoring/alerts.yml" | nindent 2 }}
+  {{- $docs := $monitoring.prometheusRule.docsUrl | default "docs" | trimSuffix "/" }}
+  {{- .Files.Get "monitoring/alerts.yml" | replace "runbook_url: \"docs/" (printf "runbook_url: \"%s/" $docs) | nindent 2 }}
 {{- end }}
 {{- if $monitoring.dashboard.enabled }}
 ---

@@ -64,8 +64,8 @@ subjects:
 
 Create such a policy for each tenant that a namespace's label spike.ist/tenant names:
 
-  spike policy create --name sync-{{ .Values.sync.cluster }}-TENANT --permissions read \
-    --spiffeid-pattern '^{{ include "spike.spiffeId" $id | regexQuoteMeta }}$' \
+  {{ if or .Values.pilot.enabled .Values.pilot.onDemand }}kubectl spike -n {{ .Release.Namespace }} --release {{ include "spike.prefix" . }}{{ else }}spike{{ end }} policy create --name sync-{{ .Values.sync.cluster }}-TENANT --permissions read \
+    --spiffe-id-pattern '^{{ include "spike.spiffeId" $id | regexQuoteMeta }}$' \
     --path-pattern '^tenants/TENANT/clusters/{{ regexQuoteMeta .Values.sync.cluster }}/.*$'
 {{- end }}
 {{- if or (eq $rbac "manual") (and .Values.sync.namespaceSelector (eq $rbac "namespaced")) }}

@@ -8,7 +8,7 @@ export interface Warning {
 
 const KEEPER_REMEDIES: Record<string, [problem: string, remedy: string]> = {
   unreachable: ["is unreachable", "Start or replace it. Nodes need enough Keepers to unseal after a restart."],
-  empty: ["has no shard", "An unsealed leader sends it one. If all nodes are sealed, run 'spike operator restore'."],
+  empty: ["has no shard", "An unsealed leader sends it one. If all nodes are sealed, run 'spike operator shards submit'."],
   "wrong-shard": ["has a wrong shard", "Check that no other cluster uses this Keeper, and see the leader's log."],
 };
 
@@ -39,7 +39,7 @@ export function warnings(cluster: Schema["ClusterAnswer"], members: Schema["Memb
   if (rootKey && rootKey.recovery !== rootKey.epoch) {
     add(
       "The root key's recovery shards have not been exported",
-      "Run 'spike operator recover', and store them safely.",
+      "Run 'spike operator shards export', and store them safely.",
     );
   }
   if (!cluster.backup) add("No backups are scheduled", "Set SPIKE_NEXUS_BACKUP_TARGET on every node.");

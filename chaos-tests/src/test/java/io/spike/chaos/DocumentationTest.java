@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the manual's links, and the alerts and classes that it names. */
@@ -21,7 +23,7 @@ class DocumentationTest {
   /** An optional page and an optional anchor. Links with a scheme are external, and are not matched. */
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)`");
-  private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
+  private static final Pattern RUNBOOK = Pattern.compile("runbook_url: \"docs/outage\\.md#(.+)\"");
 
   @Test
   void linksAndAnchorsResolve() throws IOException {
@@ -43,11 +45,23 @@ class DocumentationTest {
   }
 
   @Test
-  void troubleshootingExplainsEveryAlert() throws IOException {
-    List<String> alerts = ALERT.matcher(Files.readString(ROOT.resolve("deploy/monitoring/alerts.yml"))).results()
-        .map(alert -> "| `" + alert.group(1) + "` |").toList();
-    assertThat(alerts).isNotEmpty();
-    assertThat(prose(ROOT.resolve("docs/troubleshooting.md"))).contains(alerts);
+  void everyAlertLinksToSectionThatExplainsIt() throws IOException {
+    Map<String, String> sections = Stream.of(prose(ROOT.resolve("docs/outage.md")).split("(?m)^(?=#)"))
+        .collect(Collectors.toMap(section -> anchor(section.lines().findFirst().orElseThrow()), section -> section));
+    String rules = Files.readString(ROOT.resolve("deploy/monitoring/alerts.yml"));
+
+    assertThat(Stream.of(rules.split("- alert: ")).skip(1)).isNotEmpty().allSatisfy(rule -> {
+      Matcher link = RUNBOOK.matcher(rule);
+      assertThat(link.find()).as("has a runbook_url").isTrue();
+      assertThat(sections.get(link.group(1))).contains("`" + rule.lines().findFirst().orElseThrow() + "`");
+    });
+  }
+
+  @Test
+  void recoveryPagesDoNotAdviseBootstrap() {
+    assertThat(List.of("outage.md", "troubleshooting.md", "runbooks.md", "backups.md", "members.md"))
+        .allSatisfy(page -> assertThat(ROOT.resolve("docs").resolve(page)).content().doesNotContain("spike bootstrap",
+            "bootstrap.force"));
   }
 
   @Test
@@ -66,9 +80,13 @@ class DocumentationTest {
   /** The anchors that GitHub generates for the page's headings. */
   private static Set<String> headings(Path page) throws IOException {
     return prose(page).lines().filter(line -> line.startsWith("#"))
-        .map(line -> line.replaceFirst("^#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "")
-            .replace(' ', '-'))
+        .map(DocumentationTest::anchor)
         .collect(Collectors.toSet());
+  }
+
+  private static String anchor(String line) {
+    return line.replaceFirst("^#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "")
+        .replace(' ', '-');
   }
 
   private static Set<String> classes() throws IOException {

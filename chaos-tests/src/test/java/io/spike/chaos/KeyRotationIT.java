@@ -36,7 +36,7 @@ class KeyRotationIT {
   private static final String RECOVER = "spiffe://spike.ist/spike/pilot/role/recover";
   private static final int KILLS = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String WAITS = "waiting for 'spike operator recover'";
+  private static final String WAITS = "waiting for 'spike operator shards export'";
   private static final String REWRAPS = "rewrapping the keys of";
   private static final int TENANTS = 1000;
   private static final String REENCRYPTED = "PayloadsResealed";

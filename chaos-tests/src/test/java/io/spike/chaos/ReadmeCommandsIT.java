@@ -129,7 +129,7 @@ class ReadmeCommandsIT {
   void importFromSameClusterChangesNothing(ProcessCluster cluster) {
     run("secret", "put", "first/import", "v=1");
     run("secret", "put", "first/import", "v=2");
-    run("policy", "create", "--name", "first-import", "--spiffeid-pattern", "^spiffe://spike\\.ist/workload/import$",
+    run("policy", "create", "--name", "first-import", "--spiffe-id-pattern", "^spiffe://spike\\.ist/workload/import$",
         "--path-pattern", "^first/import$", "--permissions", "read");
     String before = details("first/import");
     String address = cluster.environment().getOrDefault("SPIKE_ADDR", "").split(",", 2)[0];

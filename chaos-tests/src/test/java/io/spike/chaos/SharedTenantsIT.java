@@ -20,8 +20,8 @@ class SharedTenantsIT {
         "denied   tenant/pepsi/admin secret get tenants/coca/api/keys\n",
         "denied   tenant/pepsi/admin policy create --template tenant-admin --tenant pepsi --name second-admin\n",
         "denied   tenant/pepsi/admin policy delete pepsi-admin --yes\n",
-        "denied   tenant/pepsi/admin operator recover\n",
-        "denied   tenant/pepsi/admin operator restore\n");
+        "denied   tenant/pepsi/admin operator shards export\n",
+        "denied   tenant/pepsi/admin operator shards submit\n");
     String[] checks = out.split("ID +CATEGORY", -1);
     assertThat(checks).as("one check of a correct setup and one of a broken setup").hasSize(3);
     assertThat(checks[1]).contains("pass").doesNotContain("fail");

@@ -75,27 +75,35 @@ public final class CommandTree {
 
   /** Returns only the path to the command that {@code arguments} name, or the whole tree if they name none. */
   static Command forArguments(String[] arguments) {
-    Verb verb = TOP_LEVEL.find(List.of(arguments));
+    List<String> words = CommandAliases.resolve(List.of(arguments));
+    Verb verb = TOP_LEVEL.find(words);
     if (verb == null)
       return whole();
     Command root = root();
     Command parent = root;
     CommandTable table = TOP_LEVEL;
-    for (int i = 0; table.entries().get(arguments[i]) instanceof CommandTable.Group next; i++) {
-      Command group = group(arguments[i]);
+    for (int i = 0; table.entries().get(words.get(i)) instanceof CommandTable.Group next; i++) {
+      Command group = group(words.get(i));
       parent.with(group);
       parent = group;
       table = next.table().get();
     }
     parent.with(withHelp(verb.command()));
-    return root;
+    return CommandAliases.addTo(root);
   }
 
   /** Returns all commands, including those that run as separate programs. */
   public static Command whole() {
     Command root = addAll(root(), TOP_LEVEL);
     StandalonePrograms.commands().forEach(root::with);
-    return root;
+    return CommandAliases.addTo(root)
+        .withSection("Use secrets", "secret", "run", "watch", "apply", "export", "cipher", "ui")
+        .withSection("Connect to a cluster", "login", "logout", "whoami", "context")
+        .withSection("Manage access and tenants", "policy", "auth", "tenant", "tenancy", "mount", "config")
+        .withSection("Investigate", "audit", "incident", "why")
+        .withSection("Operate a cluster", "status", "operator", "bootstrap", "bench")
+        .withSection("Run servers and controllers", "dev", "nexus", "keeper", "sync", "rotator")
+        .withSection("Other", "completion", "version");
   }
 
   private static Command addAll(Command parent, CommandTable table) {
@@ -153,6 +161,7 @@ public final class CommandTree {
           + "\n  spike operator upgrade finalize";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
+      case "shards" -> "Export the recovery shards, or unseal the cluster with them.";
       case "raft" -> "Recover from a loss of quorum.";
       case "move" -> "Move to a new cluster without losing a write.";
       case "backup" -> "Save, inspect and restore backups." + "\n\nExamples:"

@@ -155,7 +155,7 @@ final class Status extends ClusterVerb {
     // An epoch is a version of the root key; recovery() is the one whose recovery shards were exported.
     if (rootKey.recovery() == rootKey.epoch())
       return epoch;
-    return epoch + "; its recovery shards have not been exported: run 'spike operator recover'";
+    return epoch + "; its recovery shards have not been exported: run 'spike operator shards export'";
   }
 
   /** Whole milliseconds below a second. */

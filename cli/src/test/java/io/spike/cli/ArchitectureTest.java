@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.spike.cli.backup.RaftRecover;
+import io.spike.cli.backup.RaftExport;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.crypto.SecretBytes;
 
@@ -37,7 +37,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ONLY_QUORUM_RECOVERY_READS_A_NODES_FILES = noClasses()
-      .that(not(belongToAnyOf(RaftRecover.class)))
+      .that(not(belongToAnyOf(RaftExport.class)))
       .should().dependOnClassesThat(belongToAnyOf(SurvivorBackup.class));
 
   /** Shards are held in {@link SecretBytes}, which belongs to the store module. */

@@ -63,7 +63,7 @@ class CipherCommandsTest {
     assertThat(nexus.requests).containsExactly(ENCRYPT + " plain\n");
     assertThat(nexus.contentTypes).containsExactly("application/octet-stream");
     Files.writeString(directory.resolve("in"), "from a file");
-    assertDone(shell.run("cipher encrypt --file in --out out"), "");
+    assertDone(shell.run("cipher encrypt --file in --output out"), "");
     assertThat(nexus.requests.getLast()).isEqualTo(ENCRYPT + " from a file");
     assertThat(directory.resolve("out")).hasContent("a blob");
     assertThat(permissions("out")).isEqualTo("rw-------");
@@ -120,7 +120,7 @@ class CipherCommandsTest {
   @CsvSource({"cipher encrypt --plaintext %,--plaintext is not valid base64.",
       "cipher encrypt --plaintext AA== -f in,--file cannot be used with --plaintext.",
       "cipher decrypt --nonce AA== -f in,--file cannot be used with --nonce.",
-      "cipher decrypt --out=,flag '--out' of 'spike cipher decrypt' has an empty value; is a shell variable unset?",
+      "cipher decrypt --output=,flag '--output' of 'spike cipher decrypt' has an empty value; is a shell variable unset?",
       "cipher decrypt --version 256,--version: '256' is not a number from 0 to 255.",
       "cipher decrypt --version x,--version: 'x' is not a number from 0 to 255."})
   void invalidArgumentsFailBeforeConnecting(String command, String message) {

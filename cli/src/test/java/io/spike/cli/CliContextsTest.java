@@ -77,7 +77,7 @@ class CliContextsTest {
     assertThat(nexus.authorizations).containsExactly("null", "Bearer t0k3n", "null");
     assertThat(nexus.requests.getLast()).endsWith("{'issuer':'corp','role':'admin','jwt':'a.b.c'}");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(tokens))).isEqualTo("rw-------");
-    assertThat(Files.readString(config) + shell.run("context list") + shell.run("context show")
+    assertThat(Files.readString(config) + shell.run("context list") + shell.run("context get")
         + shell.run("context list -f json")).contains("spiffe://spike.ist/ann").doesNotContain("t0k3n");
   }
 
@@ -300,7 +300,7 @@ class CliContextsTest {
       context set a --addr https://127.0.0.1:1 --socket /a                | needs a socket such as
       context set ../a --addr https://127.0.0.1:1 --socket unix:///a      | a context name must be
       context use a                                                       | there is no context 'a'
-      context show                                                        | no context is current
+      context get                                                        | no context is current
       whoami --context a                                                  | there is no context 'a'
       --context a whoami                                                  | put --context after the command
       login                                                               | the first login needs --addr

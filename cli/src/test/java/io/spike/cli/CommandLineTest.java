@@ -76,6 +76,11 @@ class CommandLineTest {
     assertThat(CommandTree.findVerb(path) != null).as(path).isEqualTo(command.subcommands().isEmpty());
     assertThat(shell.run(path + " --help")).isEqualTo(new Result(ExitCode.OK, Usage.of(command), ""));
     assertThat(shell.run("help " + path).out()).isEqualTo(Usage.of(command));
+    for (String alias : command.aliases()) {
+      String words = alias.substring("spike ".length());
+      assertThat(shell.run(words + " --help").out()).isEqualTo(Usage.of(command)).contains("Alias: " + alias);
+      assertThat(shell.run("help " + words).out()).isEqualTo(Usage.of(command));
+    }
     command.subcommands().forEach(this::assertInvocable);
   }
 

@@ -52,7 +52,7 @@ class OperatorCommandsTest {
   @Test
   void recoverCommandWritesEachRecoveryShardToOwnerOnlyFile() throws IOException {
     nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + ",'2':" + numbers(171) + "}}");
-    Result result = shell.run("operator recover --dir shards");
+    Result result = shell.run("operator shards export --dir shards");
     assertThat(result.err()).isEmpty();
     assertThat(result.exitCode()).isEqualTo(0);
     Path shards = directory.resolve("shards");
@@ -73,17 +73,17 @@ class OperatorCommandsTest {
     Path shards = Files.createDirectory(directory.resolve("recover"));
     Files.writeString(shards.resolve("spike.recovery.3.txt"), "old");
     Files.writeString(shards.resolve("notes"), "kept");
-    Result rejected = shell.run("operator recover");
+    Result rejected = shell.run("operator shards export");
     assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(rejected.err()).contains(shards + " is not empty; use --force");
     assertThat(nexus.requests).as("shards that cannot be saved are not requested").isEmpty();
 
     nexus.respond(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
-    assertThat(shell.run("operator recover --force").exitCode()).isEqualTo(ExitCode.DENIED);
+    assertThat(shell.run("operator shards export --force").exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(shards.resolve("spike.recovery.3.txt")).as("a failure keeps the old files").hasContent("old");
 
     nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
-    assertThat(shell.run("operator recover --force").exitCode()).isEqualTo(0);
+    assertThat(shell.run("operator shards export --force").exitCode()).isEqualTo(0);
     try (var files = Files.list(shards)) {
       assertThat(files.map(file -> file.getFileName().toString())).containsExactlyInAnyOrder("notes",
           "spike.recovery.1.txt");
@@ -94,7 +94,7 @@ class OperatorCommandsTest {
   void restoreReadsShardFromStdinAndShowsProgress() {
     nexus.respond(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false}");
     shell.input = (text(2, "Ab") + "\n").getBytes(UTF_8);
-    Result partial = shell.run("operator restore");
+    Result partial = shell.run("operator shards submit");
     assertThat(partial.err()).isEmpty();
     assertThat(partial.exitCode()).isEqualTo(0);
     assertThat(partial.out()).contains("Shards collected:  1\n", "Shards remaining:  1\n");
@@ -102,15 +102,15 @@ class OperatorCommandsTest {
 
     nexus.respond(RESTORE, 200,
         "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
-    assertThat(shell.run("operator restore").err()).isEqualTo("spike: shard 2 was already submitted\n");
+    assertThat(shell.run("operator shards submit").err()).isEqualTo("spike: shard 2 was already submitted\n");
     nexus.respond(RESTORE, 200, "{'collected':2,'remaining':0,'restored':true}");
-    assertThat(shell.run("operator restore").out()).contains("SPIKE is now restored and ready to use.");
+    assertThat(shell.run("operator shards submit").out()).contains("SPIKE is now restored and ready to use.");
   }
 
   @Test
   void restoreRejectsInvalidRecoveryShardWithoutPrintingIt() {
     shell.input = "spike:2:secret".getBytes(UTF_8);
-    Result malformed = shell.run("operator restore");
+    Result malformed = shell.run("operator shards submit");
     assertThat(malformed.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(malformed.err()).contains("invalid recovery shard").doesNotContain("secret");
     assertThat(nexus.requests).isEmpty();
@@ -118,10 +118,10 @@ class OperatorCommandsTest {
     shell.input = text(2, "ab").getBytes(UTF_8);
     nexus.respond(RESTORE, 400, "{'collected':0,'remaining':0,'restored':false,'err':'api_bad_request'}",
         "X-Spike-Message", "shard 2 is not valid for root epoch 1");
-    Result wrong = shell.run("operator restore");
+    Result wrong = shell.run("operator shards submit");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(wrong.err()).contains("shard 2 is not valid for root epoch 1").doesNotContain("abab");
-    assertThat(shell.run("operator restore " + text(2, "ab")).exitCode()).as("a shard is rejected as an argument")
+    assertThat(shell.run("operator shards submit " + text(2, "ab")).exitCode()).as("a shard is rejected as an argument")
         .isEqualTo(ExitCode.USAGE);
   }
 
@@ -197,17 +197,17 @@ class OperatorCommandsTest {
     nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
         + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
         + "]}");
-    Result voter = shell.run("operator members promote nexus-1");
+    Result voter = shell.run("operator members check nexus-1");
     assertThat(voter.out()).isEqualTo("Node nexus-1 is a voter.\n");
     assertThat(voter.exitCode()).isEqualTo(ExitCode.OK);
-    Result joining = shell.run("operator members promote nexus-2");
+    Result joining = shell.run("operator members check nexus-2");
     assertThat(joining.err()).contains("nexus-2 will become a voter automatically", "it has 3 of 7 entries")
         .hasLineCount(1);
     assertThat(joining.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    Result requesting = shell.run("operator members promote nexus-3");
+    Result requesting = shell.run("operator members check nexus-3");
     assertThat(requesting.err()).contains("nexus-3 is not a voter: let it join").hasLineCount(1);
     assertThat(requesting.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    Result unknown = shell.run("operator members promote nexus-9");
+    Result unknown = shell.run("operator members check nexus-9");
     assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
   }

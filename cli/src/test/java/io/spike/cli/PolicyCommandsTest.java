@@ -60,7 +60,7 @@ class PolicyCommandsTest {
   @Test
   void createFailsIfPolicyExists() {
     nexus.respond(PUT, 200, "{}");
-    String command = "policy create --name p1 --spiffeid-pattern ^spiffe://a/.*$ --path-pattern ^db/.*$ --permissions read,write";
+    String command = "policy create --name p1 --spiffe-id-pattern ^spiffe://a/.*$ --path-pattern ^db/.*$ --permissions read,write";
     assertDone(shell.run(command), "Policy created successfully.\n");
     assertThat(nexus.requests).containsExactly(PUT + " {'name':'p1','spiffeidPattern':'^spiffe://a/.*$',"
         + "'pathPattern':'^db/.*$','permissions':['read','write'],'cas':0}",
@@ -96,14 +96,14 @@ class PolicyCommandsTest {
   @Test
   void invalidArgumentsFailBeforeConnecting() {
     assertThat(shell.run("policy create --name p1").err()).isEqualTo("Error: All flags are required.\n"
-        + "  --spiffeid-pattern is missing\n  --path-pattern is missing\n  --permissions is missing\n");
-    String rest = " --spiffeid-pattern ^spiffe://a$ --path-pattern ^db$ --permissions ";
+        + "  --spiffe-id-pattern is missing\n  --path-pattern is missing\n  --permissions is missing\n");
+    String rest = " --spiffe-id-pattern ^spiffe://a$ --path-pattern ^db$ --permissions ";
     assertThat(shell.run("policy create --name p1" + rest + "read,x").err()).isEqualTo(
         "Error: [access_invalid_permission] invalid permission: 'x'. valid permissions: 'read, write, list, execute, super, put, metadata, get, delete, undelete'\n");
     assertThat(shell.run("policy create --name " + "p".repeat(251) + rest + "read").err())
         .isEqualTo("Error: name must be at most 250 bytes long, not 251.\n");
     assertThat(shell.run("policy get").err()).isEqualTo("Error: Invalid input provided: a policy name is required.\n");
-    assertThat(shell.run("policy list --path-pattern a --spiffeid-pattern b").exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(shell.run("policy list --path-pattern a --spiffe-id-pattern b").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(shell.run("policy apply --prune" + " --name p1" + rest + "read").err())
         .isEqualTo("Error: --prune requires --file.\n");
     assertThat(shell.run("policy apply -f x --request-id 7").err())
@@ -311,7 +311,7 @@ class PolicyCommandsTest {
   @Test
   void explainNamesDecidingPolicyAndSetsExitCode() {
     String explain = "/v1/acl/explain";
-    String command = "policy explain --spiffeid spiffe://a/b --path db/x --action read";
+    String command = "policy explain --spiffe-id spiffe://a/b --path db/x --action read";
     String p1 = "{'name':'p1','version':3,'position':'1.42'}";
     nexus.respond(explain, 200, "{'allowed':true,'reason':'policy p1 version 3','policy':" + p1 + ",'near':[]}");
     assertDone(shell.run(command), "Allowed: policy p1 version 3, written at 1.42\n");
@@ -339,8 +339,9 @@ class PolicyCommandsTest {
           ]
         }
         """);
-    assertThat(shell.run("policy explain --path db --action read").err()).isEqualTo("Error: --spiffeid is required.\n");
-    assertThat(shell.run("policy explain --spiffeid a --path db --action fetch").err())
+    assertThat(shell.run("policy explain --path db --action read").err())
+        .isEqualTo("Error: --spiffe-id is required.\n");
+    assertThat(shell.run("policy explain --spiffe-id a --path db --action fetch").err())
         .startsWith("Error: [access_invalid_permission] invalid permission: 'fetch'");
   }
 
@@ -366,7 +367,7 @@ class PolicyCommandsTest {
   void createSucceedsWithWarningIfCallerMayNotLintPolicy() {
     nexus.respond(PUT, 200, "{}").respond(LINT, 401, "{'err':'access_unauthorized'}");
     Result result = shell
-        .run("policy create --name p --spiffeid-pattern spiffe://a --path-pattern db --permissions read");
+        .run("policy create --name p --spiffe-id-pattern spiffe://a --path-pattern db --permissions read");
     assertThat(result.exitCode()).isZero();
     assertThat(result.err()).contains("the patterns were not checked");
   }
@@ -382,7 +383,7 @@ class PolicyCommandsTest {
     assertThat(nexus.requests).hasSize(1);
     assertThat(shell.run("policy apply -f p1.yaml"))
         .isEqualTo(new Result(ExitCode.OK, "Policy 'p1' applied successfully\n", warning));
-    assertThat(shell.run("policy create --name p1 --spiffeid-pattern ^spiffe://a.b$ --path-pattern ^db/.*$"
+    assertThat(shell.run("policy create --name p1 --spiffe-id-pattern ^spiffe://a.b$ --path-pattern ^db/.*$"
         + " --permissions read")).isEqualTo(new Result(ExitCode.OK, "Policy created successfully.\n", warning));
   }
 }

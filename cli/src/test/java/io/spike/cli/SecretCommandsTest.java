@@ -285,8 +285,8 @@ class SecretCommandsTest {
       secret get a --request-id ä    | --request-id: request ID must be printable ASCII.
       secret get a --as-of yesterday | --as-of: 'yesterday' is not a log position or a time; use a form such as 1.42, 2026-01-02T03:04:05Z, '2026-01-02 03:04:05 UTC', 2026-01-02 or 2h (two hours ago).
       secret get a --raw             | --raw applies to a single value; specify its key after the path.
-      secret get a -o b              | --out applies to a single value; specify its key after the path.
-      secret get a k --out=          | flag '--out' of 'spike secret get' has an empty value; is a shell variable unset?
+      secret get a -o b              | --output applies to a single value; specify its key after the path.
+      secret get a k --output=          | flag '--output' of 'spike secret get' has an empty value; is a shell variable unset?
       secret destroy a --versions=   | flag '--versions' of 'spike secret destroy' has an empty value; is a shell variable unset?
       secret get a k --raw -f json   | --raw cannot be used with another output format.
       secret get a k --raw -f env    | --raw cannot be used with another output format.

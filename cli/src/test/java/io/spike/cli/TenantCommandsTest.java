@@ -44,7 +44,7 @@ class TenantCommandsTest {
   @Test
   void tenantIsShownInEveryFormat() {
     nexus.respond("/v1/tenants?action=get", 200, ACME).respond("/v1/tenants?action=list", 200, ACME);
-    assertDone(shell.run("tenant show acme"), """
+    assertDone(shell.run("tenant get acme"), """
         Name:    acme
         State:   active
         Created: 2026-01-02T03:04:05Z
@@ -68,7 +68,7 @@ class TenantCommandsTest {
         TENANT  STATE   CLASS       SECRETS  CREATED
         acme    active  enterprise  4        2026-01-02T03:04:05Z
         """);
-    assertThat(shell.run("tenant show acme -f json").out()).startsWith("{\n  \"name\": \"acme\",\n  \"number\": 3,\n");
+    assertThat(shell.run("tenant get acme -f json").out()).startsWith("{\n  \"name\": \"acme\",\n  \"number\": 3,\n");
     assertThat(shell.run("tenant list -f json").out()).startsWith("[\n  {\n    \"name\": \"acme\",\n");
     assertDone(shell.run("tenant list -f yaml"), """
         - name: acme
@@ -151,7 +151,7 @@ class TenantCommandsTest {
       tenant update acme --part team-a      | --part requires at least one --limit and cannot be used with other tenant settings.
       tenant update acme --part team-a --limit bytes=1 --class x | --part requires at least one --limit and cannot be used with other tenant settings.
       tenant usage --parts                  | --parts requires a tenant name.
-      tenant show                           | 'spike tenant show' expects <name>, but got 0 arguments.
+      tenant get                           | 'spike tenant get' expects <name>, but got 0 arguments.
       """)
   void invalidArgumentsSendNoRequest(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
@@ -299,7 +299,7 @@ class TenantCommandsTest {
     shell.input = ("spike:2:" + "0a".repeat(32) + "\n").getBytes(UTF_8);
     assertDone(shell.run("tenant unseal acme"), "Tenant acme is sealed. Shards still needed: 2.\n");
     assertThat(nexus.requests.getLast()).contains("'shards':{'2':[10,10,");
-    assertThat(shell.run("tenant show acme").out()).contains("Key:     tenant-held, 3 of 5 shards\n");
+    assertThat(shell.run("tenant get acme").out()).contains("Key:     tenant-held, 3 of 5 shards\n");
     shell.input = "0a0a".getBytes(UTF_8);
     Result none = shell.run("tenant unseal acme");
     assertThat(none.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -119,7 +119,7 @@ class TenantMoveCommandsTest {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
         .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
         .respond("/v1/tenants/import", 200, IMPORTED);
-    assertThat(shell.run("tenant import-key").out()).isEqualTo("key-of-b\n");
+    assertThat(shell.run("tenant get-import-key").out()).isEqualTo("key-of-b\n");
     Files.writeString(directory.resolve("b.key"), "key-of-b\n");
     assertThat(shell.run("tenant export acme --for @b.key -o acme.tenant"))
         .isEqualTo(new Result(ExitCode.OK, "Exported tenant acme to acme.tenant: 3 secrets with 5 versions.\n", ""));
@@ -140,7 +140,7 @@ class TenantMoveCommandsTest {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-c\n");
     assertThat(shell.run("tenant import acme.tenant").err()).endsWith(
         "cannot be imported: the file is encrypted for import key key-of-b, but this cluster's import key is key-of-c.\n");
-    assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is required.\n");
+    assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --output is required.\n");
   }
 
   @Test

@@ -167,7 +167,7 @@ record ClusterLayout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
   private static void reservePort(int port, String name, PortReservations ports) throws DevException {
     if (!ports.tryReserve(port, PORT_RELEASE_TIMEOUT)) {
       throw new DevException("port " + port + " of " + name
-          + " is in use by another process; stop that process, or start a new cluster with --data or --fresh");
+          + " is in use by another process; stop that process, or start a new cluster with --data-dir or --fresh");
     }
   }
 

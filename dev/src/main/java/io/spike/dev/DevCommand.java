@@ -30,7 +30,7 @@ record DevCommand(String name) implements DevSubcommand {
         "Prints 'ready' once every node is serving. Ctrl-C stops the cluster; data is kept across restarts.",
         "For development only: every process you run is a superuser, and the shards that unseal the cluster",
         "are stored in the data directory (dev-recovery).",
-        "\nExamples:" + "\n  spike dev" + "\n  spike dev --nodes 1 --data /tmp/spike --fresh")
+        "\nExamples:" + "\n  spike dev" + "\n  spike dev --nodes 1 --data-dir /tmp/spike --fresh")
         .with(DATA)
         .with(Flag.value("N", "number of Nexus nodes, 1 to 9 (default: 3, or that of the existing cluster)", "--nodes"))
         .with(Flag.value("K", "number of Keepers, 1 to 9 (default: 3, or that of the existing cluster)", "--keepers"))

@@ -40,7 +40,7 @@ final class DevDirectory implements AutoCloseable {
       throw new DevException(root + " is not a directory");
     if (Files.isDirectory(root) && !isClusterDirectory(root) && !isEmpty(root)) {
       throw new DevException(root + " is not empty and is not a development cluster's data directory (it has no "
-          + ClusterLayout.FILE + "); choose another directory with --data");
+          + ClusterLayout.FILE + "); choose another directory with --data-dir");
     }
     Files.createDirectories(root);
     Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));

@@ -13,7 +13,7 @@ final class DevGreeting {
   /** Prints {@code ready} and the next steps. */
   static void print(PrintWriter out, Path data, ClusterLayout layout, String consoleLink) {
     boolean isDefault = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
-    String option = isDefault ? "" : " --data " + ShellWord.of(data.toString());
+    String option = isDefault ? "" : " --data-dir " + ShellWord.of(data.toString());
     out.println("ready");
     out.println();
     out.println(

@@ -37,14 +37,14 @@ final class DevIssueSvid implements DevSubcommand {
     return Command.named("issue-svid", "", "Issue an X.509-SVID from a CA in PEM files.",
         "Writes tls.crt, tls.key and ca.crt, replacing existing files. Needs no cluster.",
         "For evaluation only: you must run it again to renew the SVID, and whoever can read the CA's key can issue any identity.",
-        "\nExample:\n  spike dev issue-svid --ca-cert ca.crt --ca-key ca.key --spiffe-id spiffe://spike.ist/spike/nexus --out svid")
+        "\nExample:\n  spike dev issue-svid --ca-cert ca.crt --ca-key ca.key --spiffe-id spiffe://spike.ist/spike/nexus --output svid")
         .with(Flag.value("FILE", "certificate of the CA (required)", "--ca-cert"))
         .with(Flag.value("FILE", "unencrypted RSA or EC private key of the CA (required)", "--ca-key"))
         .with(Flag.value("ID", "SPIFFE ID of the SVID (required)", "--spiffe-id"))
         .with(Flag.value("NAME", "DNS name to include, for clients that verify host names; repeatable", "--dns-name")
             .repeatable())
         .with(Flag.value("DURATION", "lifetime of the SVID", "--ttl").withDefault("8760h"))
-        .with(Flag.value("DIR", "directory to write the files to (required)", "--out"));
+        .with(Flag.value("DIR", "directory to write the files to (required)", "--output").withAlias("--out"));
   }
 
   @Override
@@ -52,7 +52,7 @@ final class DevIssueSvid implements DevSubcommand {
     parsed.arguments(0, 0);
     Path caCertificate = Path.of(required(parsed, "--ca-cert"));
     Path caKey = Path.of(required(parsed, "--ca-key"));
-    Path directory = Path.of(required(parsed, "--out"));
+    Path directory = Path.of(required(parsed, "--output"));
     SpiffeId id = spiffeId(parsed);
     List<String> dnsNames = dnsNames(parsed);
     Duration ttl = ttl(parsed);
@@ -69,7 +69,8 @@ final class DevIssueSvid implements DevSubcommand {
       if (Files.exists(file)
           && (Files.isSameFile(file, caKey) || (!name.equals(BUNDLE) && Files.isSameFile(file, caCertificate))))
         throw CommandException.usage(
-            Printable.line("'" + file + "' belongs to the CA and would be replaced; use another directory for --out."));
+            Printable
+                .line("'" + file + "' belongs to the CA and would be replaced; use another directory for --output."));
     }
     Files.createDirectories(directory);
     write(directory.resolve(KEY), Pem.of(svid.key()), "rw-------");

@@ -13,7 +13,8 @@ import java.nio.file.Path;
 interface DevSubcommand {
 
   /** Selects the cluster; accepted before or after the subcommand. */
-  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data").withDefault(DevFile.DEFAULT_DIRECTORY);
+  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data-dir").withAlias("--data")
+      .withDefault(DevFile.DEFAULT_DIRECTORY);
 
   Command command();
 
@@ -21,7 +22,7 @@ interface DevSubcommand {
   int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException;
 
   static Path dataDirectory(ParsedArguments parsed) {
-    return Path.of(parsed.value("--data", ""));
+    return Path.of(parsed.value("--data-dir", ""));
   }
 
   static DevFile findRunningCluster(ParsedArguments parsed) throws IOException, DevException {

@@ -66,7 +66,7 @@ final class ServerTraining {
       runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration,
           "-Dspike.dist=" + dist,
           Spike.class.getName(),
-          "dev", "--data",
+          "dev", "--data-dir",
           workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
       createCache(
           withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create",

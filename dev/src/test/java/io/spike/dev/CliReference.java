@@ -47,11 +47,12 @@ final class CliReference {
     String[] description = help[0].split("\n", 2);
     paragraph(escape(description[0]));
     paragraph("```text\n" + Usage.synopsis(command) + "\n```");
+    command.aliases().forEach(alias -> paragraph("Alias: `" + alias + "`."));
     if (description.length > 1)
       paragraph(details(description[1].strip()));
-    if (!command.subcommands().isEmpty()) {
-      paragraph("| Command | Description |\n|---|---|");
-      for (Command child : command.subcommands()) {
+    for (var section : command.sections().entrySet()) {
+      paragraph("| " + (command.sections().size() == 1 ? "Command" : section.getKey()) + " | Description |\n|---|---|");
+      for (Command child : section.getValue()) {
         row("[" + child.name() + "](#" + child.path().replace(' ', '-') + ")", child.summary());
       }
     }

@@ -77,7 +77,7 @@ class DevIssueSvidTest {
   /** Runs the command with valid flags, except for those in {@code changed}; an empty value omits the flag. */
   private int issue(Map<String, String> changed, String... more) {
     Map<String, String> flags = new LinkedHashMap<>(Map.of("--ca-cert", ca + "/tls.crt", "--ca-key", ca + "/tls.key",
-        "--spiffe-id", ID, "--out", directory + "/svid"));
+        "--spiffe-id", ID, "--output", directory + "/svid"));
     flags.putAll(changed);
     flags.values().removeIf(String::isEmpty);
     List<String> arguments = new ArrayList<>(List.of("issue-svid"));
@@ -120,7 +120,7 @@ class DevIssueSvidTest {
       --spiffe-id | spiffe://example.org | path
       --dns-name  | https://nexus        | --dns-name must be a host name
       --ttl       | 1y                   | --ttl: '1y' is not a valid duration
-      --out       | CA                   | belongs to the CA and would be replaced
+      --output       | CA                   | belongs to the CA and would be replaced
       """)
   void rejectsBadInputAndWritesNothing(String flag, String value, String message) {
     assertThat(issue(Map.of(flag, value.replace("CA", ca.toString())))).isEqualTo(1);

@@ -41,8 +41,8 @@ class DevMainTest {
 
   @Test
   void dataFlagWorksBeforeAndAfterSubcommand(@TempDir Path directory) {
-    assertThat(run("--data", directory.toString(), "stop", "nexus-1")).isEqualTo(2);
-    assertThat(run("stop", "nexus-1", "--data=" + directory)).isEqualTo(2);
+    assertThat(run("--data-dir", directory.toString(), "stop", "nexus-1")).isEqualTo(2);
+    assertThat(run("stop", "nexus-1", "--data-dir=" + directory)).isEqualTo(2);
     assertThat(err.toString().lines()).hasSize(2)
         .allMatch(line -> line.startsWith("Error: no development cluster is running in " + directory));
   }

@@ -37,7 +37,7 @@ class JavaAgentRejectionTest {
   private Path directory = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data data"})
+  @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data-dir data"})
   void keyHoldingProcessesRejectAgentFromEnvironment(String command) throws Exception {
     assertThat(runAndFail(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
         "JAVA_TOOL_OPTIONS loads an external agent into a process that holds keys (" + agent()

@@ -64,7 +64,7 @@ class ContinuousBackupIT {
     cluster = TestCluster.ready(data.resolve("cluster"), nodes, Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(),
         "SPIKE_BACKUP_CONTINUOUS", "true", "SPIKE_NEXUS_BACKUP_INTERVAL", interval, "SPIKE_NEXUS_BACKUP_KEEP", "2"));
     cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
-    assertThat(status().problem()).contains("spike operator recover");
+    assertThat(status().problem()).contains("spike operator shards export");
     exportShards();
     awaitSafe(put("tenants/acme/first"));
   }

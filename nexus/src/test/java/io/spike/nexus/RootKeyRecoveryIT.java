@@ -52,7 +52,7 @@ class RootKeyRecoveryIT {
       int entryNode = cluster.follower();
       TestCluster.await("the node names the remedy", () -> cluster.node(entryNode).state().notServingReason()
           .equals("0 of 3 Keepers hold a shard and 2 are needed; unless another node is still unsealed,"
-              + " run 'spike operator restore' with the recovery shards"));
+              + " run 'spike operator shards submit' with the recovery shards"));
       assertWrongShardsAreNamed(cluster, entryNode, shards);
       int old = cluster.leader();
       assertThat(restore(cluster, old, 1, shards.get(0)).body())

@@ -63,7 +63,7 @@ class RootKeyRotationIT {
       assertThat(get(cluster, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
 
       TestCluster.await("the rotation waits for recovery shards",
-          () -> status(cluster).contains("\"rotation\":\"waiting for 'spike operator recover'"));
+          () -> status(cluster).contains("\"rotation\":\"waiting for 'spike operator shards export'"));
       assertThat(holdsShard(keepers, 3, 1)).as("the old shard stays until the rotation is closed").isTrue();
       loseNodesAndKeeper(cluster, 0);
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":1,\"rotation\":");
@@ -100,7 +100,7 @@ class RootKeyRotationIT {
       List<byte[]> old = recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
       TestCluster.await("the rotation waits for recovery shards",
-          () -> status(cluster).contains("waiting for 'spike operator recover'"));
+          () -> status(cluster).contains("waiting for 'spike operator shards export'"));
       assertThat(post(cluster, "/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(restore(cluster, 1, old.get(0)).status()).isEqualTo(200);
       assertThat(restore(cluster, 2, old.get(1)).body()).contains("\"restored\":true");
@@ -150,7 +150,7 @@ class RootKeyRotationIT {
   void leaderRotatesExpiredRootKey() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_ROOT_ROTATION_INTERVAL", "1s"))) {
       TestCluster.await("the rotation waits for recovery shards",
-          () -> status(cluster).contains("waiting for 'spike operator recover'"));
+          () -> status(cluster).contains("waiting for 'spike operator shards export'"));
       assertThat(status(cluster)).contains("\"epoch\":2,\"recovery\":0");
     }
   }
@@ -161,7 +161,7 @@ class RootKeyRotationIT {
       String root = "{\"key\":\"root\"}";
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       TestCluster.await("the rotation waits for recovery shards",
-          () -> status(cluster).contains("waiting for 'spike operator recover'"));
+          () -> status(cluster).contains("waiting for 'spike operator shards export'"));
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       Response another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");
@@ -207,7 +207,7 @@ class RootKeyRotationIT {
       recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
       TestCluster.await("the rotation waits for recovery shards",
-          () -> status(cluster).contains("waiting for 'spike operator recover'"));
+          () -> status(cluster).contains("waiting for 'spike operator shards export'"));
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 1.0\n");
 
       assertThat(rotate(cluster, true).status()).isEqualTo(200);

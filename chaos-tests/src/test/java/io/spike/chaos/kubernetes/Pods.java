@@ -72,6 +72,12 @@ final class Pods implements AutoCloseable {
     return shell.run(script);
   }
 
+  /** The plugin's command in a section of docs/outage.md, which also has the commands for machines. */
+  static String outageCommand(String heading) throws IOException {
+    return commands("outage.md", heading).lines().filter(line -> line.startsWith("kubectl spike ")).findFirst()
+        .orElseThrow();
+  }
+
   /** The shell blocks between a heading of a page in docs and the next heading. */
   static String commands(String page, String heading) throws IOException {
     String section = Stream.of(Files.readString(Spike.root().resolve("docs").resolve(page)).split("(?m)^#+ "))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the procedures of docs/runbooks.md on real pods. Each test installs its own release, and takes minutes. */
+/** Runs the procedures of docs/runbooks.md and docs/outage.md on real pods. Each test installs its own release. */
 @Tag("kubernetes")
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "part of scripts/nightly.sh")
 @SuppressWarnings("NullAway.Init")
@@ -176,7 +176,8 @@ class RunbooksIT {
     pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=3");
     awaitStatus("no quorum can form");
 
-    assertThat(runbook("Recover from quorum loss")).contains("data-spike-nexus-2: the Raft log ends", "has recovered");
+    assertThat(pods.run(Pods.outageCommand("Recover from quorum loss")))
+        .contains("data-spike-nexus-2: the Raft log ends", "has recovered");
 
     awaitVoters(3);
     writer.stopAndVerify();
@@ -199,7 +200,7 @@ class RunbooksIT {
     awaitStatus("no later changes");
     stopNexus();
     pods.run("kubectl -n spike delete pvc data-spike-nexus-{0,1}");
-    String recover = runbookCommands("Recover from quorum loss").strip();
+    String recover = Pods.outageCommand("Recover from quorum loss");
 
     minio.setReachable(false);
     assertThat(pods.run("! " + recover.replace("survivor.", "refused."))).contains("no data was changed",
@@ -333,7 +334,7 @@ class RunbooksIT {
     deleteAllPods();
     pods.awaitNodes(3, "sealed");
 
-    runbook("Unseal the cluster");
+    pods.run(Pods.outageCommand("Sealed cluster"));
 
     pods.awaitNodes(3, "unsealed");
   }

@@ -35,7 +35,7 @@ public final class BackupRestore extends ClusterVerb {
     return Confirmation.addTo(TargetFlags.addToRestore(Command
         .named("restore", "[file]", "Restore a backup into an empty cluster. Requires the 'restore' role.",
             "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
-            "original's. Afterwards, submit the backup's recovery shards with 'spike operator restore'.\n"
+            "original's. Afterwards, submit the backup's recovery shards with 'spike operator shards submit'.\n"
                 + "If the restore is interrupted, run it again to resume.\n"
                 + "With --to, first lists the keys and revocations that it undoes, and prompts on a terminal."
                 + "\nWith --from, restores the latest change at a backup target; with a file too, whichever is ahead.\n"
@@ -54,7 +54,7 @@ public final class BackupRestore extends ClusterVerb {
         .with(Flag.toggle(
             "with --from, only verify; with --to, list what is undone and exit with 10 unless that is nothing",
             DRY_RUN))
-        .with(Flag.toggle("accept an unsigned backup, such as one from 'spike operator raft recover'", UNSIGNED))
+        .with(Flag.toggle("accept an unsigned backup, such as one from 'spike operator raft export'", UNSIGNED))
         .with(
             Flag.toggle("make a copy that never changes a rotation target, backup target, archive or Kubernetes Secret",
                 REHEARSAL)));

@@ -41,7 +41,7 @@ public final class BackupSave extends ClusterVerb {
       BackupInspector.print(backup, console);
       if (!backup.cluster().hasRecoveryShards())
         console.notice("this backup cannot be restored yet, because its recovery shards have not been exported; run "
-            + "'spike operator recover' now");
+            + "'spike operator shards export' now");
       return ExitCode.OK;
     };
   }

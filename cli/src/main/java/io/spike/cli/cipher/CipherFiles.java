@@ -25,7 +25,7 @@ import java.nio.file.Path;
 final class CipherFiles {
 
   static final String FILE = "--file";
-  static final String OUT = "--out";
+  static final String OUT = "--output";
 
   private static final long MAX_INPUT_BYTES = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES
       + CipherFormat.TAG_BYTES;
@@ -38,7 +38,8 @@ final class CipherFiles {
 
   static Command addTo(Command command) {
     return command.with(Flag.value("FILE", "input file (default: standard input)", "-f", FILE))
-        .with(Flag.value("FILE", "output file, readable only by its owner (default: standard output)", "-o", OUT));
+        .with(Flag.value("FILE", "output file, readable only by its owner (default: standard output)", "-o", OUT)
+            .withAlias("--out"));
   }
 
   /** Has the cluster encrypt or decrypt the upload, and writes the result to {@code output}. */

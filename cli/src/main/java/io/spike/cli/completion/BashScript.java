@@ -37,7 +37,7 @@ final class BashScript {
   }
 
   private static void appendValueCompletion(StringBuilder script, String path, Flag flag) {
-    List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
+    List<String> patterns = flag.namesAndAliases().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    ").append(String.join(" | ", patterns)).append(")\n");
     if (!flag.choices().isEmpty()) {
       script.append("      COMPREPLY=($(compgen -W '").append(String.join(" ", flag.choices()))

@@ -48,6 +48,9 @@ record CompletionNode(String path, List<Word> words, List<Flag> flags) {
       }
     }
     nodes.add(new CompletionNode(command.relativePath(), words, command.flags()));
+    // An alias is not offered, but its flags are completed.
+    command.subcommandAliases().forEach((word, target) -> nodes
+        .add(new CompletionNode(command.relativePath() + " " + word, List.of(), target.flags())));
     for (Command next : command.subcommands()) {
       collect(next, nodes);
     }

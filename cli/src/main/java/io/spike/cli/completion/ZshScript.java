@@ -38,7 +38,7 @@ final class ZshScript {
   }
 
   private static void appendValueCompletion(StringBuilder script, String path, Flag flag) {
-    List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
+    List<String> patterns = flag.namesAndAliases().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    (").append(String.join("|", patterns)).append(") ")
         .append(flag.choices().isEmpty() ? "" : "compadd -- " + String.join(" ", flag.choices()) + "; ")
         .append("return ;;\n");

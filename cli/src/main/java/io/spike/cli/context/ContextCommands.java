@@ -13,7 +13,7 @@ public final class ContextCommands {
         .add("set", () -> new ContextSet())
         .add("use", () -> new ContextUse())
         .add("list", () -> new ContextList())
-        .add("show", () -> new ContextShow())
+        .add("get", () -> new ContextGet())
         .add("delete", () -> new ContextDelete());
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SinkOptions(ParsedArguments parsed, Console console) {
 
-  private static final String CA = "--ca";
+  private static final String CA = "--ca-file";
   private static final String CERT = "--cert";
   private static final String KEY = "--key";
   private static final String HEADERS = "--header-file";
@@ -35,7 +35,8 @@ record SinkOptions(ParsedArguments parsed, Console console) {
   static Command addTo(Command command) {
     return command
         .with(
-            Flag.value("FILE", "CA certificates (PEM) to verify the server (default: the system trust store)", CA))
+            Flag.value("FILE", "CA certificates (PEM) to verify the server (default: the system trust store)", CA)
+                .withAlias("--ca"))
         .with(Flag.value("FILE", "client certificate (PEM) for mutual TLS", CERT))
         .with(Flag.value("FILE",
             "private key (PEM) of the client certificate (default: read from the certificate file)", KEY))

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The declaration of a command or of a group of them; built once, by one thread. */
@@ -16,6 +18,9 @@ public final class Command {
   private final List<String> description;
   private final List<Flag> flags = new ArrayList<>();
   private final Map<String, Command> subcommands = new LinkedHashMap<>();
+  private final Map<String, Command> subcommandAliases = new LinkedHashMap<>();
+  private final List<String> aliases = new ArrayList<>();
+  private final Map<String, List<Command>> sections = new LinkedHashMap<>();
   private @Nullable Command parent;
 
   private Command(String name, String synopsis, List<String> description) {
@@ -44,6 +49,39 @@ public final class Command {
     subcommands.put(command.name, command);
     command.parent = this;
     return this;
+  }
+
+  /** Makes {@code word} in this group run {@code target}. Both commands must already be in the tree. */
+  public Command withAlias(String word, Command target) {
+    subcommandAliases.put(word, target);
+    target.aliases.add(path() + " " + word);
+    return this;
+  }
+
+  /** Lists these subcommands, which must already be added, under their own heading in help. */
+  public Command withSection(String title, String... names) {
+    sections.put(title, Stream.of(names).map(word -> Objects.requireNonNull(subcommands.get(word), word)).toList());
+    return this;
+  }
+
+  /** The subcommands by heading; those in no section come last, under "Commands". */
+  public Map<String, List<Command>> sections() {
+    Map<String, List<Command>> all = new LinkedHashMap<>(sections);
+    List<Command> others = new ArrayList<>(subcommands.values());
+    sections.values().forEach(others::removeAll);
+    if (!others.isEmpty())
+      all.put("Commands", others);
+    return all;
+  }
+
+  /** The other paths that run this command, including {@code spike}. */
+  public List<String> aliases() {
+    return Collections.unmodifiableList(aliases);
+  }
+
+  /** The commands that this group's aliases run, by alias. */
+  public Map<String, Command> subcommandAliases() {
+    return Collections.unmodifiableMap(subcommandAliases);
   }
 
   /** The last word of the path. */
@@ -91,15 +129,15 @@ public final class Command {
     return Collections.unmodifiableCollection(subcommands.values());
   }
 
-  /** The subcommand {@code word}; null if there is none. */
+  /** The subcommand with this name or alias; null if there is none. */
   public @Nullable Command subcommand(String word) {
-    return subcommands.get(word);
+    return subcommands.getOrDefault(word, subcommandAliases.get(word));
   }
 
   @Nullable
   Flag flag(String flagName) {
     for (Flag flag : flags) {
-      if (flag.names().contains(flagName))
+      if (flag.names().contains(flagName) || flag.aliases().contains(flagName))
         return flag;
     }
     return null;

@@ -19,7 +19,9 @@ public final class Usage {
       text.append(line).append('\n');
     }
     text.append("\nUsage: ").append(synopsis(command)).append('\n');
-    section(text, "Commands", commands(command));
+    command.aliases().forEach(alias -> text.append("Alias: ").append(alias).append('\n'));
+    command.sections().forEach((title, commands) -> section(text, title, commands(commands)));
+    section(text, "Aliases", aliases(command));
     section(text, "Flags", flags(command));
     return text.toString();
   }
@@ -30,9 +32,16 @@ public final class Usage {
         + (command.subcommands().isEmpty() ? "" : " <command>") + (command.flags().isEmpty() ? "" : " [flags]");
   }
 
-  private static List<String[]> commands(Command group) {
+  private static List<String[]> aliases(Command group) {
     List<String[]> rows = new ArrayList<>();
-    for (Command command : group.subcommands()) {
+    group.subcommandAliases()
+        .forEach((word, target) -> rows.add(new String[]{word, "Same as '" + target.path() + "'."}));
+    return rows;
+  }
+
+  private static List<String[]> commands(List<Command> commands) {
+    List<String[]> rows = new ArrayList<>();
+    for (Command command : commands) {
       rows.add(new String[]{command.name(), command.summary()});
     }
     return rows;

@@ -5,7 +5,7 @@ import io.spike.cli.backup.BackupInspect;
 import io.spike.cli.backup.BackupList;
 import io.spike.cli.backup.BackupRestore;
 import io.spike.cli.backup.BackupSave;
-import io.spike.cli.backup.RaftRecover;
+import io.spike.cli.backup.RaftExport;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.OperatorImport;
 
@@ -21,8 +21,7 @@ public final class OperatorCommands {
         .add("import", () -> new OperatorImport())
         .add("import-cipher-key", () -> new OperatorImportCipherKey())
         .group("rotate", () -> rotate())
-        .add("recover", () -> new OperatorRecover())
-        .add("restore", () -> new OperatorRestore())
+        .group("shards", () -> shards())
         .group("backup", () -> backup())
         .group("move", () -> move())
         .group("raft", () -> raft())
@@ -47,6 +46,12 @@ public final class OperatorCommands {
         .add("cipher", () -> OperatorRotateTenant.cipher());
   }
 
+  private static CommandTable shards() {
+    return new CommandTable()
+        .add("export", () -> new OperatorShardsExport())
+        .add("submit", () -> new OperatorShardsSubmit());
+  }
+
   private static CommandTable backup() {
     return new CommandTable()
         .add("save", () -> new BackupSave())
@@ -64,14 +69,14 @@ public final class OperatorCommands {
 
   private static CommandTable raft() {
     return new CommandTable()
-        .add("recover", () -> new RaftRecover());
+        .add("export", () -> new RaftExport());
   }
 
   private static CommandTable members() {
     return new CommandTable()
         .add("list", () -> OperatorMembers.list())
         .add("add", () -> OperatorMembers.add())
-        .add("promote", () -> new OperatorPromote())
+        .add("check", () -> new OperatorMembersCheck())
         .add("remove", () -> OperatorMembers.remove());
   }
 }

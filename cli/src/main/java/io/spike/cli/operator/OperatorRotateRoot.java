@@ -31,7 +31,7 @@ public final class OperatorRotateRoot extends ClusterVerb {
   protected Command declareCommand() {
     return Confirmation.addTo(Command.named("root", "", "Rotate the root key without downtime.",
         "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. The old\n"
-            + "recovery shards stay valid until you export new ones with 'spike operator recover', which completes\n"
+            + "recovery shards stay valid until you export new ones with 'spike operator shards export', which completes\n"
             + "the rotation.")
         .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
             + "working and nobody holds new ones", DROP_OLD_RECOVERY)));
@@ -62,11 +62,11 @@ public final class OperatorRotateRoot extends ClusterVerb {
     List<String> risks = new ArrayList<>();
     if (key != null && key.rotation() == null && key.recovery() != key.epoch())
       risks.add("the recovery shards of root epoch " + key.epoch() + " were never exported, and a rotation discards "
-          + "them: unless you run 'spike operator recover' first, backups of that epoch can never be restored");
+          + "them: unless you run 'spike operator shards export' first, backups of that epoch can never be restored");
     if (dropOldShards)
       risks.add("after " + DROP_OLD_RECOVERY
           + ", nobody has valid recovery shards: a total outage loses all data until you run "
-          + "'spike operator recover'");
+          + "'spike operator shards export'");
     return risks;
   }
 }

@@ -20,7 +20,7 @@ public final class OperatorSeal extends ClusterVerb {
     return Confirmation.addTo(Command.named("seal", "",
         "Seal the cluster: all nodes wipe their keys from memory. Prompts for confirmation.",
         "The cluster stays sealed, even across restarts, until 'spike operator unseal' or 'spike "
-            + "operator restore'."));
+            + "operator shards submit'."));
   }
 
   @Override

@@ -20,7 +20,7 @@ public final class OperatorUnseal extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Command.named("unseal", "", "Unseal the cluster using the shards that the Keepers hold.",
-        "If too few Keepers have their shard, nothing changes; use 'spike operator restore' instead.");
+        "If too few Keepers have their shard, nothing changes; use 'spike operator shards submit' instead.");
   }
 
   @Override

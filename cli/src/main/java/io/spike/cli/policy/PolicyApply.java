@@ -43,7 +43,7 @@ public final class PolicyApply extends ClusterVerb {
   protected Command declareCommand() {
     return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
         "Create or update policies.",
-        "Define one policy with --name, --spiffeid-pattern, --path-pattern and --permissions, or several in YAML or",
+        "Define one policy with --name, --spiffe-id-pattern, --path-pattern and --permissions, or several in YAML or",
         "JSON files, with the fields name, spiffeidPattern, pathPattern and permissions for each policy.",
         "A policy can also have excludePatterns. Unchanged policies are not rewritten.",
         "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input."

@@ -13,7 +13,7 @@ import java.util.List;
 final class PolicyArguments {
 
   static final String NAME = "--name";
-  static final String SPIFFE_ID_PATTERN = "--spiffeid-pattern";
+  static final String SPIFFE_ID_PATTERN = "--spiffe-id-pattern";
   static final String GROUP = "--group";
   static final String PATH_PATTERN = "--path-pattern";
   static final String EXCLUDE_PATTERN = "--exclude-pattern";
@@ -26,7 +26,7 @@ final class PolicyArguments {
   static Command addTo(Command command) {
     return command.with(Flag.value("NAME", "policy name", NAME))
         .with(Flag.value("RE", "RE2 pattern for the caller's SPIFFE ID, such as ^spiffe://example\\.org/shop/.*$",
-            SPIFFE_ID_PATTERN))
+            SPIFFE_ID_PATTERN).withAlias("--spiffeid-pattern"))
         .with(Flag.value("ISSUER:NAME", "grant to this group, in place of " + SPIFFE_ID_PATTERN, GROUP))
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag.value("RE", "RE2 pattern for paths that this policy does not grant; repeatable", EXCLUDE_PATTERN)

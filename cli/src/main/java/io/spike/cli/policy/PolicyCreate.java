@@ -27,11 +27,11 @@ public final class PolicyCreate extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return PolicyArguments.addTo(Command.named("create", "", "Create a policy. Fails if the name already exists.",
-        "Requires --name, --spiffeid-pattern, --path-pattern and --permissions, or else --template and --tenant.",
+        "Requires --name, --spiffe-id-pattern, --path-pattern and --permissions, or else --template and --tenant.",
         "Prints 'spike policy lint' findings as warnings. To update an existing policy, use 'spike policy apply'."
             + "\n\nExamples:"
             + "\n  spike policy create --name shop-db --permissions read --path-pattern '^app/db$' \\"
-            + "\n    --spiffeid-pattern '^spiffe://example\\.org/workload/shop$'"
+            + "\n    --spiffe-id-pattern '^spiffe://example\\.org/workload/shop$'"
             + "\n  spike policy create --template tenant-workload-read --tenant acme"))
         .with(Flag
             .value("TEMPLATE",

@@ -24,7 +24,7 @@ import java.util.List;
 /** {@code spike policy explain}: whether an identity has a permission, and why or why not. */
 public final class PolicyExplain extends ClusterVerb {
 
-  private static final String SPIFFE_ID = "--spiffeid";
+  private static final String SPIFFE_ID = "--spiffe-id";
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
 
@@ -37,8 +37,8 @@ public final class PolicyExplain extends ClusterVerb {
     return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
         "Check whether an identity has a permission, and show the policy that grants it.",
         "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
-            + "\n  spike policy explain --spiffeid spiffe://example.org/workload/shop --path app/db --action read")
-        .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID))
+            + "\n  spike policy explain --spiffe-id spiffe://example.org/workload/shop --path app/db --action read")
+        .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID).withAlias("--spiffeid"))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",

@@ -29,7 +29,8 @@ public final class PolicyList extends ClusterVerb {
   protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(Command.named("list", "", "List the active policies.")
         .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.PATH_PATTERN))
-        .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.SPIFFE_ID_PATTERN))));
+        .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.SPIFFE_ID_PATTERN)
+            .withAlias("--spiffeid-pattern"))));
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class SecretGet extends ClusterVerb {
 
   private static final String RAW = "--raw";
   private static final String BASE64 = "--base64";
-  private static final String OUT = "--out";
+  private static final String OUT = "--output";
   private static final String KEY = "--key";
   private static final String PATHS = "--paths";
   private static final String TYPED = "--typed";
@@ -56,7 +56,8 @@ public final class SecretGet extends ClusterVerb {
         .with(Flag.toggle("print JSON, or YAML with -f yaml, with the stored nesting and types", TYPED))
         .with(Flag.toggle("print the exact bytes of one key's value", RAW))
         .with(Flag.toggle("decode the value from base64", BASE64))
-        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT));
+        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)
+            .withAlias("--out"));
   }
 
   @Override

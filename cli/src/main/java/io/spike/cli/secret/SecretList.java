@@ -20,7 +20,7 @@ import java.util.List;
 /** {@code spike secret list} and {@code find}. Names are printed page by page, however many there are. */
 public final class SecretList extends ClusterVerb {
 
-  private static final String ALL_BELOW = "--all-below";
+  private static final String RECURSIVE = "--recursive";
   private static final String DELETED = "--deleted";
 
   private final boolean isFind;
@@ -48,7 +48,7 @@ public final class SecretList extends ClusterVerb {
                 + "\nWith --type, --selector or --expires-within, searches recursively and prints a table."
                 + "\n\nExamples:" + "\n  spike secret list tenants/acme -r"
                 + "\n  spike secret list tenants/acme -l app=shop --expires-within 30d")
-            .with(Flag.toggle("list the folder recursively", "-r", ALL_BELOW)));
+            .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE).withAlias("--all-below")));
     return ReadArguments.addTo(Format.addTo(command
         .with(Flag.toggle("also list deleted secrets that can be undeleted, marked as deleted", DELETED))));
   }
@@ -64,7 +64,7 @@ public final class SecretList extends ClusterVerb {
     String argument = arguments.isEmpty() ? "" : arguments.getFirst();
     if (isFind && argument.isEmpty())
       throw CommandException.usage("the search text is empty; use 'spike secret list' to list all secrets.");
-    boolean recursive = isFind || arguments.isEmpty() || parsed.has(ALL_BELOW);
+    boolean recursive = isFind || arguments.isEmpty() || parsed.has(RECURSIVE);
     String folder = isFind || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     if (SecretSearch.isRequested(parsed)) {
       parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);

@@ -21,7 +21,7 @@ import java.io.IOException;
 public final class TenantExport extends ClusterVerb {
 
   private static final String FOR = "--for";
-  private static final String OUT = "--out";
+  private static final String OUT = "--output";
   private static final String NO_HISTORY = "--no-history";
 
   public TenantExport() {
@@ -36,8 +36,9 @@ public final class TenantExport extends ClusterVerb {
         "The tenant's administrator can also run this. Suspend the tenant first, so that no later writes are missed."
             + "\n\nExample:" + "\n  spike tenant export acme --for @destination.key -o acme.tenant")
         .with(
-            Flag.value("KEY", "the destination cluster's key from 'spike tenant import-key', or @FILE; required", FOR))
-        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT))
+            Flag.value("KEY", "the destination cluster's key from 'spike tenant get-import-key', or @FILE; required",
+                FOR))
+        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT).withAlias("--out"))
         .with(Flag.toggle("leave out the audit history, for example if the audit archive is lost", NO_HISTORY));
   }
 

@@ -8,7 +8,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
 /**
- * The {@code spike tenant import-key} command: prints the public key for which another cluster encrypts a tenant that
+ * The {@code spike tenant get-import-key} command: prints the public key for which another cluster encrypts a tenant that
  * it exports to this one.
  */
 public final class TenantImportKey extends ClusterVerb {
@@ -19,7 +19,7 @@ public final class TenantImportKey extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Command.named("import-key", "",
+    return Command.named("get-import-key", "",
         "Print this cluster's public key for tenant imports.",
         "Pass it to 'spike tenant export --for' on the source cluster. The key is not secret and does "
             + "not change.\n" + "Its private key never leaves this cluster's nodes.");

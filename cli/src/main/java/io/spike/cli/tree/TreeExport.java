@@ -27,7 +27,7 @@ public final class TreeExport extends ClusterVerb {
   private static final String TENANT = "--tenant";
   private static final String CLUSTER = "--cluster";
   private static final String NAMESPACE = "--namespace";
-  private static final String OUT = "--out";
+  private static final String OUT = "--output";
   private static final String FORMAT = "--format";
   private static final String NOTHING_EXPORTED = "Nothing was exported.";
   private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT
@@ -56,7 +56,8 @@ public final class TreeExport extends ClusterVerb {
         .with(Flag.value("NAME", "export only this namespace, without the cluster's global secrets", NAMESPACE))
         .with(Flag.value("FORMAT", "json or yaml (default: json; yaml if a FOLDER is written to a .yaml or .yml file)",
             FORMAT).withChoices("json", "yaml"))
-        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)));
+        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)
+            .withAlias("--out")));
   }
 
   @Override

@@ -56,6 +56,10 @@ class CompletionTest {
       secret get a --f      | --format
       secret delete a -     | -r --recursive --dry-run --yes -v --versions --all --cas --addr --context --timeout --request-id -h --help
       secret get -v ''      | ``
+      operator r            | rotate raft
+      operator shards ''    | export submit
+      operator recover --d  | --dir
+      secret get a --o      | --output
       completion ''         | bash zsh fish
       """)
   void bashCompletesCommandsFlagsAndValues(String words, String expected) throws Exception {

@@ -439,6 +439,14 @@ class HelmChartIT {
   }
 
   @Test
+  void alertsLinkToConfiguredManual() throws Exception {
+    List<Manifest> manifests = render(OPTIONS + " --set monitoring.prometheusRule.docsUrl=https://example.org/manual/");
+
+    assertThat(named(manifests, "PrometheusRule", "spike-alerts").texts("spec.groups.rules.annotations.runbook_url"))
+        .isNotEmpty().allMatch(url -> url.startsWith("https://example.org/manual/outage.md#"));
+  }
+
+  @Test
   void monitoringUsesSharedRulesAndDashboard() throws Exception {
     List<Manifest> manifests = render(OPTIONS);
     assertThat(named(manifests, "PrometheusRule", "spike-alerts").all("spec"))
@@ -558,7 +566,7 @@ class HelmChartIT {
     String dedicated = "--set tenancy.mode=dedicated,tenancy.tenant=acme,tenancy.soleTenantNodes=true";
     assertThat(helm.release("install", "live", dedicated + ",backup.continuous=true").succeeded()).contains(
         "for evaluation only", "no effect without a target",
-        "save-shards", "label namespace live spike.ist/system=true");
+        "as a reboot", "Set keeper.sealer", "save-shards", "label namespace live spike.ist/system=true");
     // What the CA's Job would create, and a pod of an earlier chart.
     server.create("/api/v1/namespaces/live/secrets", """
         {"metadata": {"name": "spike-ca"}, "stringData": {"tls.crt": "certificate", "tls.key": "key"}}""");

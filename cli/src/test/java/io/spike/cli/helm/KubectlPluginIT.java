@@ -102,6 +102,12 @@ class KubectlPluginIT {
       restore --to= ~/file                  | --to needs a value
       restore --final 1.5 ~/file            | --final requires --from-target
       restore --from-target --shard ~/shard | without --shard
+      operator shards export --dir shards   | kubectl spike save-shards
+      operator recover                      | kubectl spike save-shards
+      operator shards submit                | kubectl spike unseal
+      operator restore                      | kubectl spike unseal
+      operator raft export file             | kubectl spike recover-quorum
+      operator raft recover file            | kubectl spike recover-quorum
       unseal --rehearsal                    | unknown flag
       operator backup restore --final 1.5   | kubectl spike restore
       """)

@@ -35,7 +35,7 @@ public final class BootstrapAdvice {
       }
     }
     return concerns.isEmpty()
-        ? "the cluster is not initialized; run 'spike bootstrap', or restore a backup"
+        ? "the cluster is not initialized; if it has lost its data, restore a backup. Only for a first installation, run 'spike bootstrap'"
         : "this node has no data, but the cluster may already be initialized: " + String.join(", ", concerns)
             + ". Start all nodes and Keepers; if the data is lost, restore a backup";
   }

@@ -237,7 +237,7 @@ public final class NodeState {
       case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.pendingErasureReason.get().orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
-      case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
+      case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator shards submit'"
           + components.restoreProgress.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN -> store.state().cluster() == null
           ? "waiting for a leader to bring this node's store up to date; if this persists, run 'spike status'"

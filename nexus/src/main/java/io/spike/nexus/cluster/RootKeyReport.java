@@ -38,6 +38,6 @@ public final class RootKeyReport {
     }
     return rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()
         ? "closing epoch " + oldEpoch + validityNote
-        : "waiting for 'spike operator recover' before closing epoch " + oldEpoch + validityNote;
+        : "waiting for 'spike operator shards export' before closing epoch " + oldEpoch + validityNote;
   }
 }

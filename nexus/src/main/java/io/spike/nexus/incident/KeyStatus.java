@@ -30,7 +30,7 @@ record KeyStatus(ScanContext scan) {
             detail + ", which is rotated; confirm that it never got an earlier backup or disk" + FORGERY,
             List.of(scan.resolveCommand(item)))
         : Status.exposed("root key", detail + FORGERY, "spike operator rotate root",
-            "spike operator recover --dir DIRECTORY");
+            "spike operator shards export --dir DIRECTORY");
   }
 
   Status ofBackup(Item item) {

@@ -64,7 +64,7 @@ public final class ClusterSealer {
       Optional<SecretBytes> found = collector.collectOnce(store.keys()::isRootKey);
       if (found.isEmpty()) {
         throw Failure.notReady(Reason.SEALED,
-            "cannot reconstruct the root key from the Keepers; run 'spike operator restore' with the "
+            "cannot reconstruct the root key from the Keepers; run 'spike operator shards submit' with the "
                 + "recovery shards");
       }
       try (SecretBytes key = found.get()) {

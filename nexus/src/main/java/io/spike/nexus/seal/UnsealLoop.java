@@ -128,14 +128,14 @@ public final class UnsealLoop implements AutoCloseable {
     String wrongShardDetails = keepers.stream().filter(report -> report.state() == KeeperState.WRONG_SHARD)
         .map(report -> "; " + report.detail()).collect(Collectors.joining());
     String remedy = keepers.size() - keepersWithoutShard >= needed
-        ? "start the unreachable Keepers, or run 'spike operator restore' with the recovery shards"
-        : "unless another node is still unsealed, run 'spike operator restore' with the recovery shards";
+        ? "start the unreachable Keepers, or run 'spike operator shards submit' with the recovery shards"
+        : "unless another node is still unsealed, run 'spike operator shards submit' with the recovery shards";
     List<KeeperReport> unreadable = keepers.stream()
         .filter(report -> report.storage().state() == ShardStorage.UNREADABLE).toList();
     if (!unreadable.isEmpty() && keepers.size() - keepersWithoutShard + unreadable.size() >= needed) {
       remedy = "repair the sealer of the Keepers that cannot decrypt their saved shard ("
           + unreadable.stream().map(report -> "keeper-" + report.index()).collect(Collectors.joining(", "))
-          + "), or run 'spike operator restore' with the recovery shards";
+          + "), or run 'spike operator shards submit' with the recovery shards";
     }
     return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed"
         + wrongShardDetails + "; "

@@ -19,8 +19,9 @@ class BootstrapAdviceTest {
   }
 
   @Test
-  void advisesBootstrapWhenAllNodesAndKeepersAreEmpty() {
-    assertThat(BootstrapAdvice.of(false, history(false), EMPTY_KEEPERS)).contains(ADVICE);
+  void emptyClusterIsAdvisedToBootstrapOnlyAtFirstInstallation() {
+    assertThat(BootstrapAdvice.of(false, history(false), EMPTY_KEEPERS))
+        .containsSubsequence("lost its data, restore a backup", "Only for a first installation", ADVICE);
   }
 
   @Test

@@ -174,7 +174,7 @@ public final class HistoryExchange {
     }
     return "the data of " + settings.self() + " is from another cluster history than that of " + nodes
         + "; neither side changes the other's files. Stop the nodes of the history that you do not want, export their data with"
-        + " 'spike operator raft recover' if you need it, and start them with empty data directories";
+        + " 'spike operator raft export' if you need it, and start them with empty data directories";
   }
 
   private String describeLostQuorum() {
@@ -183,6 +183,6 @@ public final class HistoryExchange {
         ? ""
         : "no quorum can form, because " + String.join(", ", lost) + " lost " + (lost.size() == 1 ? "its" : "their")
             + " data; keep the data directory of " + settings.self()
-            + ", and recover from quorum loss with 'spike operator raft recover'";
+            + ", and recover from quorum loss with 'spike operator raft export'";
   }
 }

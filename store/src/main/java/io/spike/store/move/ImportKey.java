@@ -32,7 +32,7 @@ public record ImportKey(byte[] publicKey) {
       }
     }
     throw new IllegalArgumentException(
-        "not a valid import key; get one with 'spike tenant import-key' on the destination cluster");
+        "not a valid import key; get one with 'spike tenant get-import-key' on the destination cluster");
   }
 
   /** The text form that users copy. */

@@ -39,7 +39,7 @@ final class StatusRoutes {
             statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200,
                 out -> out.name("initialized").bool(routes.isInitialized()))),
             "POST", statusRoute((_, _) -> VaultFailures.error(400, "api_bad_request",
-                "initialization through this API is not supported: run 'spike bootstrap'"))));
+                "initialization through this API is not supported: for a first installation, run 'spike bootstrap'"))));
   }
 
   private static Route<VaultRequest> statusRoute(Route.Handler<VaultRequest> handler) {

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The commands {@code spike tenant list}, {@code show} and {@code usage}: print tenants with their usage and limits. A
+ * The commands {@code spike tenant list}, {@code get} and {@code usage}: print tenants with their usage and limits. A
  * scope, which the API calls a part, is a folder with its own limits.
  */
-public final class TenantShow extends ClusterVerb {
+public final class TenantGet extends ClusterVerb {
 
   private static final String SCOPES_ONLY = "--parts";
   /** States in which a tenant's keys, and so its scope names, are available. */
@@ -25,28 +25,28 @@ public final class TenantShow extends ClusterVerb {
 
   private final String subcommand;
 
-  private TenantShow(String subcommand) {
+  private TenantGet(String subcommand) {
     super(/* write= */ false);
     this.subcommand = subcommand;
   }
 
-  public static TenantShow list() {
-    return new TenantShow("list");
+  public static TenantGet list() {
+    return new TenantGet("list");
   }
 
-  public static TenantShow show() {
-    return new TenantShow("show");
+  public static TenantGet get() {
+    return new TenantGet("get");
   }
 
-  public static TenantShow usage() {
-    return new TenantShow("usage");
+  public static TenantGet usage() {
+    return new TenantGet("usage");
   }
 
   @Override
   protected Command declareCommand() {
     return Format.addTo(switch (subcommand) {
       case "list" -> Command.named(subcommand, "", "List tenants.");
-      case "show" -> Command.named(subcommand, "<name>", "Show a tenant's state, labels, limits and usage.");
+      case "get" -> Command.named(subcommand, "<name>", "Show a tenant's state, labels, limits and usage.");
       default -> Command.named(subcommand, "[<name>]", "Show usage and limits for one tenant or all tenants.",
           "Byte counts are stored sizes, including encryption overhead.")
           .with(
@@ -60,7 +60,7 @@ public final class TenantShow extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = switch (subcommand) {
       case "list" -> parsed.arguments(0, 0);
-      case "show" -> parsed.arguments(1, 1);
+      case "get" -> parsed.arguments(1, 1);
       default -> parsed.arguments(0, 1);
     };
     Format format = Format.of(parsed);

@@ -12,24 +12,25 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
-/** The {@code spike operator recover} command: exports the root key's recovery shards (Shamir shares) to files. */
-public final class OperatorRecover extends ClusterVerb {
+/** The {@code spike operator shards export} command: exports the root key's recovery shards (Shamir shares) to files. */
+public final class OperatorShardsExport extends ClusterVerb {
 
   private static final String DIRECTORY = "--dir";
   private static final String FORCE = "--force";
   private static final String DIRECTORY_VARIABLE = "SPIKE_PILOT_RECOVERY_DIR";
 
   /** A write, because issuing shards is recorded. */
-  public OperatorRecover() {
+  public OperatorShardsExport() {
     super(/* write= */ true);
   }
 
   @Override
   protected Command declareCommand() {
-    return Command.named("recover", "", "Export all recovery shards to files. Requires the 'recover' role.",
+    return Command.named("export", "", "Export all recovery shards to files. Requires the 'recover' role.",
         "Writes spike.recovery.<index>.txt, readable only by the owner. Encrypt the files and give them to",
         "different people: a threshold of shards decrypts all data. Without the shards, data is permanently\n"
-            + "lost if all Keepers and nodes go down." + "\n\nExample:" + "\n  spike operator recover --dir shards")
+            + "lost if all Keepers and nodes go down." + "\n\nExample:"
+            + "\n  spike operator shards export --dir shards")
         .with(Flag.value("DIR",
             "output directory, created if missing; must be empty unless --force is given "
                 + "(default: $SPIKE_PILOT_RECOVERY_DIR/recover or ~/.spike/recover)",

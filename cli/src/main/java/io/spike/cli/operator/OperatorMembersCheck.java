@@ -9,16 +9,16 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
-/** {@code spike operator members promote}: reports whether a node is a voter. Promotion itself is automatic. */
-public final class OperatorPromote extends ClusterVerb {
+/** {@code spike operator members check}: reports whether a node is a voter. Promotion itself is automatic. */
+public final class OperatorMembersCheck extends ClusterVerb {
 
-  public OperatorPromote() {
+  public OperatorMembersCheck() {
     super(/* write= */ false);
   }
 
   @Override
   protected Command declareCommand() {
-    return Command.named("promote", "<node>", "Check whether a node has become a voter.",
+    return Command.named("check", "<node>", "Check whether a node has become a voter.",
         "This changes nothing: an added node is promoted automatically once it has caught up.",
         "Exits with 0 if the node is a voter; otherwise prints the reason and exits with 5.");
   }

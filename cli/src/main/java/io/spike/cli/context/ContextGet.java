@@ -10,12 +10,12 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import java.util.List;
 
-/** The {@code spike context show} command: prints a context, a named set of connection settings. */
-final class ContextShow implements Verb {
+/** The {@code spike context get} command: prints a context, a named set of connection settings. */
+final class ContextGet implements Verb {
 
   @Override
   public Command command() {
-    return Format.addTo(Command.named("show", "[name]", "Show the settings of a context, by default the current one."));
+    return Format.addTo(Command.named("get", "[name]", "Show the settings of a context, by default the current one."));
   }
 
   @Override

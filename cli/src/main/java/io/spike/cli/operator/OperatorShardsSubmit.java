@@ -10,20 +10,20 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
-/** The {@code spike operator restore} command: submits one recovery shard of the root key to unseal the cluster. */
-public final class OperatorRestore extends ClusterVerb {
+/** The {@code spike operator shards submit} command: submits one recovery shard of the root key to unseal the cluster. */
+public final class OperatorShardsSubmit extends ClusterVerb {
 
-  public OperatorRestore() {
+  public OperatorShardsSubmit() {
     super(/* write= */ true);
   }
 
   @Override
   protected Command declareCommand() {
-    return Command.named("restore", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
+    return Command.named("submit", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
         "Prompts for the shard without echoing it, or reads a recovery file from standard input. Repeat with",
         "other shards until the threshold is reached. Submit them in one sitting: a leader change "
             + "resets progress.\nExits with 6 if the root key is restored but too few Keepers respond." + "\n\nExample:"
-            + "\n  spike operator restore < spike.recovery.1.txt");
+            + "\n  spike operator shards submit < spike.recovery.1.txt");
   }
 
   @Override
@@ -43,7 +43,7 @@ public final class OperatorRestore extends ClusterVerb {
         console.out().print(response.restored()
             ? "\n  SPIKE is now restored and ready to use.\n\n"
             : "\n  Shards collected:  " + response.collected() + "\n  Shards remaining:  " + response.remaining()
-                + "\n  Run 'spike operator restore' again with another shard.\n\n");
+                + "\n  Run 'spike operator shards submit' again with another shard.\n\n");
         return ExitCode.OK;
       }
     };

@@ -17,21 +17,21 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The {@code spike operator raft recover} command: after a loss of quorum, turns a stopped node's data directory into a
+ * The {@code spike operator raft export} command: after a loss of quorum, turns a stopped node's data directory into a
  * backup file. Works offline.
  */
-public final class RaftRecover implements Verb {
+public final class RaftExport implements Verb {
 
   private static final String DATA_DIR = "--data-dir";
 
   @Override
   public Command command() {
-    return Command.named("recover", "<file>",
+    return Command.named("export", "<file>",
         "Write a surviving node's data to a backup after a loss of quorum.",
         "Stop each surviving node and run this on its machine. It reports where the node's log ends and what",
         "may be missing, and does not modify the node's data. Then restore the file into a new cluster with\n"
             + "'spike operator backup restore --unsigned'." + "\n\nExample:"
-            + "\n  spike operator raft recover nexus-1.backup --data-dir /var/lib/spike/nexus")
+            + "\n  spike operator raft export nexus-1.backup --data-dir /var/lib/spike/nexus")
         .with(Flag.value("DIR", "the node's data directory (env: SPIKE_NEXUS_DATA_DIR)", DATA_DIR));
   }
 
