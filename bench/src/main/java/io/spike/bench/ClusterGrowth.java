@@ -26,10 +26,12 @@ import java.util.concurrent.TimeUnit;
  * What the {@link ReferenceLoad} adds to a real cluster with compaction. Bytes are those of a backup, because a node
  * keeps the rows of a short run in memory and in its Raft log.
  */
-record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backupBytesPerRead) {
+record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backupBytesPerRead,
+    double checkpointsPerMinute) {
 
-  /** Long enough for the last records and their checkpoint to reach the log. */
+  /** Long enough for the last records to reach the log. */
   static final Duration SETTLE_TIME = Duration.ofSeconds(3);
+  private static final int ENTRIES_PER_PAGE = 100;
 
   static ClusterGrowth measure(Cluster cluster, long sizeLimit, int seconds) throws Exception {
     try (SpikeClient admin = SpikeClient.open(cluster.settings());
@@ -40,12 +42,14 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
       long entries = entryCount(admin);
       int reads = seconds * ReferenceLoad.READS_PER_SECOND;
       double elapsedSeconds = read(nodes, reads) / 1e9;
+      long checkpoints = checkpointsAfter(admin, entries);
       bytes = backupBytes(admin, cluster.directory()) - bytes;
       entries = entryCount(admin) - entries;
       if (admin.audit().storage().trimmedUntil() != null)
         throw new BenchException("the cluster reached its size limit, which hides the cost of a read; raise "
             + "--size-limit or lower --seconds");
-      return new ClusterGrowth(reads / elapsedSeconds, (double) entries / reads, (double) bytes / reads);
+      return new ClusterGrowth(reads / elapsedSeconds, (double) entries / reads, (double) bytes / reads,
+          checkpoints * 60 / elapsedSeconds);
     }
   }
 
@@ -81,6 +85,15 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
       throw new BenchException("a read failed: " + e.getCause(), e);
     }
     return System.nanoTime() - start;
+  }
+
+  private static long checkpointsAfter(SpikeClient admin, long sequence) {
+    long count = 0;
+    long last = entryCount(admin);
+    for (long from = sequence + 1; from <= last; from += ENTRIES_PER_PAGE) {
+      count += admin.log(from, Math.min(last, from + ENTRIES_PER_PAGE - 1), "Checkpointed").entries().size();
+    }
+    return count;
   }
 
   private static long entryCount(SpikeClient admin) {

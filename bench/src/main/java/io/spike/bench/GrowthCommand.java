@@ -33,7 +33,7 @@ final class GrowthCommand extends BenchSubcommand {
   public Command command() {
     return Command.named("growth", "", "Measure how the audit log grows under 30 reads a second over 20 tenants.",
         "Runs the load on a new cluster. Then takes one store through several retention periods with an",
-        "accelerated clock, first with a size limit and then with retention by age.")
+        "accelerated clock, with a size limit (also at feature level 5, to compare) and with retention by age.")
         .with(
             Flag.value("N", "duration of the load on the cluster in seconds; 0 skips it", "--seconds").withDefault(60))
         .with(Flag.value("N", "cycles of each of two AppRole loads, on another cluster; 0 skips them", "--logins")
@@ -72,6 +72,7 @@ final class GrowthCommand extends BenchSubcommand {
         ClusterGrowth growth = ClusterGrowth.measure(cluster, sizeLimit, seconds);
         out().printf(Locale.ROOT, "cluster: %.1f reads per second; per read, %.3f entries and %.0f bytes of a backup%n",
             growth.readsPerSecond(), growth.entriesPerRead(), growth.backupBytesPerRead());
+        out().printf(Locale.ROOT, "cluster: %.1f checkpoints per minute%n", growth.checkpointsPerMinute());
       }
     }
     if (logins > 0) {

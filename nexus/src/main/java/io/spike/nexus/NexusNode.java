@@ -23,13 +23,15 @@ import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.api.spike.UpgradeRoutes;
 import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
-import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.DenialRecorder;
 import io.spike.nexus.backup.AuditArchives;
 import io.spike.nexus.backup.BackupDeletion;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.checkpoint.BackupCheckpoints;
+import io.spike.nexus.checkpoint.CheckpointTask;
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.cluster.ClusterStatusCollector;
 import io.spike.nexus.cluster.DiskReserve;
 import io.spike.nexus.cluster.DiskReserveTask;
@@ -264,15 +266,21 @@ public final class NexusNode implements AutoCloseable {
     UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
     TenantKeyShards tenantKeyShards = components.add(new TenantKeyShards(store, raft, reader, writer, id));
     RootKeyRestorer restorer = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
-    raft.setTaskHandler(
-        request -> JournalDrain.isDrainRequest(request)
-            ? drain.handleDrainRequest(request)
-            : ContinuousBackup.isPeerRequest(request)
-                ? continuous.handlePeerRequest(request)
-                : restorer.handlePeerRequest(request));
+    CheckpointTask checkpoints = components.add(new CheckpointTask(store, raft, clock, id));
+    store.backups().setCheckpointRecorder(new BackupCheckpoints(store, writer, id));
+    raft.setTaskHandler(request -> {
+      if (JournalDrain.isDrainRequest(request)) {
+        return drain.handleDrainRequest(request);
+      }
+      if (CheckpointTask.isPeerRequest(request)) {
+        return checkpoints.handlePeerRequest(request);
+      }
+      return ContinuousBackup.isPeerRequest(request)
+          ? continuous.handlePeerRequest(request)
+          : restorer.handlePeerRequest(request);
+    });
 
     // Periodic tasks.
-    components.add(new CheckpointTask(store, raft, clock, id));
     RootRotations rotations = new RootRotations(store, writer, keepers, config.threshold(), clock,
         config.rootRotationInterval(), id);
     TenantRotations tenantRotations = new TenantRotations(store, writer, clock, config.tenantRotationInterval(),
@@ -327,7 +335,7 @@ public final class NexusNode implements AutoCloseable {
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     Authorizer authorizer = new Authorizer(config.roles(), policies(config), grants);
     NodeContext node = new NodeContext(config, id, store, raft, reader, writer, clock,
-        new Tenants(store, reader, writer, config.autoCreateTenants()));
+        new Tenants(store, reader, writer, config.autoCreateTenants()), new CheckpointWaiter(store, checkpoints));
     AuditFeature auditing = new AuditFeature(node, index);
     SecretFeature secrets = new SecretFeature(node, auditing);
     AuthFeature auth = new AuthFeature(node, identity);

@@ -8,6 +8,7 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.compaction.CheckpointSchedule;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.crypto.SealedException;
@@ -35,6 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes and verifies backups of an unsealed store. Thread-safe.
@@ -43,10 +46,21 @@ import java.util.function.Supplier;
  */
 public final class Backups {
 
+  private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
+  private static final int CHECKPOINT_ATTEMPTS = 10;
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final LogStore log;
   private final Supplier<UnsealedState> unsealed;
+  private volatile CheckpointRecorder recorder = _ -> true;
+
+  /** Commits a checkpoint to the log. */
+  @FunctionalInterface
+  public interface CheckpointRecorder {
+
+    /** Returns false if another checkpoint came first. */
+    boolean record(long size) throws Exception;
+  }
 
   Backups(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
@@ -70,7 +84,7 @@ public final class Backups {
   public Backup write(OutputStream file) throws IOException, InterruptedException {
     UnsealedState unsealedState = unsealed.get();
     byte[] publicKey = log.state().requireCluster().logPublicKey();
-    try (SecretBytes key = unsealedState.keys().logKey(); LogCopy copy = copy()) {
+    try (SecretBytes key = unsealedState.keys().logKey(); LogCopy copy = copyAtCheckpoint()) {
       return BackupFile.write(copy, Optional.of(new BackupFile.Signer() {
         @Override
         public SignedCheckpoint sign(Checkpoint checkpoint) {
@@ -107,6 +121,40 @@ public final class Backups {
         return Optional.empty();
       }
     };
+  }
+
+  public void setCheckpointRecorder(CheckpointRecorder next) {
+    recorder = next;
+  }
+
+  /** Compaction keeps a backup's checkpoint provable only if the log has it too. The backup matters more, though. */
+  private LogCopy copyAtCheckpoint() throws IOException, InterruptedException {
+    if (!new CheckpointSchedule(log).isDeferring()) {
+      return copy();
+    }
+    String cause = "other checkpoints came first";
+    for (int attempt = 0; attempt < CHECKPOINT_ATTEMPTS; attempt++) {
+      LogCopy copy = copy();
+      boolean isRecorded = false;
+      try {
+        isRecorded = recorder.record(copy.state().sequence());
+        if (isRecorded) {
+          return copy;
+        }
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
+        cause = e.toString();
+        break;
+      } finally {
+        if (!isRecorded) {
+          copy.close();
+        }
+      }
+    }
+    LOG.warn("cannot commit the backup's checkpoint, so it may lose its consistency proof when its audit entries are "
+        + "removed; the backup itself is valid: {}", cause);
+    return copy();
   }
 
   /** Retries while the only database snapshot is in use, as it is for a few seconds when replicas compare rows. */

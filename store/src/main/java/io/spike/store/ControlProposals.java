@@ -120,9 +120,13 @@ public final class ControlProposals {
    * @throws IllegalStateException if the cluster is not initialized or the log key cannot be decrypted
    */
   public byte[] checkpoint(Caller caller) {
+    return checkpoint(caller, log.state().sequence());
+  }
+
+  /** Likewise for the first {@code size} entries. */
+  public byte[] checkpoint(Caller caller, long size) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     Cluster cluster = cluster();
-    long size = log.state().sequence();
     Checkpoint checkpoint = new Checkpoint(Checkpoint.origin(cluster), size, log.tree().root(size));
     try (SecretBytes key = unsealedState.keys().logKey()) {
       SignedCheckpoint signed = SignedCheckpoint.sign(checkpoint, cluster.logPublicKey(), key);

@@ -3,12 +3,12 @@ package io.spike.bench.growth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.bench.alone.InProcessStore;
+import io.spike.store.compaction.CheckpointSchedule;
 import io.spike.store.log.RewriteRunner;
 import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.compaction.Compactor;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.BatchFrame;
@@ -57,10 +57,12 @@ final class AcceleratedNode implements AutoCloseable {
   private long now = InProcessStore.START_NANOS;
   private long seconds;
   private long reads;
+  private long checkpoints;
+  private long lastCheckpointSecond;
   private long peakBytes;
 
   /** @param second the log time that a second of load takes; longer to make records expire sooner */
-  AcceleratedNode(Path directory, long sizeLimit, Duration second) throws IOException {
+  AcceleratedNode(Path directory, long sizeLimit, Duration second, int featureLevel) throws IOException {
     this.directory = Files.createDirectories(directory);
     // The log rejects a checkpoint that is even a nanosecond early.
     nanosPerSecond = second.plusMillis(1).toNanos();
@@ -71,7 +73,7 @@ final class AcceleratedNode implements AutoCloseable {
     compactor = store.newCompactor(SELF, proposal -> Outcome
         .decode(BatchFrame.decodeOutcomes(inProcess.apply(BatchFrame.encode(now, List.of(proposal)))).getFirst()));
     IntStream.range(0, ReferenceLoad.NODES).forEach(_ -> journals.add(new TreeMap<>()));
-    while (store.state().requireCluster().featureLevel() < FeatureLevel.NEWEST) {
+    while (store.state().requireCluster().featureLevel() < featureLevel) {
       apply(store.controlProposals().raiseFeatureLevel(SELF));
     }
     write(0, Mutation.of("", new StorageConfigured(sizeLimit, false)));
@@ -89,7 +91,7 @@ final class AcceleratedNode implements AutoCloseable {
     }
   }
 
-  /** Applies one second of load with its checkpoint, and any compaction that is due. */
+  /** Applies one second of load and any checkpoint or compaction that is due. */
   void runSecond() throws Exception {
     long start = now;
     long interval = nanosPerSecond / ReferenceLoad.READS_PER_SECOND;
@@ -98,8 +100,15 @@ final class AcceleratedNode implements AutoCloseable {
       read((int) (reads++ % ReferenceLoad.NODES));
     }
     now = start + nanosPerSecond;
-    apply(store.controlProposals().checkpoint(SELF));
-    if (++seconds % SECONDS_PER_STATE_ROOT == 0) {
+    seconds++;
+    // Counted in seconds of load, which stretched log time would overstate.
+    if (new CheckpointSchedule(store.log()).interval(0)
+        .filter(due -> due.toSeconds() <= seconds - lastCheckpointSecond).isPresent()) {
+      apply(store.controlProposals().checkpoint(SELF));
+      lastCheckpointSecond = seconds;
+      checkpoints++;
+    }
+    if (seconds % SECONDS_PER_STATE_ROOT == 0) {
       apply(store.controlProposals().requestStateComparison(Optional.empty()));
       // At the real rate the index never lags, so it holds every record before it is packed.
       awaitIndex(store, index);
@@ -156,8 +165,8 @@ final class AcceleratedNode implements AutoCloseable {
   /** Reclaims space, as a node does every hour, and measures the files. */
   Sample sample() throws IOException, InterruptedException {
     reclaimSpace();
-    Sample sample = new Sample(reads, store.state().sequence(), sizeOf(directory.resolve("store")),
-        sizeOf(directory.resolve("audit")), storage().localBytes(), storage().tileBytes(), peakBytes);
+    Sample sample = new Sample(reads, store.state().sequence(), checkpoints, sizeOf(directory.resolve("store")),
+        sizeOf(directory.resolve("audit")), storage().localBytes(), PermanentRows.of(store.log()), peakBytes);
     peakBytes = 0;
     return sample;
   }

@@ -1,6 +1,7 @@
 package io.spike.bench.growth;
 
 import io.spike.bench.alone.WorkDirectory;
+import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class AcceleratedRun {
   /** Expiry by age runs twice a day, so a store needs this many periods to reach its plateau. */
   public static final int PERIODS_BEFORE_PLATEAU = 2;
 
+  private static final int BASELINE_LEVEL = FeatureLevel.DEFERRED_CHECKPOINTS - 1;
   private static final int RETENTION_DAYS = 2;
   private static final int WARM_UP_ROUNDS = 3;
   private static final double MIB = 1 << 20;
@@ -48,12 +50,19 @@ public final class AcceleratedRun {
   public Curves run(int rounds) throws Exception {
     Path directory = workDirectory.create();
     try {
-      List<Sample> bySize = runWithSizeLimit(directory);
+      List<Sample> baseline = runWithSizeLimit(directory.resolve("baseline"), BASELINE_LEVEL);
+      List<Sample> bySize = runWithSizeLimit(directory, FeatureLevel.NEWEST);
       printCostPerRead(bySize.get(0), bySize.get(1));
+      printPlateau("size limit at feature level " + BASELINE_LEVEL, baseline);
       printPlateau("size limit", bySize);
+      print("%npermanent growth at feature levels %d and %d:", BASELINE_LEVEL, FeatureLevel.NEWEST);
+      printRatio("GB per year", gigabytesPerYear(baseline, Sample::bytesOutsideSegments),
+          gigabytesPerYear(bySize, Sample::bytesOutsideSegments));
       compareRecovery(directory.resolve("snapshot-1"), directory.resolve("snapshot-" + periods), rounds);
       List<Sample> byAge = runWithRetention(directory.resolve("by-age"));
       printPlateau("retention by age", byAge);
+      print("the stretched clock writes the entries that record an expiry %d times as often as a real one",
+          stretchedSecond().toSeconds());
       return new Curves(curve(bySize, Sample::diskBytes), curve(byAge, Sample::diskBytes),
           curve(bySize, Sample::tileBytes));
     } finally {
@@ -61,8 +70,9 @@ public final class AcceleratedRun {
     }
   }
 
-  private List<Sample> runWithSizeLimit(Path directory) throws Exception {
-    try (AcceleratedNode node = new AcceleratedNode(directory.resolve("by-size"), sizeLimit, Duration.ofSeconds(1))) {
+  private List<Sample> runWithSizeLimit(Path directory, int level) throws Exception {
+    try (AcceleratedNode node = new AcceleratedNode(directory.resolve("by-size"), sizeLimit, Duration.ofSeconds(1),
+        level)) {
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
       // Stops before anything is removed, so that the first sample gives the cost of a read.
       int segments = 0;
@@ -72,7 +82,7 @@ public final class AcceleratedRun {
       } while (node.storage().localBytes() * (segments + 1) / segments < sizeLimit);
       periodSeconds = node.seconds();
       for (int period = 1; period <= periods; period++) {
-        progress.accept("size limit, period " + period + " of " + periods);
+        progress.accept("size limit at feature level " + level + ", period " + period + " of " + periods);
         while (node.seconds() < period * periodSeconds) {
           runUntilPacked(node);
         }
@@ -88,10 +98,12 @@ public final class AcceleratedRun {
   }
 
   /** Retention is set in days, so log time is stretched until the load of one period takes that long. */
+  private Duration stretchedSecond() {
+    return Collections.max(List.of(Duration.ofSeconds(1), Duration.ofDays(RETENTION_DAYS).dividedBy(periodSeconds)));
+  }
+
   private List<Sample> runWithRetention(Path directory) throws Exception {
-    Duration second = Collections
-        .max(List.of(Duration.ofSeconds(1), Duration.ofDays(RETENTION_DAYS).dividedBy(periodSeconds)));
-    try (AcceleratedNode node = new AcceleratedNode(directory, 0, second)) {
+    try (AcceleratedNode node = new AcceleratedNode(directory, 0, stretchedSecond(), FeatureLevel.NEWEST)) {
       node.setRetention(RETENTION_DAYS);
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
       for (int period = 1; period <= periods; period++) {
@@ -132,15 +144,18 @@ public final class AcceleratedRun {
           each.indexBytes() / MIB,
           each.segmentBytes() / MIB, each.tileBytes() / MIB, each.peakBytes() / MIB);
     }
-    List<Sample> plateau = samples.subList(PERIODS_BEFORE_PLATEAU, samples.size());
-    print("growth per year: %.1f GB on disk, %.1f GB in the store outside segments, %.1f GB in tiles",
-        gigabytesPerYear(plateau, Sample::diskBytes),
-        gigabytesPerYear(plateau, each -> each.storeBytes() - each.segmentBytes()),
-        gigabytesPerYear(plateau, Sample::tileBytes));
+    print("checkpoints per minute: %.1f",
+        Sample.slope(samples, Sample::checkpoints) * ReferenceLoad.READS_PER_SECOND * 60);
+    print("growth per year: %.2f GB on disk, %.2f GB in the store outside segments",
+        gigabytesPerYear(samples, Sample::diskBytes), gigabytesPerYear(samples, Sample::bytesOutsideSegments));
+    print("permanent rows per year: %.2f GB of tiles, %.2f GB of other hashes, %.2f GB of entries",
+        gigabytesPerYear(samples, Sample::tileBytes), gigabytesPerYear(samples, each -> each.permanent().nodeBytes()),
+        gigabytesPerYear(samples, each -> each.permanent().entryBytes()));
   }
 
   private static double gigabytesPerYear(List<Sample> samples, ToLongFunction<Sample> size) {
-    return Sample.slope(samples, size) * ReferenceLoad.READS_PER_YEAR / 1e9;
+    List<Sample> plateau = samples.subList(PERIODS_BEFORE_PLATEAU, samples.size());
+    return Sample.slope(plateau, size) * ReferenceLoad.READS_PER_YEAR / 1e9;
   }
 
   /** Alternates the two snapshots, because machine speed drifts. */
@@ -171,7 +186,7 @@ public final class AcceleratedRun {
   }
 
   private void printRatio(String label, double first, double last) {
-    print("%-18s %8.1f %8.1f  ratio %.2f", label, first, last, last / first);
+    print("%-18s %8.2f %8.2f  ratio %.2f", label, first, last, last / first);
   }
 
   private static List<Double> curve(List<Sample> samples, ToLongFunction<Sample> size) {

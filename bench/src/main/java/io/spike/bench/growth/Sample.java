@@ -9,11 +9,21 @@ import java.util.function.ToLongFunction;
  * @param storeBytes the store's files, which include the segments and tiles
  * @param peakBytes the largest size of store and index before space was reclaimed, since the previous sample
  */
-record Sample(long reads, long entries, long storeBytes, long indexBytes, long segmentBytes, long tileBytes,
+record Sample(long reads, long entries, long checkpoints, long storeBytes, long indexBytes, long segmentBytes,
+    PermanentRows permanent,
     long peakBytes) {
 
   long diskBytes() {
     return storeBytes + indexBytes;
+  }
+
+  long tileBytes() {
+    return permanent.tileBytes();
+  }
+
+  /** Segments and the index level off, and would only add noise to a slope. */
+  long bytesOutsideSegments() {
+    return storeBytes - segmentBytes;
   }
 
   /** The least-squares slope of a size, in bytes per read. */

@@ -48,7 +48,7 @@ public final class AuditFeature {
       IntPredicate hasRoom) {
     return new IncidentServices(
         new IncidentServices.Node(node.id(), node.config().roles(), node.store(), node.reader(), node.writer(),
-            node.newMetadataReader(), node.clock()),
+            node.newMetadataReader(), node.clock(), node.checkpoints()),
         trail,
         new ExposureReports(trail, rules, node.newMetadataReader(), ValuesJson::forEachScalar), auth.history,
         auth.tokens(), rules.authorizer(), flushJournals, hasRoom);
@@ -58,7 +58,7 @@ public final class AuditFeature {
     EventStore store = node.store();
     LogReader reader = node.reader();
     List<SpikeRoute<?>> routes = new ArrayList<>();
-    routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
+    routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader, node.checkpoints())));
     routes.addAll(
         AuditTrailRoutes.of(trail, incidents.debt,
             new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,

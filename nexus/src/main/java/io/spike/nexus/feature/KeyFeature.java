@@ -36,7 +36,7 @@ public final class KeyFeature {
     LogWriter writer = node.writer();
     NexusConfig config = node.config();
     List<SpikeRoute<?>> routes = new ArrayList<>();
-    routes.addAll(OperatorRoutes.of(new ClusterSealer(store, reader, writer, collector),
+    routes.addAll(OperatorRoutes.of(new ClusterSealer(store, reader, writer, collector, node.checkpoints()),
         new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex(), keepers, config.threshold()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),

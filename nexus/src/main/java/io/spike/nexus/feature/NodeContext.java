@@ -1,5 +1,6 @@
 package io.spike.nexus.feature;
 
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -16,7 +17,7 @@ import java.time.InstantSource;
  */
 public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, LogReader reader,
     LogWriter writer,
-    InstantSource clock, Tenants tenants) {
+    InstantSource clock, Tenants tenants, CheckpointWaiter checkpoints) {
 
   /** A reader with its own cache, so that its scans do not evict the metadata that requests have cached. */
   public MetadataReader newMetadataReader() {

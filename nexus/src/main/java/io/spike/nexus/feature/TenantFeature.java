@@ -55,7 +55,7 @@ public final class TenantFeature {
     ManualItems manualItems = new ManualItems(store, auth.issuers(), auth.secretIds(), Codecs.of(Issuer.class)::encode);
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata,
         new ManagedKeyWarnings(store, secrets.metadata, ValuesJson::differingNames), node.clock()),
-        new TenantExport(store, reader, manualItems, AuditCodecs.HISTORY::encode),
+        new TenantExport(store, reader, node.checkpoints(), manualItems, AuditCodecs.HISTORY::encode),
         new TenantImport(store, reader, writer, lifecycle, manualItems, ValuesJson::areValues,
             trustDomain -> identity.current().bundles().containsKey(trustDomain))));
     return routes;

@@ -3,6 +3,7 @@ package io.spike.nexus.incident;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
@@ -36,7 +37,7 @@ public final class IncidentServices implements AutoCloseable {
 
   /** @param id its SPIFFE ID */
   public record Node(String id, Roles roles, EventStore store, LogReader reader, LogWriter writer,
-      MetadataReader metadata, InstantSource clock) {}
+      MetadataReader metadata, InstantSource clock, CheckpointWaiter checkpoints) {}
 
   /**
    * @param flushJournals makes all nodes commit their pending audit records, and returns those that could not
@@ -51,7 +52,7 @@ public final class IncidentServices implements AutoCloseable {
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
         flushJournals);
     incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs);
-    reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader()));
+    reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments);
     monitor = new IncidentMonitor(services, scanner, debt,

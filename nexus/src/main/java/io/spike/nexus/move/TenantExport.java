@@ -7,8 +7,8 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.proof.CheckpointWaiter;
 import io.spike.nexus.proof.Prover;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
@@ -72,16 +72,18 @@ public final class TenantExport {
 
   private final EventStore store;
   private final LogReader reader;
+  private final CheckpointWaiter checkpoints;
   private final Prover prover;
   private final ManualItems manualItems;
   private final Function<AuditHistory, byte[]> historyEncoder;
 
   /** @param historyEncoder serializes a history page to its file format */
-  public TenantExport(EventStore store, LogReader reader, ManualItems manualItems,
+  public TenantExport(EventStore store, LogReader reader, CheckpointWaiter checkpoints, ManualItems manualItems,
       Function<AuditHistory, byte[]> historyEncoder) {
     this.manualItems = manualItems;
     this.store = store;
     this.reader = reader;
+    this.checkpoints = checkpoints;
     this.prover = new Prover(store);
     this.historyEncoder = historyEncoder;
   }
@@ -147,7 +149,7 @@ public final class TenantExport {
     reader.catchUp(call.deadline());
     // Compaction keeps the tree's root only for the sizes of the log's own checkpoints.
     long sequence = store.log().storage().enabled()
-        ? CheckpointWaiter.awaitCurrentState(store, call.deadline()).treeSize()
+        ? checkpoints.awaitCurrentState(call.deadline()).treeSize()
         : store.state().sequence();
     return new Cursor(Crypto.random(ExportSource.FILE_ID_BYTES), 0, sequence, Stage.SECRETS, 0, "");
   }

@@ -8,6 +8,7 @@ import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.VisibleEntries;
@@ -28,16 +29,19 @@ public final class LogProofs {
 
   private final EventStore store;
   private final LogReader reader;
+  private final CheckpointWaiter checkpoints;
   private final Prover prover;
 
-  public LogProofs(EventStore store, LogReader reader) {
+  public LogProofs(EventStore store, LogReader reader, CheckpointWaiter checkpoints) {
     this.store = store;
     this.reader = reader;
+    this.checkpoints = checkpoints;
     this.prover = new Prover(store);
   }
 
   /** The newest signed tree head of the log. */
-  public Result<String> checkpoint() throws Failure {
+  public Result<String> checkpoint(Call call) throws Exception {
+    checkpoints.tryRefresh(call.deadline());
     LogState state = store.state();
     String checkpoint = store.log().checkpointState().checkpoint();
     if (checkpoint.isEmpty()) {
@@ -64,6 +68,9 @@ public final class LogProofs {
       if (to > view.state().sequence()) {
         throw Failure.notFound("there is no entry " + to + ": the log ends before it");
       }
+      if (to == 0) {
+        checkpoints.tryRefresh(call.deadline());
+      }
       return prover.proveConsistency(size, to).orElseThrow(() -> noCheckpointFailure(view.state()));
     });
   }
@@ -89,7 +96,7 @@ public final class LogProofs {
       }
       AuditLogReader log = store.auditLog().newReader();
       LoggedEntry logged = requireVisible(call, VisibleEntries.of(call.principal(), store), log, sequence);
-      return prover.prove(logged, log.tree(), CheckpointWaiter.awaitEntry(store, sequence, call.deadline()));
+      return prover.prove(logged, log.tree(), checkpoints.awaitEntry(sequence, call.deadline()));
     });
     if (!bundle.value().parts().isEmpty()) {
       call.audit().setNamesDecrypted();
@@ -99,7 +106,7 @@ public final class LogProofs {
 
   /** Proves permanent entries that the caller of this method has authorized, in ascending order, under one checkpoint. */
   public List<AuditBundle> proveAll(List<Long> sequences, Instant deadline) throws Exception {
-    CheckpointState checkpoint = CheckpointWaiter.awaitEntry(store, sequences.getLast(), deadline);
+    CheckpointState checkpoint = checkpoints.awaitEntry(sequences.getLast(), deadline);
     AuditLogReader log = store.auditLog().newReader();
     return sequences.stream().map(each -> prover.prove(log.entry(each).orElseThrow(), log.tree(), checkpoint)).toList();
   }
@@ -131,7 +138,7 @@ public final class LogProofs {
       if (withSupport) {
         builder.addSupport();
       }
-      return builder.build(CheckpointWaiter.awaitEntry(store, builder.lastSequence(), call.deadline()));
+      return builder.build(checkpoints.awaitEntry(builder.lastSequence(), call.deadline()));
     });
     call.audit().setNamesDecrypted();
     return span;

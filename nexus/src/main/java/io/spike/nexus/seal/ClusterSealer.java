@@ -4,6 +4,7 @@ import io.spike.api.Reason;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -30,13 +31,16 @@ public final class ClusterSealer {
 
   private final EventStore store;
   private final LogReader reader;
+  private final CheckpointWaiter checkpoints;
   private final LogWriter writer;
   private final ShardCollector collector;
 
   /** {@code collector} is still owned by the caller. */
-  public ClusterSealer(EventStore store, LogReader reader, LogWriter writer, ShardCollector collector) {
+  public ClusterSealer(EventStore store, LogReader reader, LogWriter writer, ShardCollector collector,
+      CheckpointWaiter checkpoints) {
     this.store = store;
     this.reader = reader;
+    this.checkpoints = checkpoints;
     this.writer = writer;
     this.collector = collector;
   }
@@ -44,7 +48,8 @@ public final class ClusterSealer {
   /** Makes all nodes wipe their keys. */
   public LogPosition seal(Call call) throws Exception {
     if (!requireInitializedCluster(call).sealed()) {
-      // A sealed leader cannot sign an increment.
+      // A sealed leader cannot sign a checkpoint or an increment.
+      checkpoints.tryRefresh(call.deadline());
       reader.backupBarrier().flush(Duration.ofSeconds(1));
       Caller caller = call.permissions().authorize(store.state());
       requireRecorded(writer.submitControlEntry(() -> store.controlProposals().seal(caller), call.deadline()));

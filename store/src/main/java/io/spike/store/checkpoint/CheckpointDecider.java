@@ -1,6 +1,7 @@
 package io.spike.store.checkpoint;
 
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
@@ -19,8 +20,8 @@ public final class CheckpointDecider {
 
   /**
    * A checkpoint is valid if it covers only applied entries, has the correct root and is signed by the cluster's log
-   * key. It is due if it is larger than the latest one, at least a second later, and covers more than the log's entries
-   * about itself.
+   * key. It must be larger than the latest one. Unless {@link #isScheduledByLeader}, it must also be at least a second
+   * later, and cover more than the log's entries about itself.
    */
   static Decision decide(LogEvent.Checkpointed event, LogView log) {
     Optional<SignedCheckpoint> signed = SignedCheckpoint.parse(event.checkpoint());
@@ -40,9 +41,17 @@ public final class CheckpointDecider {
     return valid ? Decision.accept(event) : Decision.refuse(new Refusal.CheckpointWrong());
   }
 
+  /** Whether the log accepts a checkpoint at any time, so that a backup can record one of exactly its size. */
+  public static boolean isScheduledByLeader(Cluster cluster, boolean isCompactionEnabled) {
+    return isCompactionEnabled && cluster.featureLevel() >= FeatureLevel.DEFERRED_CHECKPOINTS;
+  }
+
   private static boolean isDue(long size, LogView log) {
     byte[] stored = log.head();
     CheckpointState head = stored == null ? CheckpointState.EMPTY : CheckpointState.decode(stored);
+    if (isScheduledByLeader(Cluster.of(log), log.isCompactionEnabled())) {
+      return size > head.treeSize();
+    }
     boolean intervalElapsed = head.treeSize() == 0 || log.logTime() - head.time() >= MIN_INTERVAL_NANOS;
     return size > head.treeSize() && intervalElapsed
         && hasOtherEntries(head.treeSize(), size, sequence -> isBookkeepingEntry(log, sequence));

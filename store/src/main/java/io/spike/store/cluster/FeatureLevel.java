@@ -70,6 +70,9 @@ public final class FeatureLevel {
   public static final int IMPORTED_VERSION_LIMITS = 6;
   /** From this level on, replaced metadata records are removed, and an issuer can be stored as a difference. */
   public static final int RECORD_REMOVAL = 6;
+  /** From this level on, a compacted log's audit entries are signed less often, and nodes can request a checkpoint. */
+  public static final int DEFERRED_CHECKPOINTS = 6;
+
   /** From this level on, a tenant can have a limit on its stored bytes, which all nodes enforce. */
   public static final int STORED_BYTES_LIMIT = 6;
   /** From this level on, the writes of a rotation can exceed quotas. */

@@ -115,6 +115,11 @@ record CommandView(LogState state, Transaction transaction, Proposal proposal, E
   }
 
   @Override
+  public boolean isCompactionEnabled() {
+    return new SegmentCatalog(rows()).state().enabled();
+  }
+
+  @Override
   public OptionalLong packedRangeEndTime(long sequence) {
     return new SegmentCatalog(transaction).tile(sequence).filter(tile -> tile.last() == sequence).stream()
         .mapToLong(Tile::time).findFirst();

@@ -71,6 +71,8 @@ public interface LogView {
   /** A tenant's current key epoch; empty if it is unknown or erased. */
   OptionalInt keyEpoch(int tenant);
 
+  boolean isCompactionEnabled();
+
   /** Whether sections, segments or the summary may still hold data under this key epoch of a tenant. */
   boolean hasCompactedDataUnder(int tenant, int keyEpoch);
 

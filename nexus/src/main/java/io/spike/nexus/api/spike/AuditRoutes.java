@@ -28,7 +28,7 @@ public final class AuditRoutes {
         route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request))
             .validatedBy(AuditRoutes::validationError)
             .servedEvenIfNotReady(),
-        route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).servedEvenIfNotReady(),
+        route(AuditEndpoints.AUDIT_CHECKPOINT, (call, _) -> proofs.checkpoint(call)).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.logPublicKey().map(key -> key + "\n")).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_PROVE, (call, request) -> proofs.prove(call, request.sequence()))
             .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null)
