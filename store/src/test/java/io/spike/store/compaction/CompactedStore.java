@@ -145,7 +145,8 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
 
   void checkpoint() {
     advance(Duration.ofSeconds(2));
-    if (fixture.apply(store.controlProposals().checkpoint(NODE)).getFirst() instanceof Outcome.Accepted) {
+    if (new CheckpointSchedule(store.log()).interval(0).isPresent()
+        && fixture.apply(store.controlProposals().checkpoint(NODE)).getFirst() instanceof Outcome.Accepted) {
       checkpoints.add(SignedCheckpoint.parse(store.log().checkpointState().checkpoint()).orElseThrow().checkpoint());
     }
   }
