@@ -68,12 +68,20 @@ final class Packer {
       return false;
     }
     Header oldest = log.entryAtOrAfter(first).header();
-    if (first > required && backlog < CompactCommand.MAX_ENTRIES
-        && storage.pendingBytes() + unbatchedBytes(first) + backlog * ENTRY_BYTES < targetBytes
-        && log.state().logTime() - oldest.logTime() < MAX_SPAN_NANOS) {
+    boolean canWait = first > required && log.state().logTime() - oldest.logTime() < MAX_SPAN_NANOS;
+    if (canWait && backlog < CompactCommand.MAX_ENTRIES
+        && storage.pendingBytes() + unbatchedBytes(first) + backlog * ENTRY_BYTES < targetBytes) {
       return false;
     }
-    List<Entry> range = nextRange(first, signedUpTo, targetBytes);
+    Range next = nextRange(first, signedUpTo, targetBytes);
+    List<Entry> range = next.entries();
+    if (canWait && new CheckpointSchedule(log).isDeferring()) {
+      // The pending bytes include entries whose checkpoint is deferred.
+      if (!next.isFull()) {
+        return false;
+      }
+      range = range.subList(0, alignedLength(first, range.size()));
+    }
     pack(step, range);
     while (step.bytes() > MAX_STEP_BYTES && range.size() > 1) {
       range = range.subList(0, range.size() / 2);
@@ -95,7 +103,22 @@ final class Packer {
     return unbatchedBytes;
   }
 
-  private List<Entry> nextRange(long first, long last, long targetBytes) {
+  /**
+   * Gives up at most a quarter of a range, so that it ends at a multiple of the largest possible power of two. Every
+   * Merkle node that crosses the end is permanent, and so are its children.
+   */
+  private static int alignedLength(long first, int length) {
+    long last = first + length - 1;
+    long earliest = last - length / 4;
+    while (last - Long.lowestOneBit(last) >= earliest) {
+      last -= Long.lowestOneBit(last);
+    }
+    return (int) (last - first + 1);
+  }
+
+  private record Range(List<Entry> entries, boolean isFull) {}
+
+  private Range nextRange(long first, long last, long targetBytes) {
     List<Entry> range = new ArrayList<>();
     long bytes = 0;
     for (StoredEntry each : log.readEntries(first, last, CompactCommand.MAX_ENTRIES)) {
@@ -112,7 +135,7 @@ final class Packer {
         default -> 0;
       };
     }
-    return range;
+    return new Range(range, bytes >= targetBytes || range.size() == CompactCommand.MAX_ENTRIES);
   }
 
   private void pack(Step step, List<Entry> range) throws DecryptionException {

@@ -71,6 +71,24 @@ class CheckpointScheduleTest {
   }
 
   @Test
+  void segmentsWaitUntilTheyAreFullAndEndAtSubtreeBoundaries(@TempDir Path directory) throws Exception {
+    try (CompactedStore log = new CompactedStore(directory)) {
+      log.configure(512 << 10, false);
+      log.checkpoint();
+      for (int i = 0; i < 200; i++) {
+        log.read(READER);
+      }
+      log.compactor.runOnce(true);
+      assertThat(log.store.log().storage().packedUpTo()).isZero();
+
+      log.checkpoint();
+      log.compactor.runOnce(true);
+      assertThat(log.store.log().segments().segments(_ -> true)).hasSizeGreaterThan(2)
+          .allMatch(segment -> segment.getLast() % 8 == 0);
+    }
+  }
+
+  @Test
   void backupRetriesUntilTheLogHasItsCheckpoint(@TempDir Path directory) throws Exception {
     try (CompactedStore log = new CompactedStore(directory)) {
       log.configure(1, false);
