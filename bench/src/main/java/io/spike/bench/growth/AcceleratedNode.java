@@ -166,7 +166,8 @@ final class AcceleratedNode implements AutoCloseable {
   Sample sample() throws IOException, InterruptedException {
     reclaimSpace();
     Sample sample = new Sample(reads, store.state().sequence(), checkpoints, sizeOf(directory.resolve("store")),
-        sizeOf(directory.resolve("audit")), storage().localBytes(), PermanentRows.of(store.log()), peakBytes);
+        sizeOf(directory.resolve("audit")), storage().localBytes(), storage().pendingBytes(),
+        PermanentRows.of(store.log()), peakBytes);
     peakBytes = 0;
     return sample;
   }

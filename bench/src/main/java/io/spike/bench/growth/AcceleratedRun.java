@@ -56,8 +56,10 @@ public final class AcceleratedRun {
       printPlateau("size limit at feature level " + BASELINE_LEVEL, baseline);
       printPlateau("size limit", bySize);
       print("%npermanent growth at feature levels %d and %d:", BASELINE_LEVEL, FeatureLevel.NEWEST);
-      printRatio("GB per year", gigabytesPerYear(baseline, Sample::bytesOutsideSegments),
-          gigabytesPerYear(bySize, Sample::bytesOutsideSegments));
+      printRatio("rows, GB a year", gigabytesPerYear(baseline, Sample::permanentBytes),
+          gigabytesPerYear(bySize, Sample::permanentBytes));
+      printRatio("files, GB a year", gigabytesPerYear(baseline, Sample::bytesWithoutRecords),
+          gigabytesPerYear(bySize, Sample::bytesWithoutRecords));
       compareRecovery(directory.resolve("snapshot-1"), directory.resolve("snapshot-" + periods), rounds);
       List<Sample> byAge = runWithRetention(directory.resolve("by-age"));
       printPlateau("retention by age", byAge);
@@ -146,8 +148,8 @@ public final class AcceleratedRun {
     }
     print("checkpoints per minute: %.1f",
         Sample.slope(samples, Sample::checkpoints) * ReferenceLoad.READS_PER_SECOND * 60);
-    print("growth per year: %.2f GB on disk, %.2f GB in the store outside segments",
-        gigabytesPerYear(samples, Sample::diskBytes), gigabytesPerYear(samples, Sample::bytesOutsideSegments));
+    print("growth per year: %.2f GB on disk, %.2f GB in the store without its audit records",
+        gigabytesPerYear(samples, Sample::diskBytes), gigabytesPerYear(samples, Sample::bytesWithoutRecords));
     print("permanent rows per year: %.2f GB of tiles, %.2f GB of other hashes, %.2f GB of entries",
         gigabytesPerYear(samples, Sample::tileBytes), gigabytesPerYear(samples, each -> each.permanent().nodeBytes()),
         gigabytesPerYear(samples, each -> each.permanent().entryBytes()));

@@ -10,20 +10,24 @@ import java.util.function.ToLongFunction;
  * @param peakBytes the largest size of store and index before space was reclaimed, since the previous sample
  */
 record Sample(long reads, long entries, long checkpoints, long storeBytes, long indexBytes, long segmentBytes,
-    PermanentRows permanent,
+    long pendingBytes, PermanentRows permanent,
     long peakBytes) {
 
   long diskBytes() {
     return storeBytes + indexBytes;
   }
 
+  long permanentBytes() {
+    return permanent.tileBytes() + permanent.nodeBytes() + permanent.entryBytes();
+  }
+
   long tileBytes() {
     return permanent.tileBytes();
   }
 
-  /** Segments and the index level off, and would only add noise to a slope. */
-  long bytesOutsideSegments() {
-    return storeBytes - segmentBytes;
+  /** Segments, unpacked records and the index level off, and would only add noise to a slope. */
+  long bytesWithoutRecords() {
+    return storeBytes - segmentBytes - pendingBytes;
   }
 
   /** The least-squares slope of a size, in bytes per read. */
