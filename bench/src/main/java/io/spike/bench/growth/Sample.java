@@ -9,11 +9,25 @@ import java.util.function.ToLongFunction;
  * @param storeBytes the store's files, which include the segments and tiles
  * @param peakBytes the largest size of store and index before space was reclaimed, since the previous sample
  */
-record Sample(long reads, long entries, long storeBytes, long indexBytes, long segmentBytes, long tileBytes,
+record Sample(long reads, long entries, long checkpoints, long storeBytes, long indexBytes, long segmentBytes,
+    long pendingBytes, PermanentRows permanent,
     long peakBytes) {
 
   long diskBytes() {
     return storeBytes + indexBytes;
+  }
+
+  long permanentBytes() {
+    return permanent.tileBytes() + permanent.nodeBytes() + permanent.entryBytes();
+  }
+
+  long tileBytes() {
+    return permanent.tileBytes();
+  }
+
+  /** Segments, unpacked records and the index level off, and would only add noise to a slope. */
+  long bytesWithoutRecords() {
+    return storeBytes - segmentBytes - pendingBytes;
   }
 
   /** The least-squares slope of a size, in bytes per read. */
