@@ -201,7 +201,9 @@ public final class Database implements AutoCloseable {
           .setAtomicFlush(true)
           .setWriteBufferManager(track(resources, new WriteBufferManager(MEMTABLE_BYTES, cache)))
           .setMaxBackgroundJobs(2).setKeepLogFileNum(3).setMaxLogFileSize(4L << 20)
-          .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(512);
+          .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(512)
+          // The manifest grows with every flush, by default to 1 GiB, and every snapshot copies it.
+          .setMaxManifestFileSize(1L << 20);
       BlockBasedTableConfig table = table(resources, cache, 10);
       ColumnFamilyOptions family = family(resources, table);
       // Most lookups during apply are misses (new secrets). Each checks a dozen files, so false positives must be rare.
