@@ -15,9 +15,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
@@ -25,7 +28,6 @@ import java.util.function.IntConsumer;
 final class LeakedSecrets implements AutoCloseable {
 
   private static final int THREADS = 64;
-  private static final int EXPOSED_ONE_IN = 100;
   private static final String LEAVER = "spiffe://spike.ist/workload/leaver";
 
   /** A retry on another node would be measured too. */
@@ -34,17 +36,23 @@ final class LeakedSecrets implements AutoCloseable {
   private final Cluster cluster;
   private final SpikeClient client;
   private final int secrets;
-  private long scratchVersion;
+  private final int exposed;
+  private final int fileBytes;
+  private final Set<String> gaps = new TreeSet<>();
+  private int scratchTenants;
   private int incidents;
 
-  LeakedSecrets(Cluster cluster, int secrets) {
+  /** @param fileBytes the size of a file in each secret; 0 for none */
+  LeakedSecrets(Cluster cluster, int secrets, int exposed, int fileBytes) {
+    this.exposed = exposed;
+    this.fileBytes = fileBytes;
     this.cluster = cluster;
     this.client = SpikeClient.open(cluster.settings().withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
     this.secrets = secrets;
   }
 
   void write() throws BenchException, InterruptedException {
-    forEachSecret(1, number -> put(path(number), number));
+    forEachSecret(secrets, number -> put(path(number), number));
     client
         .putPolicy(new PutPolicyRequest("leaver", "^" + LEAVER.replace(".", "\\.") + "$", "^apps/.*$", List.of("read"),
             OptionalLong.empty()));
@@ -53,7 +61,7 @@ final class LeakedSecrets implements AutoCloseable {
         Cluster asLeaver = RunningCluster.ofDev(dev, dev.addresses(),
             control.request("as", LEAVER).getFirst().getFirst());
         SpikeClient leaver = SpikeClient.open(asLeaver.settings())) {
-      forEachSecret(EXPOSED_ONE_IN, number -> {
+      forEachSecret(exposed, number -> {
         try (SecretValues _ = leaver.get(path(number))) {
           put("copies/" + number, number);
         }
@@ -64,15 +72,21 @@ final class LeakedSecrets implements AutoCloseable {
     client.deletePolicy("leaver", OptionalLong.empty());
   }
 
-  /** Destroying a value discards what the nodes have cached about all values. */
+  /** A new tenant discards what the nodes have cached about all values. Destroying a value would also start an erasure. */
   void discardCaches() {
-    put("scratch", -1);
-    client.destroy("scratch", List.of(++scratchVersion));
+    scratchTenants++;
+    put("tenants/scratch-" + scratchTenants + "/scratch", secrets + scratchTenants);
+  }
+
+  /** The reasons why reports were incomplete. */
+  Set<String> gaps() {
+    return gaps;
   }
 
   /** Returns the number of rows. */
   int listDebt(boolean copies) {
-    return client.audit().onGap(_ -> {}).uses(new SecretUsesRequest("", "", null, null, "").withCopies(copies)).size();
+    return client.audit().onGap(gap -> gaps.add(gap.reason()))
+        .uses(new SecretUsesRequest("", "", null, null, "").withCopies(copies)).size();
   }
 
   /** Returns the number of items, once they are stored. */
@@ -87,11 +101,12 @@ final class LeakedSecrets implements AutoCloseable {
     return scan.items().size();
   }
 
-  private void forEachSecret(int step, IntConsumer action) throws BenchException, InterruptedException {
+  /** Visits {@code count} secrets that are evenly spread. */
+  private void forEachSecret(int count, IntConsumer action) throws BenchException, InterruptedException {
     AtomicInteger next = new AtomicInteger();
     Tasks.runConcurrently(Collections.nCopies(THREADS, () -> {
-      for (int number; (number = next.getAndAdd(step)) < secrets;) {
-        action.accept(number);
+      for (int index; (index = next.getAndIncrement()) < count;) {
+        action.accept(index * (secrets / count));
       }
       return "";
     }));
@@ -102,8 +117,13 @@ final class LeakedSecrets implements AutoCloseable {
   }
 
   private void put(String path, int number) {
-    try (SecretValues values = SecretValues
-        .of(Map.of("password", "password-" + number, "port", number % 2 == 0 ? "5432" : "port-" + number))) {
+    Map<String, String> fields = new HashMap<>(
+        Map.of("password", "password-" + number, "port", number % 2 == 0 ? "5432" : "port-" + number));
+    if (fileBytes > 0) {
+      Map.Entry<String, String> file = SecretFiles.generate(number, fileBytes);
+      fields.put(file.getKey(), file.getValue());
+    }
+    try (SecretValues values = SecretValues.of(fields)) {
       client.put(path, values);
     }
   }

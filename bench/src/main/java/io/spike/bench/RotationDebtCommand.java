@@ -17,8 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class RotationDebtCommand extends ReportingCommand {
 
   private static final String BASELINE = "--baseline";
+  private static final int MAX_FILE_BYTES = 500_000;
 
   private int secrets;
+  private int exposed;
+  private int fileBytes;
+  private boolean isQuick;
   private int repetitions;
   private @Nullable Path baseline;
 
@@ -26,9 +30,13 @@ final class RotationDebtCommand extends ReportingCommand {
   public Command command() {
     return Command.named("rotation-debt", "", "Measure the rotation debt and an incident on a temporary cluster.",
         "Every secret has its own password, and half of them share a port. An identity that has lost access has read",
-        "one secret in 100, and each of those has a copy. Compares 'spike audit rotation-debt' with its --no-copies",
+        "some secrets, and each of those has a copy. Compares 'spike audit rotation-debt' with its --no-copies",
         "form, and with 'spike incident open'.")
         .with(Flag.value("N", "number of secrets", "--secrets").withDefault(100000))
+        .with(Flag.value("N", "number of secrets that were read (default: one in 100)", "--exposed"))
+        .with(Flag.value("BYTES", "add a PEM file, a keystore or a properties file of this size to each secret",
+            "--file-size").withDefault(0))
+        .with(Flag.toggle("use one node, skip the warm-up run, and measure only the report with copies", "--quick"))
         .with(Flag.value("N", "number of runs of each form", "--times").withDefault(5))
         .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version", BASELINE))
         .with(jsonFlag());
@@ -37,11 +45,18 @@ final class RotationDebtCommand extends ReportingCommand {
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
     secrets = given.number("--secrets");
+    exposed = given.has("--exposed") ? given.number("--exposed") : Math.ceilDiv(secrets, 100);
+    fileBytes = given.number("--file-size");
+    isQuick = given.has("--quick");
     repetitions = given.number("--times");
     baseline = given.has(BASELINE) ? Path.of(given.value(BASELINE, "")).toAbsolutePath() : null;
     readJsonFlag(given);
     if (secrets <= 0 || repetitions <= 0)
       throw CommandException.usage((secrets <= 0 ? "--secrets" : "--times") + " must be positive.");
+    if (exposed <= 0 || exposed > secrets)
+      throw CommandException.usage("--exposed must be between 1 and --secrets.");
+    if (fileBytes < 0 || fileBytes > MAX_FILE_BYTES)
+      throw CommandException.usage("--file-size must be between 0 and " + MAX_FILE_BYTES + ".");
     if (baseline != null && (!Files.isRegularFile(baseline) || !Files.isExecutable(baseline)))
       throw CommandException.usage(BASELINE + " must be the 'spike' command of a built source tree or a package.");
   }
@@ -50,27 +65,39 @@ final class RotationDebtCommand extends ReportingCommand {
   public int call() throws BenchException, InterruptedException {
     List<Series> baselines = new ArrayList<>();
     if (baseline != null) {
-      try (Cluster cluster = start(baseline); LeakedSecrets data = new LeakedSecrets(cluster, secrets)) {
+      try (Cluster cluster = start(baseline); 
+ LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, fileBytes)) {
         write(data);
         baselines.add(measure("baseline", "baseline version", data, () -> data.listDebt(true)));
       }
     }
     Report measured;
-    try (Cluster cluster = start(Bench.launcher()); LeakedSecrets data = new LeakedSecrets(cluster, secrets)) {
+    try (Cluster cluster = start(Bench.launcher()); 
+ LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, fileBytes)) {
       write(data);
       Series with = measure("copies", "with copies", data, () -> data.listDebt(true));
-      Series without = measure("no-copies", "without copies", data, () -> data.listDebt(false));
-      // Last, because the report also checks the items of incidents.
-      Series incident = measure("incident", "incident", data, data::openIncident);
-      Series reference = baselines.isEmpty() ? with : baselines.getFirst();
-      baselines.addFirst(without);
-      measured = new Report("rotation-debt, " + secrets + " secrets", cluster.description(), 0, 0,
-          List.of(with, incident), baselines);
-      out().printf(Locale.ROOT, "%s: median %.0f ms with copies, %.0f ms without, ratio %.2f%n", measured.operation(),
-          medianMillis(with), medianMillis(without), medianMillis(with) / medianMillis(without));
-      out().printf(Locale.ROOT, "incident open: median %.0f ms, rotation-debt (%s) %.0f ms, ratio %.2f%n",
-          medianMillis(incident), reference.title(), medianMillis(reference),
-          medianMillis(incident) / medianMillis(reference));
+      String operation = "rotation-debt, " + secrets + " secrets";
+      List<Series> results = new ArrayList<>(List.of(with));
+      baselines.forEach(other -> out().printf(Locale.ROOT, "%s: median %.0f ms, baseline version %.0f ms, ratio %.2f%n",
+          operation, medianMillis(with), medianMillis(other), medianMillis(with) / medianMillis(other)));
+      if (!data.gaps().isEmpty())
+        out().println("the report was incomplete: " + String.join(", ", data.gaps()));
+      if (!isQuick) {
+        Series without = measure("no-copies", "without copies", data, () -> data.listDebt(false));
+        // Last, because the report also checks the items of incidents.
+        Series incident = measure("incident", "incident", data, data::openIncident);
+        Series reference = baselines.isEmpty() ? with : baselines.getFirst();
+        baselines.addFirst(without);
+        results.add(incident);
+        out().printf(Locale.ROOT, "%s: median %.0f ms with copies, %.0f ms without, ratio %.2f%n", operation,
+            medianMillis(with), medianMillis(without), medianMillis(with) / medianMillis(without));
+        out().printf(Locale.ROOT, "incident open: median %.0f ms, rotation-debt (%s) %.0f ms, ratio %.2f%n",
+            medianMillis(incident), reference.title(), medianMillis(reference),
+            medianMillis(incident) / medianMillis(reference));
+      } else if (baselines.isEmpty()) {
+        out().printf(Locale.ROOT, "%s: median %.0f ms%n", operation, medianMillis(with));
+      }
+      measured = new Report(operation, cluster.description(), 0, 0, results, baselines);
       printErrors(measured);
     }
     return finish(measured);
@@ -78,7 +105,8 @@ final class RotationDebtCommand extends ReportingCommand {
 
   private Cluster start(Path launcher) throws BenchException, InterruptedException {
     printProgress("starting a cluster with " + launcher);
-    return TemporaryCluster.start(launcher, Bench.workDirectory());
+    return TemporaryCluster.start(launcher, Bench.workDirectory(), isQuick ? 1 : TemporaryCluster.DEFAULT_NODES,
+ List.of());
   }
 
   private void write(LeakedSecrets data) throws BenchException, InterruptedException {
@@ -88,7 +116,8 @@ final class RotationDebtCommand extends ReportingCommand {
 
   private Series measure(String key, String title, LeakedSecrets data, IntSupplier report) {
     List<Round> rounds = new ArrayList<>();
-    for (int run = 0; run <= repetitions; run++) {
+    int warmUps = isQuick ? 0 : 1;
+    for (int run = 0; run < warmUps + repetitions; run++) {
       data.discardCaches();
       long begin = System.nanoTime();
       int rows = report.getAsInt();
@@ -96,7 +125,6 @@ final class RotationDebtCommand extends ReportingCommand {
       printProgress(title + ": " + rows + " rows in " + took.toMillis() + " ms");
       rounds.add(Round.ofSingleOperation(took));
     }
-    // The first run warms up the nodes.
-    return new Series(key, title, rounds.subList(1, rounds.size()));
+    return new Series(key, title, rounds.subList(warmUps, rounds.size()));
   }
 }
