@@ -17,8 +17,10 @@ import io.spike.identity.TrustBundle;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
+import io.spike.nexus.EarlierNodes;
 import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
 import java.io.IOException;
@@ -83,6 +85,15 @@ public final class RealNexus implements AutoCloseable {
   }
 
   RealNexus(Path data, Map<String, String> variables, boolean bootstraps, AuditStream.Sink auditSink) throws Exception {
+    this(data, variables, bootstraps, auditSink, FeatureLevel.NEWEST);
+  }
+
+  static RealNexus atFeatureLevel(Path data, int level) throws Exception {
+    return new RealNexus(data, Map.of(), true, _ -> {}, level);
+  }
+
+  private RealNexus(Path data, Map<String, String> variables, boolean bootstraps, AuditStream.Sink auditSink,
+      int maxFeatureLevel) throws Exception {
     audit = new AuditStream(auditSink, true);
     Roles roles = Roles.from(Map.of());
     URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
@@ -101,7 +112,8 @@ public final class RealNexus implements AutoCloseable {
         "SPIKE_NEXUS_SHAMIR_SHARES", "1",
         "SPIKE_NEXUS_SHAMIR_THRESHOLD", "1",
         "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString()));
-    node = NexusNode.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit);
+    node = EarlierNodes.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit,
+        maxFeatureLevel);
     if (bootstraps) {
       new Bootstrap(identity("spike/bootstrap"), roles,
           new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),

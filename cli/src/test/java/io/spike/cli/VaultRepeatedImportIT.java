@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.VaultMove.Session;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -296,6 +297,80 @@ class VaultRepeatedImportIT {
       move.runInTenant("auth role update jwt staff --groups-filter nothing --yes");
       move.runInTenant("auth issuer update jwt --audience other --yes");
       assertThat(move.run("--verify").out()).contains("groups of role jwt/staff", "audiences of issuer jwt");
+    }
+  }
+
+  @Test
+  void verifyFindsLoginThatIsBlockedOnlyHere(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "blocked-here", home); TestProvider provider = new TestProvider()) {
+      move.put("secret/data/db");
+      move.authMethod("jwt", "jwt", provider.staticConfig());
+      move.vault.write("auth/jwt/role/ci", JWT_ROLE + "}");
+      move.runCleanly();
+      nexus.shell().run("auth block tenants/blocked-here/jwt:ann");
+
+      assertThat(move.vault.logIn("jwt", "ci", provider.jwt("ann", Map.of()))).isPresent();
+      assertThat(move.spike.logIn("jwt", "ci", provider.jwt("ann", Map.of()))).isEmpty();
+      assertThat(rows(move.run("--verify"), "differences")).singleElement().asString()
+          .startsWith("narrower | login tenants/blocked-here/jwt:ann");
+
+      move.withAlias("entity", "{'name':'left','disabled':true}", "jwt", "Ann");
+      move.runCleanly("--verify");
+    }
+  }
+
+  @Test
+  void verifyOnlyWarnsOfDeletedVersionsThatNeitherSideServes(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "soft-deleted", home)) {
+      move.put("secret/data/db", "secret/data/db", "secret/data/db");
+      move.vault.write("secret/delete/db", "{'versions':[1,3]}");
+      move.run();
+
+      Shell.Result verified = move.run("--verify");
+      assertThat(verified.exitCode()).as(verified.out()).isZero();
+      assertThat(rows(verified, "warnings")).filteredOn(row -> row.contains("only Vault can undelete")).hasSize(2);
+
+      move.vault.write("secret/undelete/db", "{'versions':[1]}");
+      move.vault.write("secret/delete/db", "{'versions':[2]}");
+      assertThat(rows(move.run("--verify"), "differences")).satisfiesExactly(
+          row -> assertThat(row).startsWith("wider").contains("version 2"),
+          row -> assertThat(row).startsWith("missing").contains("version 1"));
+    }
+  }
+
+  @Test
+  void levelFiveListsWhatNeedsTheUpgrade(@TempDir Path data, @TempDir Path home) throws Exception {
+    try (RealNexus nexus = RealNexus.atFeatureLevel(data, 5); VaultMove move = new VaultMove(nexus, "early", home)) {
+      move.mount("old", 1);
+      move.put("secret/data/web/db", "old/x");
+      move.appRole("web", "secret/data/web/* read", "secret/data/web/admin deny");
+
+      assertThat(rows(move.run(), OMITTED)).filteredOn(row -> row.contains("level 6"))
+          .anyMatch(row -> row.startsWith("policy")).anyMatch(row -> row.contains("old/"));
+      assertThat(move.spike.read("secret/data/web/db")).isEqualTo(200);
+      assertThat(move.run("--verify").exitCode()).isEqualTo(5);
+    }
+  }
+
+  /** Vault identifies the entity by a common name, which a certificate with any SPIFFE ID may have. */
+  @Test
+  void disabledCertificateEntityIsNamedAndRevokesItsMethodsPolicies(RealNexus nexus, @TempDir Path home)
+      throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "disabled-cert", home)) {
+      move.put("secret/data/db");
+      move.policy("web", "secret/data/db read");
+      move.authMethod("cert", "cert", "{}");
+      move.vault.write("auth/cert/certs/web", "{'token_policies':'web','allowed_uri_sans':'spiffe://spike.ist/cert-web',"
+          + "'certificate':" + VaultMove.quote(Files.readString(home.resolve("ca.pem"))) + "}");
+      move.runCleanly();
+      String entity = move.withAlias("entity", "{'name':'left','disabled':true}", "cert", "old.example.org");
+
+      Shell.Result plan = move.run("--prune", "--dry-run");
+      assertThat(rows(plan, "changed")).isNotEmpty().allMatch(row -> row.endsWith("delete it"));
+      assertThat(rows(plan, OMITTED)).anyMatch(row -> row.contains("old.example.org"));
+
+      move.vault.call("DELETE", "identity/entity/id/" + entity, "");
+      move.runCleanly("--verify");
     }
   }
 

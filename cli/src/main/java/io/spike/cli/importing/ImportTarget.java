@@ -2,6 +2,7 @@ package io.spike.cli.importing;
 
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
+import io.spike.api.Reason;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.config.PlaceholderSecrets;
 import io.spike.cli.config.kind.PolicyFields;
@@ -99,10 +100,13 @@ record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean d
 
   /** Why this cluster rejected one item; rethrows errors that affect others too. */
   static String describeRejection(SpikeException e) {
-    return switch (e.kind()) {
-      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + e.getMessage();
-      case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
+    boolean isItemSpecific = switch (e.kind()) {
+      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> true;
+      case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> e.reason() == Reason.UPGRADE_PENDING;
     };
+    if (!isItemSpecific)
+      throw e;
+    return "rejected by this cluster: " + e.getMessage();
   }
 
   /** Runs a write of one item, and returns why it was rejected. */

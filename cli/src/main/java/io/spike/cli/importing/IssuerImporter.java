@@ -167,6 +167,15 @@ final class IssuerImporter {
     }
   }
 
+  /** The logins, as {@code ISSUER:SUBJECT}, that are blocked here but not disabled in the source. */
+  List<String> blockedOnlyHere() {
+    List<String> logins = new ArrayList<>();
+    methods.forEach((name, method) -> issuers.find(name).map(Issuer::blockedSubjects).orElse(List.of()).stream()
+        .filter(subject -> method.disabledSubjects().stream().noneMatch(subject::equalsIgnoreCase))
+        .forEach(subject -> logins.add(run.target().qualifiedIssuer(name) + ":" + subject)));
+    return logins;
+  }
+
   private List<String> unblockedSubjects(String name) {
     List<String> blocked = issuers.find(name).map(Issuer::blockedSubjects).orElse(List.of());
     return Objects.requireNonNull(methods.get(name)).disabledSubjects().stream()

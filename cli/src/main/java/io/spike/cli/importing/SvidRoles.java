@@ -34,8 +34,12 @@ final class SvidRoles {
       conditions.add("role_type oidc");
     if (role.names().contains("certificate") && !isCaCertificate(role.text("certificate")))
       conditions.add("a pinned certificate");
-    if (!identities.disabledAliasesAt(method.accessor()).isEmpty())
-      conditions.add("an entity that is not disabled");
+    // A certificate's alias is its common name, which says nothing about its SPIFFE ID. So no role can be ruled out.
+    List<String> disabled = identities.disabledAliasesAt(method.accessor()).stream().map(alias -> alias.text("name"))
+        .sorted().toList();
+    if (!disabled.isEmpty())
+      conditions.add("an entity that is not disabled (disabled aliases: " + String.join(", ", disabled)
+          + "; delete them in Vault once their credentials have expired)");
     return conditions.isEmpty()
         ? Optional.empty()
         : Optional

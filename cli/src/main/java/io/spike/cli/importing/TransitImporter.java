@@ -3,7 +3,6 @@ package io.spike.cli.importing;
 import io.spike.api.ErrorCode;
 import io.spike.api.ImportTransitKeyRequest;
 import io.spike.api.ImportTransitKeyResponse;
-import io.spike.api.Reason;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -109,10 +108,10 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
         throw new VaultTransitKey.UnavailableException(
             e.getMessage() + "; it is unchanged. If it has encrypted nothing here, delete it "
                 + "here and import with --recreate-keys; otherwise " + VaultTransitKey.REENCRYPT);
-      if (e.kind() == SpikeException.Kind.INVALID || e.code() == ErrorCode.TENANT_LIMIT_REACHED
-          || e.reason() == Reason.UPGRADE_PENDING)
-        throw new VaultTransitKey.UnavailableException("rejected by this cluster: " + e.getMessage());
-      throw e;
+      // The limit on keys leaves room for everything else.
+      throw new VaultTransitKey.UnavailableException(e.code() == ErrorCode.TENANT_LIMIT_REACHED
+          ? "rejected by this cluster: " + e.getMessage()
+          : ImportTarget.describeRejection(e));
     }
   }
 

@@ -46,7 +46,10 @@ record ValueVerifier(ImportRun run, VerifyReport report) {
       VersionState inVault = there.getOrDefault(number, VersionState.DESTROYED);
       VersionState state = here.getOrDefault(number, VersionState.DESTROYED);
       String version = "version " + number;
-      if (state != inVault)
+      // No import can copy it, and no client can read it on either side.
+      if (inVault == VersionState.DELETED && state == VersionState.DESTROYED)
+        run.report().warn(what, version + " is deleted, and only Vault can undelete it; if you need it, copy it first");
+      else if (state != inVault)
         report.add(state.compareTo(inVault) < 0 ? Result.WIDER : Result.MISSING, what, version + " is "
             + (there.containsKey(number) ? inVault.word() : "absent") + " in Vault, and "
             + (here.containsKey(number) ? state.word() : "absent") + " here");

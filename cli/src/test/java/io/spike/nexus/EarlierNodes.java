@@ -1,0 +1,20 @@
+package io.spike.nexus;
+
+import io.spike.api.wire.AuditStream;
+import io.spike.identity.SvidSource;
+import io.spike.nexus.config.NexusConfig;
+import java.io.IOException;
+import java.time.InstantSource;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives the CLI's tests the package-private way to start a node that stands for an earlier release. */
+@NullMarked
+public final class EarlierNodes {
+
+  private EarlierNodes() {}
+
+  public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream audit, int maxFeatureLevel)
+      throws IOException {
+    return NexusNode.start(config, identity, audit, maxFeatureLevel, settings -> settings, InstantSource.system());
+  }
+}
