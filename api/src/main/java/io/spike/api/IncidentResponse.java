@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param scanned the position of the state that the result shows
  * @param next while the scan is running, the {@code after} with which to repeat the request; otherwise empty
  * @param err null on success
+ * @param progress while the scan is reading the stored values
  */
 @Json
 public record IncidentResponse(@OmitEmpty @Nullable Incident incident, List<IncidentItem> items,
     @OmitEmpty List<String> notes, @OmitEmpty @Nullable Position scanned, @OmitEmpty String next,
-    @Nullable ErrorCode err) {
+    @Nullable ErrorCode err, @OmitEmpty @Nullable ScanProgress progress) {
 
   public IncidentResponse {
     items = List.copyOf(items);
@@ -24,6 +25,10 @@ public record IncidentResponse(@OmitEmpty @Nullable Incident incident, List<Inci
   }
 
   public static IncidentResponse pending(String next) {
-    return new IncidentResponse(null, List.of(), List.of(), null, next, null);
+    return pending(next, null);
+  }
+
+  public static IncidentResponse pending(String next, @Nullable ScanProgress progress) {
+    return new IncidentResponse(null, List.of(), List.of(), null, next, null, progress);
   }
 }

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  *     stops early for common settings, and another page may count a secret again
  * @param openIncidents the IDs of the open incidents: all for the rotation debt, and those about the identity for its uses
  * @param notes the gaps that an administrator has acknowledged
+ * @param progress on some pages before the last, if the request asks for it
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies,
-    @OmitEmpty long settingMatches, @OmitEmpty List<String> openIncidents, @OmitEmpty List<String> notes) {
+    @OmitEmpty long settingMatches, @OmitEmpty List<String> openIncidents, @OmitEmpty List<String> notes,
+    @OmitEmpty @Nullable ScanProgress progress) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
@@ -32,14 +34,18 @@ public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable Erro
   /** A result without incidents. */
   public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
       boolean copies, long settingMatches) {
-    this(uses, next, err, gaps, login, copies, settingMatches, List.of(), List.of());
+    this(uses, next, err, gaps, login, copies, settingMatches, List.of(), List.of(), null);
   }
 
   /** Returns a copy with what incidents change. */
   public SecretUsesAnswer with(List<SecretUse> otherUses, String otherNext, List<AuditGap> otherGaps,
       List<String> incidents, List<String> otherNotes) {
     return new SecretUsesAnswer(otherUses, otherNext, err, otherGaps, login, copies, settingMatches, incidents,
-        otherNotes);
+        otherNotes, progress);
+  }
+
+  public SecretUsesAnswer withProgress(@Nullable ScanProgress other) {
+    return new SecretUsesAnswer(uses, next, err, gaps, login, copies, settingMatches, openIncidents, notes, other);
   }
 
   /** A result that leaves out no matches on settings. */

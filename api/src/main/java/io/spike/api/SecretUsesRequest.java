@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param copies whether to follow values into other secrets; by default, only if there is no {@code path}
  * @param allKeys whether to count ordinary settings, and keys that are marked as not secret
  * @param asCurrent with {@code path}, a version to treat as the current one, to check it before a rollback or undelete
+ * @param progress whether pages should say how far the scan is
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
-    String after, List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent) {
+    String after, List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent,
+    boolean progress) {
 
   public SecretUsesRequest {
     ignoreKeys = List.copyOf(ignoreKeys);
@@ -33,6 +35,12 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
       List<String> ignoreKeys) {
     this(path, actor, since, until, after, ignoreKeys, "");
+  }
+
+  /** Without progress. */
+  public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
+      List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent) {
+    this(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, false);
   }
 
   /** With the default options. */
@@ -48,11 +56,17 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
 
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
-    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login, copies, allKeys, asCurrent);
+    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login, copies, allKeys, asCurrent,
+        progress);
   }
 
   public SecretUsesRequest withCopies(boolean follow) {
-    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, follow, allKeys, asCurrent);
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, follow, allKeys, asCurrent,
+        progress);
+  }
+
+  public SecretUsesRequest withProgress() {
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true);
   }
 
   /** {@link #copies}, or its default. */

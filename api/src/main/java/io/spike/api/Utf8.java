@@ -51,7 +51,10 @@ public final class Utf8 {
   /** {@code bytes} itself where it is UTF-8, else a copy in which each byte that is not part of a character is U+FFFD. */
   public static byte[] repair(byte[] bytes) {
     int bad = 0;
-    for (int i = 0; i < bytes.length; i += Math.max(1, sequenceLength(bytes, i))) {
+    int ascii = 0;
+    while (ascii < bytes.length && bytes[ascii] >= 0)
+      ascii++;
+    for (int i = ascii; i < bytes.length; i += Math.max(1, sequenceLength(bytes, i))) {
       if (sequenceLength(bytes, i) == 0)
         bad++;
     }

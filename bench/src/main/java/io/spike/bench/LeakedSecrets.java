@@ -37,15 +37,15 @@ final class LeakedSecrets implements AutoCloseable {
   private final SpikeClient client;
   private final int secrets;
   private final int exposed;
-  private final int fileBytes;
+  private final SecretFiles files;
   private final Set<String> gaps = new TreeSet<>();
   private int scratchTenants;
   private int incidents;
 
-  /** @param fileBytes the size of a file in each secret; 0 for none */
-  LeakedSecrets(Cluster cluster, int secrets, int exposed, int fileBytes) {
+  /** @param files one for each secret, unless their size is 0 */
+  LeakedSecrets(Cluster cluster, int secrets, int exposed, SecretFiles files) {
     this.exposed = exposed;
-    this.fileBytes = fileBytes;
+    this.files = files;
     this.cluster = cluster;
     this.client = SpikeClient.open(cluster.settings().withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
     this.secrets = secrets;
@@ -119,8 +119,8 @@ final class LeakedSecrets implements AutoCloseable {
   private void put(String path, int number) {
     Map<String, String> fields = new HashMap<>(
         Map.of("password", "password-" + number, "port", number % 2 == 0 ? "5432" : "port-" + number));
-    if (fileBytes > 0) {
-      Map.Entry<String, String> file = SecretFiles.generate(number, fileBytes);
+    if (files.bytes() > 0) {
+      Map.Entry<String, String> file = files.generate(number);
       fields.put(file.getKey(), file.getValue());
     }
     try (SecretValues values = SecretValues.of(fields)) {

@@ -22,6 +22,7 @@ final class RotationDebtCommand extends ReportingCommand {
   private int secrets;
   private int exposed;
   private int fileBytes;
+  private String fileType = "";
   private boolean isQuick;
   private int repetitions;
   private @Nullable Path baseline;
@@ -34,8 +35,8 @@ final class RotationDebtCommand extends ReportingCommand {
         "form, and with 'spike incident open'.")
         .with(Flag.value("N", "number of secrets", "--secrets").withDefault(100000))
         .with(Flag.value("N", "number of secrets that were read (default: one in 100)", "--exposed"))
-        .with(Flag.value("BYTES", "add a PEM file, a keystore or a properties file of this size to each secret",
-            "--file-size").withDefault(0))
+        .with(Flag.value("BYTES", "add a file of this size to each secret", "--file-size").withDefault(0))
+        .with(Flag.value("TYPE", "pem, keystore (base64), properties, or mixed (default)", "--file-type"))
         .with(Flag.toggle("use one node, skip the warm-up run, and measure only the report with copies", "--quick"))
         .with(Flag.value("N", "number of runs of each form", "--times").withDefault(5))
         .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version", BASELINE))
@@ -47,6 +48,7 @@ final class RotationDebtCommand extends ReportingCommand {
     secrets = given.number("--secrets");
     exposed = given.has("--exposed") ? given.number("--exposed") : Math.ceilDiv(secrets, 100);
     fileBytes = given.number("--file-size");
+    fileType = given.value("--file-type", "mixed");
     isQuick = given.has("--quick");
     repetitions = given.number("--times");
     baseline = given.has(BASELINE) ? Path.of(given.value(BASELINE, "")).toAbsolutePath() : null;
@@ -55,6 +57,8 @@ final class RotationDebtCommand extends ReportingCommand {
       throw CommandException.usage((secrets <= 0 ? "--secrets" : "--times") + " must be positive.");
     if (exposed <= 0 || exposed > secrets)
       throw CommandException.usage("--exposed must be between 1 and --secrets.");
+    if (!SecretFiles.TYPES.contains(fileType))
+      throw CommandException.usage("--file-type must be one of " + String.join(", ", SecretFiles.TYPES) + ".");
     if (fileBytes < 0 || fileBytes > MAX_FILE_BYTES)
       throw CommandException.usage("--file-size must be between 0 and " + MAX_FILE_BYTES + ".");
     if (baseline != null && (!Files.isRegularFile(baseline) || !Files.isExecutable(baseline)))
@@ -63,17 +67,18 @@ final class RotationDebtCommand extends ReportingCommand {
 
   @Override
   public int call() throws BenchException, InterruptedException {
+    SecretFiles files = new SecretFiles(fileType, fileBytes);
     List<Series> baselines = new ArrayList<>();
     if (baseline != null) {
       try (Cluster cluster = start(baseline); 
- LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, fileBytes)) {
+ LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
         write(data);
         baselines.add(measure("baseline", "baseline version", data, () -> data.listDebt(true)));
       }
     }
     Report measured;
     try (Cluster cluster = start(Bench.launcher()); 
- LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, fileBytes)) {
+ LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
       write(data);
       Series with = measure("copies", "with copies", data, () -> data.listDebt(true));
       String operation = "rotation-debt, " + secrets + " secrets";

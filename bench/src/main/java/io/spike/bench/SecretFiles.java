@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Generates the kinds of files that make secrets large. They differ widely in the time that a search takes. */
-final class SecretFiles {
+record SecretFiles(String type, int bytes) {
 
+  static final List<String> TYPES = List.of("mixed", "pem", "keystore", "properties");
+  private static final List<String> MIX = List.of("pem", "pem", "keystore", "properties");
   private static final List<String> SERVICES = List.of("orders", "billing", "search", "mail", "reports", "payments",
       "inventory", "shipping", "accounts", "sessions", "metrics", "images", "reviews", "prices", "offers", "invoices");
 
-  private SecretFiles() {}
-
-  /** A key and about this many bytes that depend only on {@code number}: of four, two are PEM, and one each of the others. */
-  static Map.Entry<String, String> generate(int number, int bytes) {
+  /** A key and about {@link #bytes} bytes, which are the same for the same number. */
+  Map.Entry<String, String> generate(int number) {
     SplittableRandom random = new SplittableRandom(number);
-    return switch (number % 4) {
-      case 0, 1 -> Map.entry("tls.pem", pem("CERTIFICATE", random, bytes / 2) + pem("PRIVATE KEY", random, bytes / 2));
-      case 2 -> Map.entry("keystore.p12", Base64.getEncoder().encodeToString(randomBytes(random, bytes * 3 / 4)));
+    return switch (type.equals("mixed") ? MIX.get(number % MIX.size()) : type) {
+      case "pem" -> Map.entry("tls.pem", pem("CERTIFICATE", random, bytes / 2) + pem("PRIVATE KEY", random, bytes / 2));
+      case "keystore" -> Map.entry("keystore.p12", Base64.getEncoder().encodeToString(randomBytes(random, bytes * 3 / 4)));
       default -> Map.entry("application.properties", properties(random, bytes));
     };
   }

@@ -13,6 +13,8 @@ import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesRequest;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.UnusedAnswer;
 import io.spike.api.WriteJsonRequest;
@@ -87,6 +89,24 @@ class PagedResultsIT {
       assertAllComplete();
       assertThat(nexus.run("secret list " + FOLDER + " --type kubernetes").out()).doesNotContain(FOLDER);
     }
+  }
+
+  @Test
+  @Tag("nightly")
+  void debtOfSeveralPagesShowsProgressWithinTheCallersTenant() {
+    growTo(5001);
+    admin.put("tenants/other/db", null);
+    Shell pilot = nexus.shell("spike/pilot/scope/tenants/paged");
+    Shell.Result plain = pilot.run("audit rotation-debt -f json");
+    pilot.terminal = true;
+    Shell.Result shown = pilot.run("audit rotation-debt -f json");
+
+    assertThat(shown.err()).contains("scanning: 5000 of 5001 secrets");
+    assertThat(shown.out()).isEqualTo(plain.out());
+    assertThat(plain.err()).doesNotContain("scanning");
+    assertComplete("debt without progress", admin.audit()
+        .uses(new SecretUsesRequest("", "", null, null, ""), page -> assertThat(page.progress()).isNull()).stream()
+        .map(SecretUse::path));
   }
 
   /** A simulation scans 50,000 records for a page, and counts and uses 100,000. */

@@ -3,9 +3,12 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditGap;
+import io.spike.api.ScanProgress;
 import io.spike.api.wire.ValuesJson;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.exposure.ExposedValues;
@@ -13,6 +16,7 @@ import io.spike.nexus.inspect.exposure.ExposedValues.Copy;
 import io.spike.nexus.inspect.exposure.ExposedValues.State;
 import io.spike.nexus.inspect.exposure.ExposedValues.Status;
 import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.exposure.ValueSplitter;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
@@ -28,8 +32,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +76,10 @@ class ExposedValuesIT {
   }
 
   private ExposedValues scan(ExposureTenant tenant, String caller, Predicate<String> disregardsMarks) throws Exception {
+    return scan(reports(ValuesJson::forEachScalar), tenant, caller, disregardsMarks);
+  }
+
+  private ExposureReports reports(ValueSplitter splitter) {
     LogReader reader = new LogReader(store, node.raft()::confirmRead, Instant::now);
     MetadataReader metadata = new MetadataReader(store, Instant::now);
     IssuerRegistry issuers = new IssuerRegistry(store, cluster.roles, Instant::now);
@@ -79,9 +90,17 @@ class ExposedValuesIT {
             new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"), cluster.roles,
             Instant::now),
         new SecretBindingLookup(store, metadata));
-    ExposureReports reports = new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata,
-        ValuesJson::forEachScalar);
-    Call call = new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(caller, Operation.AUDIT_QUERY, "");
+    return new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata, splitter);
+  }
+
+  private Call callOf(String caller) throws Exception {
+    return new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(caller, Operation.AUDIT_QUERY, "");
+  }
+
+  private ExposedValues scan(ExposureReports reports, ExposureTenant tenant, String caller,
+      Predicate<String> disregardsMarks) throws Exception {
+    LogReader reader = new LogReader(store, node.raft()::confirmRead, Instant::now);
+    Call call = callOf(caller);
     return reader.read(call, view -> {
       if (index.position() < view.state().sequence()) {
         index.apply(store.log().readEntries(index.position() + 1, view.state().sequence(), Integer.MAX_VALUE));
@@ -132,6 +151,33 @@ class ExposedValuesIT {
     assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.SERVED);
     put(tenant, "copy", "{'password':'rotated'}");
     assertThat(scanAsPilot(tenant).statusOfCopy(source, copy).state()).isEqualTo(State.REPLACED);
+  }
+
+  @Test
+  void scanOfSeveralBatchesFindsEveryCopyAndShowsProgressOnlyToItsTenant() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-batches");
+    long source = put(tenant, "db", leaked);
+    List<Long> copies = new ArrayList<>();
+    for (int i = 0; i < 15; i++) {
+      copies.add(put(tenant, "copy-" + i, "{'file':'" + "x".repeat(400_000) + " " + password + "'}"));
+    }
+    String pilot = AuditCaller.SCOPED + tenant.name();
+    Principal viewer = callOf(pilot).principal();
+    List<Principal> others = List.of(Principal.of(cluster.roles, SpiffeId.parse(viewer + "/team")),
+        callOf(AuditCaller.SCOPED + ExposureTenant.create(cluster, "scan-neighbor").name()).principal());
+    CompletableFuture<ExposureReports> reports = new CompletableFuture<>();
+    Set<ScanProgress> shown = ConcurrentHashMap.newKeySet();
+    reports.complete(reports((json, each) -> {
+      Optional.ofNullable(reports.join().valueProgress(viewer)).ifPresent(shown::add);
+      others.forEach(other -> assertThat(reports.join().valueProgress(other)).isNull());
+      ValuesJson.forEachScalar(json, each);
+    }));
+
+    assertThat(scan(reports.join(), tenant, pilot, _ -> false).copiesOf(source)).extracting(Copy::entry)
+        .isEqualTo(copies);
+    assertThat(shown).extracting(ScanProgress::total)
+        .containsOnly((long) store.secrets().paths(tenant.path(""), store.state()).size());
+    assertThat(reports.join().valueProgress(viewer)).isNull();
   }
 
   @Test

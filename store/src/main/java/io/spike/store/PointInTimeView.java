@@ -80,6 +80,11 @@ public final class PointInTimeView {
     return secrets.firstPath(prefix, from, sequence);
   }
 
+  /** The same with up to {@code max} paths. */
+  public List<String> firstPaths(String prefix, String from, int max) {
+    return secrets.firstPaths(prefix, from, sequence, max);
+  }
+
   /** Full paths that began with {@code prefix}, sorted as strings. */
   public List<String> paths(String prefix) {
     return secrets.paths(prefix, sequence);

@@ -1,9 +1,10 @@
 package io.spike.store;
 
-import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
+import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.SecretPathProjection;
@@ -43,17 +44,28 @@ public final class StoredSecrets {
   /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
   public Optional<byte[]> value(Secret.Version version) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
-    return log.cachedValue(version.sequence()).map(stored -> {
-      try {
-        return unsealedState.decryptor().value(stored.header(), stored.ciphertext());
-      } catch (DecryptionException e) {
-        // The keys may have been wiped meanwhile.
-        SealManager.requireKeys(unsealedState, stored.header().tenant());
-        throw new IllegalStateException(
-            "cannot decrypt the value in entry " + version.sequence() + ": " + e.getMessage(),
-            e);
-      }
-    });
+    return log.cachedValue(version.sequence()).map(stored -> decrypt(unsealedState, stored));
+  }
+
+  /** The same for a value that was already read. */
+  public byte[] decrypt(StoredValue stored) {
+    return decrypt(sealManager.requireUnsealed(), stored);
+  }
+
+  private static byte[] decrypt(UnsealedState unsealedState, StoredValue stored) {
+    try {
+      return unsealedState.decryptor().value(stored.header(), stored.ciphertext());
+    } catch (DecryptionException e) {
+      // The keys may have been wiped meanwhile.
+      SealManager.requireKeys(unsealedState, stored.header().tenant());
+      throw new IllegalStateException(
+          "cannot decrypt the value in entry " + stored.header().sequence() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The number of full paths that begin with {@code prefix} and sort before {@code end}, which must begin with it too. */
+  public long countPaths(String prefix, String end) {
+    return readPaths(prefix, secrets -> secrets.count(prefix, end));
   }
 
   /** Full paths that begin with {@code prefix}, sorted as strings, as of {@code view}. */
@@ -79,6 +91,11 @@ public final class StoredSecrets {
 
   Optional<String> firstPath(String prefix, String from, long upTo) {
     return readPaths(prefix, secrets -> secrets.first(prefix, from, upTo));
+  }
+
+  /** The same with up to {@code max} paths, as of the entry {@code upTo}. */
+  public List<String> firstPaths(String prefix, String from, long upTo, int max) {
+    return readPaths(prefix, secrets -> secrets.first(prefix, from, upTo, max));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.spike.api.AuditQuery;
 import io.spike.api.EscapedIds;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,11 +61,12 @@ public final class AuditExposureReport extends ClusterVerb {
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys, ReportNotes notes) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(request(path, actor), notes);
+      return fetch(audit, console, request(path, actor), notes);
     }
 
     List<SecretUse> fetchUsesOfLogin(String login) {
-      return audit.uses(new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
+      return fetch(audit, console,
+ new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
           copies, allKeys, 0), notes);
     }
 
@@ -117,6 +120,14 @@ public final class AuditExposureReport extends ClusterVerb {
         "no secrets need rotation", context -> context.fetchUses("", ""));
   }
 
+  private static List<SecretUse> fetch(Audit audit, Console console, SecretUsesRequest request,
+      Consumer<SecretUsesAnswer> pages) {
+    try (ScanProgressLine line = new ScanProgressLine(console)) {
+      return audit.uses(console.terminal() ? request.withProgress() : request,
+          pages.andThen(page -> line.show(page.progress())));
+    }
+  }
+
   private static List<SecretUse> readers(QueryContext context) throws CommandException {
     String path = context.arguments.getFirst();
     if (path.isEmpty())
@@ -126,7 +137,8 @@ public final class AuditExposureReport extends ClusterVerb {
     List<SecretUse> direct = context.fetchUses(path, "");
     // The readers of this path are complete without the copies, so only --copies makes their gaps an exit code.
     Set<AuditGap> copyGaps = new LinkedHashSet<>();
-    List<SecretUse> withCopies = context.audit.onGap(copyGaps::add).uses(context.request(path, "").withCopies(true));
+    List<SecretUse> withCopies = fetch(context.audit.onGap(copyGaps::add), context.console,
+        context.request(path, "").withCopies(true), _ -> {});
     copyGaps.stream().filter(gap -> !context.gaps.contains(gap))
         .forEach(gap -> context.console.notice("warning: copies may be missing: " + gap.message()));
     return Stream.concat(direct.stream(), withCopies.stream().filter(use -> use.source() != null))
@@ -294,8 +306,8 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
     AuditGapCollector gaps = new AuditGapCollector();
-    List<SecretUse> uses = gaps.listenTo(client.audit())
-        .uses(new SecretUsesRequest("", "", null, null, "", List.of(), login));
+    List<SecretUse> uses = fetch(gaps.listenTo(client.audit()), console,
+        new SecretUsesRequest("", "", null, null, "", List.of(), login), _ -> {});
     return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
   }
 

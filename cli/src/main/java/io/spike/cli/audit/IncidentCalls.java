@@ -36,8 +36,14 @@ record IncidentCalls(SpikeClient client, Console console) {
   }
 
   private Scan scan(Function<String, IncidentResponse> send) {
-    IncidentResponse response = await(send, IncidentResponse::next);
-    return new Scan(Objects.requireNonNull(response.incident()), response);
+    try (ScanProgressLine line = new ScanProgressLine(console)) {
+      IncidentResponse response = await(after -> {
+        IncidentResponse latest = send.apply(after);
+        line.show(latest.progress());
+        return latest;
+      }, IncidentResponse::next);
+      return new Scan(Objects.requireNonNull(response.incident()), response);
+    }
   }
 
   <R> R await(Function<String, R> send, Function<R, String> next) {

@@ -22,8 +22,8 @@ public final class Progress implements AutoCloseable {
 
   private final EscapingStream err;
   private final String activity;
-  private final String unit;
-  private final long total;
+  private String unit;
+  private long total;
   private final long startNanos = System.nanoTime();
   private final AtomicLong completed = new AtomicLong();
   private boolean visible;
@@ -59,6 +59,14 @@ public final class Progress implements AutoCloseable {
     long size = Files.size(file);
     InputStream in = Files.newInputStream(file);
     return start(console, activity, "", size).counting(in);
+  }
+
+  /** Shows counts that are kept elsewhere. */
+  public synchronized void update(String newUnit, long count, long newTotal) {
+    unit = newUnit;
+    total = newTotal;
+    completed.set(count);
+    draw();
   }
 
   public void advance(long amount) {

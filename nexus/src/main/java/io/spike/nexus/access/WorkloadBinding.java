@@ -18,8 +18,12 @@ public final class WorkloadBinding {
 
   /** Whether {@code caller} is the bound workload or an administrator, or the secret is not bound. */
   public static boolean allows(Principal caller, SecretAttributes secret) {
-    return secret.type() != SecretType.WORKLOAD || secret.spiffeId().equals(caller.toString())
-        || caller.has(Role.SUPERUSER) || caller.scope().isPresent();
+    return secret.type() != SecretType.WORKLOAD || secret.spiffeId().equals(caller.toString()) || isExempt(caller);
+  }
+
+  /** Whether no binding applies to {@code caller}. */
+  public static boolean isExempt(Principal caller) {
+    return caller.has(Role.SUPERUSER) || caller.scope().isPresent();
   }
 
   /** The decision on reading the values, given that of the roles and policies. */

@@ -68,7 +68,8 @@ public final class IncidentDebt {
             () -> review(call.principal(), scope, request)).orElse(null);
     if (review == null) {
       return hasIncidents.map(_ -> new SecretUsesAnswer(List.of(), WITH_JOB + job + page.after(), null, List.of(),
-          request.login(), request.followsCopies()));
+          request.login(), request.followsCopies())
+          .withProgress(request.progress() ? services.exposure().valueProgress(call.principal()) : null));
     }
     return services.exposure().find(call, page).map(found -> combine(found, request, scope, review,
         found.next().isEmpty() || !hasIncidents.value() ? found.next() : WITH_JOB + job + found.next()));

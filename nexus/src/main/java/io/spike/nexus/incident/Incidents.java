@@ -173,7 +173,7 @@ public final class Incidents {
     Opening opening = subjects.parse(request, names.tenantName(tenant));
     IncidentId id = records.id(tenant, 0);
     String job = ScanJobs.idOf(request.after());
-    return respond(job, jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
+    return respond(call, job, jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
         () -> new IncidentScanner.Outcome(
             scanner.view(() -> new StoredIncident(id, opening), call.principal(), IncidentScan.Depth.COMPLETE),
             Optional.empty())));
@@ -181,7 +181,7 @@ public final class Incidents {
 
   public Result<IncidentResponse> get(Call call, IncidentRequest request) throws Exception {
     String job = ScanJobs.idOf(request.after());
-    return respond(job, scan(call, require(call, request.id()), job));
+    return respond(call, job, scan(call, require(call, request.id()), job));
   }
 
   /** Empty while the scan is running. */
@@ -190,9 +190,10 @@ public final class Incidents {
         () -> scanner.update(id, call.principal(), IncidentScan.Depth.COMPLETE));
   }
 
-  private Result<IncidentResponse> respond(String job, Optional<IncidentScanner.Outcome> outcome) {
+  private Result<IncidentResponse> respond(Call call, String job, Optional<IncidentScanner.Outcome> outcome) {
     return new Result<>(outcome.map(found -> describe(found, found.scan().summary()))
-        .orElseGet(() -> IncidentResponse.pending(job)), store.state().position());
+        .orElseGet(() -> IncidentResponse.pending(job, services.exposure().valueProgress(call.principal()))),
+        store.state().position());
   }
 
   private IncidentResponse describe(IncidentScanner.Outcome outcome, Incident summary) {
@@ -200,7 +201,7 @@ public final class Incidents {
     return new IncidentResponse(summary, scan.sortedItems(),
         Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
         new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "",
-        null);
+        null, null);
   }
 
   public Result<ListIncidentsResponse> list(Call call, ListIncidentsRequest request) throws Exception {
@@ -269,7 +270,7 @@ public final class Incidents {
     String job = ScanJobs.idOf(request.after());
     IncidentScanner.Outcome outcome = scan(call, id, job).orElse(null);
     if (outcome == null || !outcome.scan().summary().isOpen()) {
-      return respond(job, Optional.ofNullable(outcome));
+      return respond(call, job, Optional.ofNullable(outcome));
     }
     Incident open = outcome.scan().summary();
     if (open.unresolved() > 0) {

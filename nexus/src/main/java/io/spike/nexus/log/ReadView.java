@@ -69,6 +69,13 @@ public final class ReadView {
     return past == null ? store.secrets().firstPath(prefix, from, state) : past.firstPath(prefix, from);
   }
 
+  /** Up to {@code max} paths, of which the first is that of {@link #firstPath}. */
+  public List<String> firstPaths(String prefix, String from, int max) {
+    return past == null
+        ? store.secrets().firstPaths(prefix, from, state.sequence(), max)
+        : past.firstPaths(prefix, from, max);
+  }
+
   public List<ActivePolicy> policies(int tenant) {
     return past == null ? store.policies().activePolicies(tenant).all() : past.policies(tenant);
   }

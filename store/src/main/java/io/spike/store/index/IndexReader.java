@@ -233,11 +233,32 @@ public final class IndexReader {
 
   /** All-time uses of the secret at a path, by identity and version. */
   public List<SecretUseSummary> usesOf(String path) {
-    List<SecretUseSummary> indexed = index.usesOf(path, position -> summary.usesOf(path).stream()
-        .map(SecretUseSummary::newestRecord).filter(record -> record.position().equals(position)).findFirst());
+    return merge(index.usesOf(path, position -> packedRecord(path, position)), summary.usesOf(path));
+  }
+
+  /** The same for many paths, and faster. To bound its memory, it omits those with more than {@code maxUses}. */
+  public Map<String, List<SecretUseSummary>> usesOf(List<String> paths, int maxUses) {
+    Map<String, List<SecretUseSummary>> indexed = index.usesOf(paths, maxUses, this::packedRecord);
+    boolean hasPacked = !summary.isEmpty();
+    Map<String, List<SecretUseSummary>> uses = new HashMap<>();
+    indexed.forEach((path, found) -> {
+      List<SecretUseSummary> all = merge(found, hasPacked ? summary.usesOf(path) : List.of());
+      if (all.size() <= maxUses) {
+        uses.put(path, all);
+      }
+    });
+    return uses;
+  }
+
+  private Optional<IndexedRecord> packedRecord(String path, IndexedRecord.Position position) {
+    return summary.usesOf(path).stream().map(SecretUseSummary::newestRecord)
+        .filter(record -> record.position().equals(position)).findFirst();
+  }
+
+  private List<SecretUseSummary> merge(List<SecretUseSummary> indexed, List<SecretUseSummary> packed) {
     Map<SecretUseSummary.Key, SecretUseSummary> uses = new LinkedHashMap<>();
-    Stream.concat(indexed.stream().map(this::withoutExpiredTime), summary.usesOf(path).stream())
-        .forEach(use -> uses.merge(use.key(), use, SecretUseSummary::plus));
+    indexed.forEach(use -> uses.merge(use.key(), withoutExpiredTime(use), SecretUseSummary::plus));
+    packed.forEach(use -> uses.merge(use.key(), use, SecretUseSummary::plus));
     return List.copyOf(uses.values());
   }
 

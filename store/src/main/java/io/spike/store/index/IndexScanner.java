@@ -18,9 +18,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -351,6 +353,30 @@ final class IndexScanner {
     return uses(Totals.usesPrefix(names.blind(SecondaryIndex.PATH, path)), packed);
   }
 
+  /** The same for those of the paths that have at most {@code maxUses}. */
+  Map<String, List<SecretUseSummary>> usesOf(List<String> paths, int maxUses,
+      BiFunction<String, IndexedRecord.Position, Optional<IndexedRecord>> packed) {
+    Map<Long, List<UseRow>> byPath = new HashMap<>();
+    paths.forEach(path -> byPath.put(names.blind(SecondaryIndex.PATH, path), new ArrayList<>()));
+    rows.scanEach(byPath.keySet().stream().sorted(Long::compareUnsigned).map(Totals::usesPrefix).toList(),
+        (key, value) -> {
+          List<UseRow> found = Objects.requireNonNull(byPath.get(Totals.pathOfUseKey(key)));
+          found.add(UseRow.of(key, value));
+          return found.size() <= maxUses;
+        });
+    byPath.values().removeIf(found -> found.size() > maxUses);
+    Map<IndexedRecord.Position, IndexedRecord> newest = newestRecords(
+        byPath.values().stream().flatMap(List::stream).toList());
+    Map<String, List<SecretUseSummary>> uses = new HashMap<>();
+    for (String path : paths) {
+      List<UseRow> found = byPath.get(names.blind(SecondaryIndex.PATH, path));
+      if (found != null) {
+        uses.put(path, summarize(found, newest, position -> packed.apply(path, position)));
+      }
+    }
+    return uses;
+  }
+
   /** All nodes that records have ever named. */
   List<String> nodes() {
     List<String> nodes = new ArrayList<>();
@@ -382,14 +408,34 @@ final class IndexScanner {
   }
 
   private List<SecretUseSummary> uses(byte[] prefix, Function<IndexedRecord.Position, Optional<IndexedRecord>> packed) {
-    record Row(Totals totals, boolean presented) {}
-    List<Row> found = new ArrayList<>();
-    rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresenterUseKey(key))));
+    List<UseRow> found = new ArrayList<>();
+    rows.scan(prefix, prefix, (key, value) -> found.add(UseRow.of(key, value)));
+    return summarize(found, newestRecords(found), packed);
+  }
+
+  private record UseRow(Totals totals, boolean presented) {
+
+    static UseRow of(byte[] key, byte[] value) {
+      return new UseRow(Totals.decode(value), Totals.isPresenterUseKey(key));
+    }
+  }
+
+  private Map<IndexedRecord.Position, IndexedRecord> newestRecords(List<UseRow> found) {
+    // In log order, neighbors share blocks.
+    List<IndexedRecord.Position> positions = found.stream().map(row -> row.totals.newestPosition())
+        .sorted(Comparator.comparingLong(IndexedRecord.Position::sequence)).toList();
     Map<IndexedRecord.Position, IndexedRecord> newest = new HashMap<>();
-    records(found.stream().map(row -> row.totals.newestPosition()).toList())
-        .forEach(record -> newest.put(record.position(), record));
+    for (int from = 0; from < positions.size(); from += BATCH_SIZE) {
+      records(positions.subList(from, Math.min(positions.size(), from + BATCH_SIZE)))
+          .forEach(record -> newest.put(record.position(), record));
+    }
+    return newest;
+  }
+
+  private static List<SecretUseSummary> summarize(List<UseRow> found, Map<IndexedRecord.Position, IndexedRecord> newest,
+      Function<IndexedRecord.Position, Optional<IndexedRecord>> packed) {
     List<SecretUseSummary> uses = new ArrayList<>();
-    for (Row row : found) {
+    for (UseRow row : found) {
       Optional.ofNullable(newest.get(row.totals.newestPosition())).or(() -> packed.apply(row.totals.newestPosition()))
           .ifPresent(record -> uses
               .add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented)));

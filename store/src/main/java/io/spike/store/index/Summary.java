@@ -87,7 +87,7 @@ public final class Summary {
 
   /** A request is recorded in the system tenant if its own lost its keys at that moment. */
   List<SecretUseSummary> usesOf(String path) {
-    if (log.storage().packedUpTo() == 0) {
+    if (isEmpty()) {
       return List.of();
     }
     byte table = SummaryTable.USES.code();
@@ -95,6 +95,10 @@ public final class Summary {
         .flatMap(tenant -> unsealedState.keys().of(tenant).stream())
         .flatMap(keys -> read(SegmentKeys.summary(table, keys.tenant(), keys.blindSummaryName(table, path))).stream())
         .toList();
+  }
+
+  boolean isEmpty() {
+    return log.storage().packedUpTo() == 0;
   }
 
   /** Visits the uses of whole paths until {@code limit} is reached, in one tenant or, for null, in all. */

@@ -38,6 +38,10 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
     return ByteBuffer.allocate(USE_KEY_BYTES + 8).put(use).putLong(presenter).array();
   }
 
+  static long pathOfUseKey(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(1);
+  }
+
   static boolean isPresenterUseKey(byte[] key) {
     return key[0] == USES_TABLE && key.length > USE_KEY_BYTES;
   }

@@ -163,6 +163,37 @@ public abstract class LogReads {
         .map(ciphertext -> new StoredValue(EntryCodec.header(entry), ciphertext));
   }
 
+  /** The values that the first {@code entries} of the requested entries still have. */
+  public record ValueBatch(int entries, List<StoredValue> values) {}
+
+  /** Reads by ascending {@code sequences} until it has {@code maxBytes}. Leaves the caches to requests. */
+  public ValueBatch readValues(long[] sequences, int maxBytes) {
+    return rows.read(database -> {
+      List<StoredValue> values = new ArrayList<>();
+      int count = 0;
+      try (ForwardCursor entries = database.cursor(Family.ENTRIES);
+          ForwardCursor payloads = database.cursor(Family.PAYLOADS)) {
+        for (long bytes = 0; count < sequences.length && bytes < maxBytes; count++) {
+          Header header = requireHeader(entries, sequences[count]);
+          byte[] ciphertext = payloads.get(RowKeys.payload(sequences[count], PayloadType.VALUE));
+          if (ciphertext != null) {
+            values.add(new StoredValue(header, ciphertext));
+            bytes += ciphertext.length;
+          }
+        }
+      }
+      return new ValueBatch(count, values);
+    });
+  }
+
+  private static Header requireHeader(ForwardCursor entries, long sequence) {
+    byte[] entry = entries.get(RowKeys.entry(sequence));
+    if (entry == null) {
+      throw new IllegalStateException("entry " + sequence + " is missing from the log");
+    }
+    return EntryCodec.header(entry);
+  }
+
   /** Wipes the rows that are kept in memory for requests. */
   public void clearCache() {
     rows.cache().clear();
@@ -216,11 +247,7 @@ public abstract class LogReads {
       try (ForwardCursor entries = database.cursor(Family.ENTRIES);
           ForwardCursor payloads = database.cursor(Family.PAYLOADS)) {
         for (long sequence : sequences) {
-          byte[] entry = entries.get(RowKeys.entry(sequence));
-          if (entry == null) {
-            throw new IllegalStateException("entry " + sequence + " is missing from the log");
-          }
-          each.visit(EntryCodec.header(entry), payloads.get(RowKeys.payload(sequence, PayloadType.DESCRIPTOR)));
+          each.visit(requireHeader(entries, sequence), payloads.get(RowKeys.payload(sequence, PayloadType.DESCRIPTOR)));
         }
       }
       return true;
@@ -237,6 +264,15 @@ public abstract class LogReads {
    * @param each receives {@link Secret#firstSequence}
    */
   public void forEachFirstEntry(int tenant, int partition, LongConsumer each) {
+    forEachSecretHead(tenant, partition, head -> each.accept(Secret.firstSequence(head)));
+  }
+
+  /** The same with whole heads. This blocks closing the store, so keep it short. */
+  public void forEachSecret(int tenant, int partition, Consumer<Secret> each) {
+    forEachSecretHead(tenant, partition, head -> each.accept(Secret.decode(head)));
+  }
+
+  private void forEachSecretHead(int tenant, int partition, Consumer<byte[]> each) {
     byte[] prefix = RowKeys.headPrefix(tenant, Subject.SECRET);
     byte[] from = Arrays.copyOf(prefix, prefix.length + 1);
     // Blinded names are evenly spread.
@@ -244,7 +280,7 @@ public abstract class LogReads {
     rows.scan(Family.HEADS, prefix, from, (key, value) -> {
       boolean inPartition = Byte.toUnsignedInt(key[prefix.length]) * PARTITIONS / 256 == partition;
       if (inPartition) {
-        each.accept(Secret.firstSequence(value));
+        each.accept(value);
       }
       return inPartition;
     });

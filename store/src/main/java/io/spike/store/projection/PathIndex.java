@@ -141,15 +141,25 @@ final class PathIndex {
     return found;
   }
 
+  long count(String from, String end) {
+    View now = view;
+    return now.recent.subMap(from, end).size()
+        + now.sorted.stream().mapToLong(paths -> paths.lowerBound(end) - paths.lowerBound(from)).sum();
+  }
+
   boolean anyMatch(String prefix, Predicate<String> condition) {
     return search(prefix, prefix, path -> condition.test(path.fullPath()));
   }
 
   Optional<String> first(String prefix, String from, long upTo) {
+    return first(prefix, from, upTo, 1).stream().findFirst();
+  }
+
+  List<String> first(String prefix, String from, long upTo, int max) {
     List<String> found = new ArrayList<>();
     search(prefix, from.compareTo(prefix) < 0 ? prefix : from,
-        path -> path.firstSequence() <= upTo && found.add(path.fullPath()));
-    return found.stream().findFirst();
+        path -> path.firstSequence() <= upTo && found.add(path.fullPath()) && found.size() >= max);
+    return found;
   }
 
   /**

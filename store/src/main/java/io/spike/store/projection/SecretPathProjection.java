@@ -94,6 +94,18 @@ public final class SecretPathProjection extends SynchronousProjection {
     return paths.first(prefix, from, upTo);
   }
 
+  /** The same with up to {@code max} paths. */
+  public List<String> first(String prefix, String from, long upTo, int max) {
+    load(prefix);
+    return paths.first(prefix, from, upTo, max);
+  }
+
+  /** The number of paths from {@code prefix} to before {@code end}. */
+  public long count(String prefix, String end) {
+    load(prefix);
+    return paths.count(prefix, end);
+  }
+
   /** Loads the available tenants that can have a path with this prefix, as each query does. */
   public void load(String prefix) {
     String tenant = TenantPath.tenantOfPrefix(prefix);

@@ -70,7 +70,7 @@ final class SortedPaths {
         .iterator();
   }
 
-  private int lowerBound(String start) {
+  int lowerBound(String start) {
     int low = 0;
     int high = order.length;
     while (low < high) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -191,18 +192,48 @@ public final class IndexDatabase implements AutoCloseable {
 
   /** The same from {@code from} to before {@code end}; null for no end. */
   public void scanRange(byte[] from, byte @Nullable [] end, ScanVisitor visitor) {
+    iterate(end, rows -> {
+      rows.seek(from);
+      while (rows.isValid() && visitor.visit(rows.key(), rows.value())) {
+        rows.next();
+      }
+    });
+  }
+
+  private void iterate(byte @Nullable [] end, Consumer<RocksIterator> action) {
     execute("cannot be read", db -> {
       // Without the bound, an iterator would step over all tombstones after the prefix to find the next live row.
       try (Slice bound = end == null ? null : new Slice(end);
           ReadOptions read = bound == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
           RocksIterator rows = db.newIterator(read)) {
-        for (rows.seek(from); rows.isValid(); rows.next()) {
-          if (!visitor.visit(rows.key(), rows.value())) {
-            return null;
-          }
-        }
+        action.accept(rows);
         rows.status();
         return null;
+      }
+    });
+  }
+
+  /**
+   * Scans ascending prefixes of one length with one iterator, which costs much less than one for each. The visitor
+   * returns false to skip the rest of a prefix.
+   */
+  public void scanEach(List<byte[]> prefixes, ScanVisitor visitor) {
+    if (prefixes.isEmpty()) {
+      return;
+    }
+    iterate(successor(prefixes.getLast()), rows -> {
+      byte[] key = new byte[0];
+      for (byte[] prefix : prefixes) {
+        // Never seeks backwards, so that it steps over each tombstone at most once.
+        if (key != null && Arrays.compareUnsigned(key, prefix) < 0) {
+          rows.seek(prefix);
+          key = rows.isValid() ? rows.key() : null;
+        }
+        while (key != null && Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length)
+            && visitor.visit(key, rows.value())) {
+          rows.next();
+          key = rows.isValid() ? rows.key() : null;
+        }
       }
     });
   }

@@ -188,6 +188,7 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
   }
 
   Map<String, Long> whoRead() {
+    assertThat(reader().usesOf(List.of(CREDS), Integer.MAX_VALUE)).containsEntry(CREDS, reader().usesOf(CREDS));
     return reader().usesOf(CREDS).stream().filter(use -> use.newestRecord().isRead())
         .collect(Collectors.toMap(SecretUseSummary::identity, SecretUseSummary::count));
   }

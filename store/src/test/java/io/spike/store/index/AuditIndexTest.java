@@ -178,6 +178,26 @@ class AuditIndexTest {
   }
 
   @Test
+  void usesOfManyPathsEqualThoseOfEach() throws Exception {
+    Random random = new Random(1);
+    for (int batch = 0; batch < 10; batch++) {
+      recordAccesses(0, random.ints(100, 0, 400)
+          .mapToObj(path -> read(APP + random.nextInt(5), "db/" + path, 1 + random.nextInt(2), 5))
+          .toArray(AccessRecord[]::new));
+    }
+    awaitIndex();
+    IndexReader reader = index.newReader();
+
+    for (int count : List.of(0, 1, 20, 1000)) {
+      List<String> paths = random.ints(count, 0, 500).distinct().mapToObj(path -> "db/" + path).toList();
+      Map<String, List<SecretUseSummary>> expected = new HashMap<>();
+      paths.forEach(path -> expected.put(path, reader.usesOf(path)));
+      expected.values().removeIf(uses -> uses.size() > 3);
+      assertThat(reader.usesOf(paths, 3)).isEqualTo(expected);
+    }
+  }
+
+  @Test
   void rebuildDoesNotDoubleCountUsage() throws Exception {
     long written = f.clock;
     f.put(0, "db", "{}");

@@ -119,16 +119,27 @@ public final class AccessEvaluator {
 
   public Verdict decide(Principal caller, AccessRequest request) {
     Access access = new Access(caller, request.operation(), request.path());
+    AuthorizationDecision decision = authorize(caller, access, request);
+    return decision instanceof AuthorizationDecision.Allowed
+        ? new Verdict(decision, lastAllowingPolicy, unavailable(authorizer.requiredTenant(access), request))
+        : new Verdict(decision, Optional.empty(), "");
+  }
+
+  /** As {@link Verdict#isGranted}, but reads no metadata for an administrator. */
+  public boolean isGranted(Principal caller, AccessRequest request) {
+    Access access = new Access(caller, request.operation(), request.path());
+    return authorize(caller, access, request) instanceof AuthorizationDecision.Allowed;
+  }
+
+  private AuthorizationDecision authorize(Principal caller, Access access, AccessRequest request) {
     lastAllowingPolicy = Optional.empty();
     AuthorizationDecision decision = request.operation().permission().equals(Optional.of(request.permission()))
         ? authorizer.authorize(access)
         : authorizer.authorizeWith(request.permission(), access);
-    if (request.readsContent() && decision instanceof AuthorizationDecision.Allowed) {
-      decision = WorkloadBinding.narrow(decision, caller, restrictionsOf(request.path()).attributes());
-    }
-    return decision instanceof AuthorizationDecision.Allowed
-        ? new Verdict(decision, lastAllowingPolicy, unavailable(authorizer.requiredTenant(access), request))
-        : new Verdict(decision, Optional.empty(), "");
+    return request.readsContent() && decision instanceof AuthorizationDecision.Allowed
+        && !WorkloadBinding.isExempt(caller)
+            ? WorkloadBinding.narrow(decision, caller, restrictionsOf(request.path()).attributes())
+            : decision;
   }
 
   /** Why the request fails for every caller; empty if it does not. */

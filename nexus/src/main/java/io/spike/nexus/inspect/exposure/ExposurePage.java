@@ -48,6 +48,8 @@ final class ExposurePage {
 
   /** Records counted per response. */
   private static final int MAX_COUNTED_RECORDS = 100_000;
+  /** Per path. */
+  private static final int MAX_PREFETCHED_USES = 4;
   private static final Position NO_POSITION = new Position(0, 0);
 
   /** The services that outlive a page. */
@@ -74,6 +76,7 @@ final class ExposurePage {
   private final SecretLookup secrets;
   private final AllowingPolicyFinder policyFinder;
   private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
+  private Map<String, List<SecretUseSummary>> prefetchedUses = Map.of();
 
   ExposurePage(Sources sources, Principal viewer, @Nullable Integer tenant, ReadView view, SecretUsesRequest request,
       IndexReader indexReader, boolean isFirst) {
@@ -141,16 +144,23 @@ final class ExposurePage {
         || callerOf(use).filter(caller -> mayRead(caller.principal(), path)).isEmpty();
   }
 
+  /** Reads ahead for {@link #usesInRange}. */
+  void prefetchUses(List<String> paths) {
+    prefetchedUses = indexReader.usesOf(paths, MAX_PREFETCHED_USES);
+  }
+
   List<SecretUseSummary> usesInRange(String path) {
-    Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
-        .filter(use -> use.newestRecord().position().time() >= range.since()
-            && (range.until() == 0 || use.firstTime() < range.until()));
-    return Stream.concat(direct, exports.of(path, _ -> true).stream()).toList();
+    List<SecretUseSummary> prefetched = prefetchedUses.get(path);
+    List<SecretUseSummary> uses = new ArrayList<>(prefetched != null ? prefetched : indexReader.usesOf(path));
+    uses.removeIf(use -> use.newestRecord().position().time() < range.since()
+        || (range.until() != 0 && use.firstTime() >= range.until()));
+    uses.addAll(exports.of(path, _ -> true));
+    return uses;
   }
 
   /** A suspension or an expiry can be undone, so neither counts as a loss of access. */
   boolean mayRead(Principal caller, String path) {
-    return access.decide(caller, AccessRequest.read(path)).isGranted();
+    return access.isGranted(caller, AccessRequest.read(path));
   }
 
   /** Empty if the caller can no longer authenticate as it did. */

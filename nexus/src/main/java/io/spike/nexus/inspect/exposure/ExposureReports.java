@@ -1,8 +1,10 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.ScanProgress;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -11,6 +13,7 @@ import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
+import io.spike.store.StoredSecrets;
 import io.spike.store.index.IndexReader;
 import java.util.List;
 import java.util.function.Predicate;
@@ -56,13 +59,34 @@ public final class ExposureReports {
       if (!request.path().isEmpty()) {
         return new WhoReadReport(page).find();
       }
-      return namesIdentity
-          ? new BlastRadiusReport(page, sources.rules().store()).find()
-          : new RotationDebtReport(page, sources.rules().callers(), indexReader).find(viewer, view);
+      if (namesIdentity) {
+        return new BlastRadiusReport(page, sources.rules().store()).find();
+      }
+      SecretUsesAnswer debt = new RotationDebtReport(page, sources.rules().callers(), indexReader).find(viewer, view);
+      return request.progress() && !debt.next().isEmpty() ? debt.withProgress(pathProgress(viewer, debt.next())) : debt;
     } catch (ValueIndexCache.PendingException _) {
       // An empty page keeps each request short, however many secrets there are.
-      return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true);
+      return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true)
+          .withProgress(request.progress() ? valueProgress(viewer) : null);
     }
+  }
+
+  private ScanProgress pathProgress(Principal viewer, String lastPath) {
+    String prefix = viewer.scope().map(Scope::pathPrefix).orElse("");
+    StoredSecrets secrets = sources.rules().store().secrets();
+    return new ScanProgress("secrets", secrets.countPaths(prefix, lastPath + "\0"),
+        secrets.countPaths(prefix, prefix + Character.MAX_VALUE));
+  }
+
+  /** How far this node has read the values that an authorized viewer's reports cover; null if it is not reading them. */
+  public @Nullable ScanProgress valueProgress(Principal viewer) {
+    if (viewer.scope().isEmpty()) {
+      return sources.valueIndexes().progress(null);
+    }
+    // The index of a tenant also counts what is outside a nested scope.
+    return viewer.scope().filter(scope -> scope.pathPrefix().equals("tenants/" + scope.tenant() + "/"))
+        .flatMap(scope -> sources.rules().store().tenants().number(scope.tenant()))
+        .map(sources.valueIndexes()::progress).orElse(null);
   }
 
   /**

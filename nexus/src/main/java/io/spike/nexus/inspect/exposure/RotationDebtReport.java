@@ -37,12 +37,9 @@ final class RotationDebtReport {
     String pathPrefix = viewer.scope().map(Scope::pathPrefix).orElse("");
     List<SecretUse> uses = new ArrayList<>();
     String last = page.request.after();
-    for (int scanned = 0; scanned < MAX_SECRETS && !page.copies.isPageFull(); scanned++) {
-      Optional<String> next = view.firstPath(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0");
-      if (next.isEmpty()) {
-        return toResponse(uses, "");
-      }
-      String path = next.get();
+    List<String> paths = view.firstPaths(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0", MAX_SECRETS);
+    page.prefetchUses(paths);
+    for (String path : paths) {
       List<SecretUseSummary> revoked = new ArrayList<>();
       List<SecretUseSummary> allowed = new ArrayList<>();
       for (SecretUseSummary use : page.usesInRange(path)) {
@@ -65,9 +62,11 @@ final class RotationDebtReport {
         page.copies.follow(path, revoked, this::lacksAccessToCopy);
         page.copies.followIfDeleted(path, allowed, this::lacksAccessToCopy);
       }
-      last = path;
+      if (page.copies.isPageFull()) {
+        return toResponse(uses, path);
+      }
     }
-    return toResponse(uses, last);
+    return toResponse(uses, paths.size() < MAX_SECRETS ? "" : paths.getLast());
   }
 
   /** Reports a gap if the identity's access to the copy depends on unconfirmed groups. */

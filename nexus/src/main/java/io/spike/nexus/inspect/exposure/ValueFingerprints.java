@@ -6,6 +6,7 @@ import io.spike.nexus.inspect.value.KeyedHash;
 import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.secret.Secret;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +28,15 @@ final class ValueFingerprints {
 
   /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
   Optional<VersionValues> of(long entry) {
-    return decrypt(entry, json -> VersionValues.of(hash, each -> splitter.forEach(json, each), false));
+    return decrypt(entry, this::hash);
+  }
+
+  VersionValues of(StoredValue stored) {
+    return applyAndWipe(store.secrets().decrypt(stored), this::hash);
+  }
+
+  private VersionValues hash(byte[] json) {
+    return VersionValues.of(hash, each -> splitter.forEach(json, each), false);
   }
 
   /** Of only these keys in several versions, as credentials whatever their names are. */
@@ -51,12 +60,14 @@ final class ValueFingerprints {
   }
 
   private <T> Optional<T> decrypt(long entry, Function<byte[], T> action) {
-    return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
-      try {
-        return action.apply(json);
-      } finally {
-        Crypto.wipe(json);
-      }
-    });
+    return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> applyAndWipe(json, action));
+  }
+
+  private static <T> T applyAndWipe(byte[] json, Function<byte[], T> action) {
+    try {
+      return action.apply(json);
+    } finally {
+      Crypto.wipe(json);
+    }
   }
 }

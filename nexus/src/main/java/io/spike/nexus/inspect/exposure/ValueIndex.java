@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.ScanProgress;
 import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
 import io.spike.nexus.inspect.value.Probe;
 import io.spike.nexus.inspect.value.ValueMatch;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.function.Consumer;
 
 /**
  * Finds the versions that may contain a value. A candidate counts only once its stored value is compared, so no result
@@ -46,8 +47,10 @@ final class ValueIndex {
   /** The version that the entry at {@code sequence} wrote. */
   record Candidate(long sequence, Origin origin) {}
 
-  /** Decrypts the versions that the secrets of these tenants keep. */
-  ValueIndex(EventStore store, ValueSplitter splitter, Set<Integer> tenants) {
+  private record KeptVersion(long firstSequence, long sequence) {}
+
+  /** Decrypts the versions that the secrets of these tenants keep. Does not yield, so call it on a platform thread. */
+  ValueIndex(EventStore store, ValueSplitter splitter, Set<Integer> tenants, Consumer<ScanProgress> progress) {
     this.store = store;
     this.tenants = tenants;
     this.fingerprints = new ValueFingerprints(store, splitter);
@@ -55,22 +58,38 @@ final class ValueIndex {
     this.clusterEpoch = state.position().clusterEpoch();
     this.indexedUpTo = state.sequence();
     VersionOrigins finder = new VersionOrigins(store);
-    List<Candidate> kept = new ArrayList<>();
+    List<KeptVersion> kept = listKeptVersions();
+    progress.accept(new ScanProgress("versions", 0, kept.size()));
+    Map<Long, Origin> laterOrigins = new HashMap<>();
+    // By secret, because its versions share their predecessors.
+    kept.stream().filter(version -> version.sequence != version.firstSequence)
+        .sorted(Comparator.comparingLong(KeptVersion::firstSequence)).forEach(
+            version -> laterOrigins.put(version.sequence, intern(finder.of(version.firstSequence, version.sequence))));
+    long[] sequences = kept.stream().mapToLong(KeptVersion::sequence).sorted().toArray();
+    new ValueScan(store.log(), fingerprints).forEach(sequences, scanned -> {
+      long sequence = scanned.header().sequence();
+      Origin origin = laterOrigins.remove(sequence);
+      add(new Candidate(sequence, origin != null ? origin : intern(finder.ofFirst(scanned.header()))),
+          scanned.postings());
+      progress.accept(new ScanProgress("versions", versions.size(), sequences.length));
+    });
+    table.sort();
+  }
+
+  private List<KeptVersion> listKeptVersions() {
+    List<KeptVersion> kept = new ArrayList<>();
     for (int tenant : tenants) {
       for (int partition = 0; partition < LogReads.PARTITIONS; partition++) {
-        LongStream.Builder firstEntries = LongStream.builder();
-        store.log().forEachFirstEntry(tenant, partition, firstEntries);
-        // In log order, neighbors share blocks on disk.
-        firstEntries.build().sorted().forEach(first -> {
-          Secret secret = secretOf(store.log().requireEntry(first).header());
-          secret.versions().stream().filter(version -> version.hasValue() && version.sequence() <= state.sequence())
-              .forEach(version -> kept.add(candidate(finder, secret, version.sequence())));
+        store.log().forEachSecret(tenant, partition, secret -> {
+          for (Secret.Version version : secret.versions()) {
+            if (version.hasValue() && version.sequence() <= indexedUpTo) {
+              kept.add(new KeptVersion(secret.firstSequence(), version.sequence()));
+            }
+          }
         });
       }
     }
-    kept.sort(Comparator.comparingLong(Candidate::sequence));
-    kept.forEach(this::add);
-    table.sort();
+    return kept;
   }
 
   boolean isFor(Set<Integer> requested) {
@@ -89,7 +108,10 @@ final class ValueIndex {
           if (tenants.contains(header.tenant())) {
             hasDestroyedValues |= stored.entry().event() instanceof SecretEvent.SecretDestroyed;
             if (stored.entry().event() instanceof SecretEvent.VersionAdded) {
-              add(candidate(finder, secretOf(header), header.sequence()));
+              yieldPeriodically();
+              Candidate version = new Candidate(header.sequence(),
+                  intern(finder.of(secretOf(header), header.sequence())));
+              fingerprints.of(header.sequence()).ifPresent(values -> add(version, new ValueTable.Postings(values)));
             }
           }
           indexedUpTo = header.sequence();
@@ -107,14 +129,12 @@ final class ValueIndex {
     return store.log().secret(header.tenant(), header.stream()).orElseThrow();
   }
 
-  private Candidate candidate(VersionOrigins finder, Secret secret, long sequence) {
-    yieldPeriodically();
-    return new Candidate(sequence, origins.computeIfAbsent(finder.of(secret, sequence), origin -> origin));
+  private Origin intern(Origin origin) {
+    return origins.computeIfAbsent(origin, _ -> origin);
   }
 
-  private void add(Candidate version) {
-    yieldPeriodically();
-    if (!fingerprints.of(version.sequence()).map(values -> table.add(versions.size(), values)).orElse(true)) {
+  private void add(Candidate version, ValueTable.Postings postings) {
+    if (!table.add(versions.size(), postings)) {
       withoutText.add(version);
     }
     versions.add(version);

@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.ScanProgress;
 import io.spike.store.EventStore;
 import java.lang.ref.WeakReference;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,14 +67,21 @@ final class ValueIndexCache {
     }
   }
 
-  private ValueIndex buildForTenant(Set<Integer> tenants) {
+  /** Null unless that index is being built. */
+  @Nullable
+  ScanProgress progress(@Nullable Integer tenant) {
+    Slot slot = slots.get(Optional.ofNullable(tenant));
+    return slot == null ? null : slot.progress;
+  }
+
+  private ValueIndex buildForTenant(Set<Integer> tenants, Consumer<ScanProgress> progress) {
     tenantBuilds.acquireUninterruptibly();
     try {
       long room = MAX_TENANT_BYTES;
       for (Slot slot : slots.values()) {
         room -= slot.isOfOneTenant ? slot.keepWithin(room) : 0;
       }
-      return new ValueIndex(store, splitter, tenants);
+      return new ValueIndex(store, splitter, tenants, progress);
     } finally {
       tenantBuilds.release();
     }
@@ -82,6 +91,7 @@ final class ValueIndexCache {
   private final class Slot {
 
     final boolean isOfOneTenant;
+    volatile @Nullable ScanProgress progress;
     private @Nullable CompletableFuture<ValueIndex> current;
 
     Slot(boolean isOfOneTenant) {
@@ -116,15 +126,24 @@ final class ValueIndexCache {
       if (current != null) {
         return current;
       }
-      CompletableFuture<ValueIndex> build = CompletableFuture
-          .supplyAsync(() -> isOfOneTenant ? buildForTenant(tenants) : new ValueIndex(store, splitter, tenants),
-              Thread::startVirtualThread);
+      CompletableFuture<ValueIndex> build = CompletableFuture.supplyAsync(() -> build(tenants),
+          Thread.ofPlatform().daemon().name("value-index")::start);
       current = build;
       // The timer must not keep a discarded index in memory.
       WeakReference<CompletableFuture<ValueIndex>> expiring = new WeakReference<>(build);
       var _ = build.handle((_, _) -> true).thenRunAsync(() -> discard(expiring.get()),
           CompletableFuture.delayedExecutor(LIFETIME_SECONDS, TimeUnit.SECONDS));
       return build;
+    }
+
+    private ValueIndex build(Set<Integer> tenants) {
+      try {
+        return isOfOneTenant
+            ? buildForTenant(tenants, latest -> progress = latest)
+            : new ValueIndex(store, splitter, tenants, latest -> progress = latest);
+      } finally {
+        progress = null;
+      }
     }
 
     private ValueIndex await(CompletableFuture<ValueIndex> build) {

@@ -33,11 +33,21 @@ final class VersionOrigins {
 
   /** Of the version that the entry at {@code sequence} wrote. */
   Origin of(Secret secret, long sequence) {
-    if (cachedSecret != secret.firstSequence()) {
-      cachedSecret = secret.firstSequence();
+    return of(secret.firstSequence(), sequence);
+  }
+
+  /** Of a version that the first entry of its secret wrote. Reads no entry. */
+  Origin ofFirst(Header header) {
+    return new Origin(header.tenant(), Set.of(actor(header)));
+  }
+
+  /** @param firstSequence that of the secret */
+  Origin of(long firstSequence, long sequence) {
+    if (cachedSecret != firstSequence) {
+      cachedSecret = firstSequence;
       entries.clear();
     }
-    Header first = entry(secret.firstSequence()).header();
+    Header first = entry(firstSequence).header();
     Set<String> writers = new HashSet<>();
     writers.add(actor(first));
     long at = sequence;

@@ -33,6 +33,15 @@ final class ByteSet {
     return union;
   }
 
+  /** The first index from {@code from} on that is not below {@code to}, or whose byte has this membership. */
+  int indexOf(boolean isMember, byte[] bytes, int from, int to) {
+    int index = from;
+    while (index < to && members[bytes[index] & 0xff] != isMember) {
+      index++;
+    }
+    return index;
+  }
+
   boolean has(int unsignedByte) {
     return members[unsignedByte];
   }

@@ -11,7 +11,15 @@ final class Encodings {
   static final ByteSet BASE64 = ByteSet.ALPHANUMERIC.with("+/-_");
   private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   private static final ByteSet PADDING = ByteSet.WHITESPACE.with("=");
+  private static final ByteSet LINE_BREAK = ByteSet.WHITESPACE.with("\\");
   private static final int MIN_BASE64 = 6;
+  private static final int[] DIGIT_VALUES = new int[128];
+
+  static {
+    for (int c = 0; c < DIGIT_VALUES.length; c++) {
+      DIGIT_VALUES[c] = c == '-' ? 62 : c == '_' ? 63 : ALPHABET.indexOf(c);
+    }
+  }
 
   private Encodings() {}
 
@@ -89,11 +97,15 @@ final class Encodings {
     for (int i = digits.from; i < digits.to; i++) {
       int c = digits.at(i);
       if (BASE64.has(c)) {
-        buffer = (buffer << 6) | (c == '-' ? 62 : c == '_' ? 63 : ALPHABET.indexOf(c));
+        buffer = (buffer << 6) | DIGIT_VALUES[c];
         bits += 6;
         if (bits >= 8) {
           bits -= 8;
           out[size++] = (byte) (buffer >> bits);
+          // Keys and other binary data show within a few bytes.
+          if (isUnusualControl(out[size - 1] & 0xff)) {
+            return truncateIf(false, out, 0);
+          }
         }
       } else if (!ByteSet.WHITESPACE.has(c)) {
         return truncateIf(false, out, 0);
@@ -107,12 +119,10 @@ final class Encodings {
     byte[] out = new byte[block.length()];
     int size = 0;
     for (int i = block.from; i < block.to; i++) {
-      int c = block.at(i);
-      if (c == '\\') {
-        i += ByteSet.LETTERS.has(block.at(i + 1)) ? 1 : 0;
-      } else if (!ByteSet.WHITESPACE.has(c)) {
-        out[size++] = (byte) c;
-      }
+      int end = block.find(LINE_BREAK, i);
+      System.arraycopy(block.bytes, i, out, size, end - i);
+      size += end - i;
+      i = block.at(end) == '\\' && ByteSet.LETTERS.has(block.at(end + 1)) ? end + 1 : end;
     }
     return truncate(out, size);
   }
@@ -121,7 +131,7 @@ final class Encodings {
   private static boolean isText(Slice text) {
     for (int i = text.from; i < text.to; i++) {
       int c = text.at(i);
-      if ((c < ' ' && !ByteSet.WHITESPACE.has(c)) || (c >= 0x7f && (c < 0xc2 || c > 0xf4))) {
+      if (isUnusualControl(c) || (c >= 0x7f && (c < 0xc2 || c > 0xf4))) {
         return false;
       }
       for (int following = c < 0x80 ? 0 : c < 0xe0 ? 1 : c < 0xf0 ? 2 : 3; following > 0; following--) {
@@ -131,6 +141,10 @@ final class Encodings {
       }
     }
     return text.hasAny(ByteSet.ALPHANUMERIC);
+  }
+
+  private static boolean isUnusualControl(int c) {
+    return c < ' ' && !ByteSet.WHITESPACE.has(c);
   }
 
   /** -1 if these are not hexadecimal digits. */

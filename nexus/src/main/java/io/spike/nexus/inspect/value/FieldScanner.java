@@ -127,8 +127,11 @@ final class FieldScanner {
     if (word.length() > Syntax.MAX_NAME || !word.hasAny(ByteSet.LETTERS) || word.contains("://")) {
       return false;
     }
+    if (!Shapes.isRandom(word)) {
+      return true;
+    }
     boolean isMixed = word.hasAny(ByteSet.LOWER) && word.hasAny(ByteSet.UPPER) && word.hasAny(ByteSet.DIGITS);
-    return !Shapes.isRandom(word) || (!isMixed && Names.ofField(word) != NameKind.OTHER);
+    return !isMixed && Names.ofField(word) != NameKind.OTHER;
   }
 
   private boolean isPaddedBase64(Slice name) {

@@ -27,11 +27,10 @@ public final class KeyedHash {
     int lastBlock = (to - from) / Long.BYTES;
     for (int block = 0; block <= lastBlock + 1; block++) {
       boolean isFinalization = block > lastBlock;
-      long m = block == lastBlock ? (long) (to - from) << 56 : 0;
       int start = from + block * Long.BYTES;
-      for (int i = start; i < Math.min(to, start + Long.BYTES); i++) {
-        m |= (bytes[i] & 0xffL) << (Byte.SIZE * (i - start));
-      }
+      long m = block < lastBlock
+          ? Slice.longAt(bytes, start)
+          : isFinalization ? 0 : ((long) (to - from) << 56) | tail(bytes, start, to);
       v3 ^= m;
       v2 ^= isFinalization ? 0xff : 0;
       for (int round = isFinalization ? 4 : 2; round > 0; round--) {
@@ -48,5 +47,17 @@ public final class KeyedHash {
       v0 ^= m;
     }
     return v0 ^ v1 ^ v2 ^ v3;
+  }
+
+  /** Fewer than eight bytes, little-endian. */
+  private static long tail(byte[] bytes, int from, int to) {
+    if (from + Long.BYTES <= bytes.length) {
+      return Slice.longAt(bytes, from) & ((1L << (Byte.SIZE * (to - from))) - 1);
+    }
+    long tail = 0;
+    for (int i = from; i < to; i++) {
+      tail |= (bytes[i] & 0xffL) << (Byte.SIZE * (i - from));
+    }
+    return tail;
   }
 }

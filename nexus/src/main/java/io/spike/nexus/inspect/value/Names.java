@@ -13,6 +13,8 @@ final class Names {
   private static final int MIN_CREDENTIAL_ENDING = 3;
   private static final int MAX_WORD = 16;
   private static final Map<Long, Meaning> MEANINGS = new HashMap<>();
+  /** Has the low bits of the hash of each ending of a known word. Most words differ from all within three letters. */
+  private static final boolean[] ENDINGS = new boolean[1 << 15];
 
   private enum Meaning {
     NONE, CREDENTIAL,
@@ -62,6 +64,7 @@ final class Names {
       long hash = 0;
       for (int i = word.length() - 1; i >= 0; i--) {
         hash = extend(hash, word.charAt(i));
+        ENDINGS[(int) hash & (ENDINGS.length - 1)] = true;
       }
       MEANINGS.put(hash, meaning);
     }
@@ -128,6 +131,12 @@ final class Names {
     long hash = 0;
     for (int length = 1; length <= Math.min(word.length(), MAX_WORD); length++) {
       hash = extend(hash, word.at(word.to - length));
+      if (!ENDINGS[(int) hash & (ENDINGS.length - 1)]) {
+        break;
+      }
+      if (length < Math.min(word.length(), MIN_CREDENTIAL_ENDING)) {
+        continue;
+      }
       Meaning meaning = MEANINGS.getOrDefault(hash, Meaning.NONE);
       boolean isCredential = meaning == Meaning.CREDENTIAL || meaning == Meaning.KEY;
       if (meaning != Meaning.NONE

@@ -1,7 +1,15 @@
 package io.spike.nexus.inspect.value;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
 /** A range of UTF-8 plaintext. Patterns can match it without a copy that could not be wiped. */
 final class Slice implements CharSequence {
+
+  private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long LOW_BITS = 0x0101010101010101L;
+  private static final long HIGH_BITS = 0x8080808080808080L;
 
   final byte[] bytes;
   final int from;
@@ -38,11 +46,33 @@ final class Slice implements CharSequence {
 
   /** {@link #to} if there is none. */
   int indexOf(String ascii, int start) {
-    int index = start;
+    char first = ascii.charAt(0);
+    int index = indexOf(first, Math.max(start, from));
     while (index < to && !hasAt(index, ascii)) {
+      index = indexOf(first, index + 1);
+    }
+    return index;
+  }
+
+  /** Compares eight bytes at a time. */
+  private int indexOf(char ascii, int start) {
+    int index = start;
+    for (; index + Long.BYTES <= to; index += Long.BYTES) {
+      long difference = longAt(bytes, index) ^ (ascii * LOW_BITS);
+      long zeroBytes = (difference - LOW_BITS) & ~difference & HIGH_BITS;
+      if (zeroBytes != 0) {
+        return index + Long.numberOfTrailingZeros(zeroBytes) / Byte.SIZE;
+      }
+    }
+    while (index < to && bytes[index] != ascii) {
       index++;
     }
     return Math.min(index, to);
+  }
+
+  /** Little-endian. */
+  static long longAt(byte[] bytes, int index) {
+    return (long) LONGS.get(bytes, index);
   }
 
   boolean contains(String ascii) {
@@ -51,20 +81,12 @@ final class Slice implements CharSequence {
 
   /** The first index from {@code start} on whose byte is not in the set. */
   int skip(ByteSet set, int start) {
-    int index = start;
-    while (index < to && set.has(bytes[index] & 0xff)) {
-      index++;
-    }
-    return index;
+    return set.indexOf(false, bytes, start, to);
   }
 
   /** The first index from {@code start} on whose byte is in the set; {@link #to} if there is none. */
   int find(ByteSet set, int start) {
-    int index = start;
-    while (index < to && !set.has(bytes[index] & 0xff)) {
-      index++;
-    }
-    return index;
+    return set.indexOf(true, bytes, start, to);
   }
 
   boolean hasAny(ByteSet set) {

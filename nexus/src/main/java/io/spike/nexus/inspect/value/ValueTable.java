@@ -43,46 +43,76 @@ public final class ValueTable {
     this.maxTextSlots = Math.min(maxTextBytes / Long.BYTES, Integer.MAX_VALUE / 4);
   }
 
-  /** Returns false if some of the version's text cannot be found. Call {@link #sort} before the next lookup. */
-  public boolean add(int id, VersionValues values) {
-    values.wholes().keySet().forEach(whole -> append(Kind.WHOLE, whole.hash(), id, whole.sensitivity()));
-    int start = size;
-    for (int i = 0; i < values.words.size(); i++) {
-      append(Kind.WORDS, values.words.word(i), id, values.words.sensitivity(i, 1));
-    }
-    for (VersionValues.Term term : values.terms().keySet()) {
-      if (term.sensitivity().isSensitive()) {
-        append(Kind.TERM, term.hash(), id, term.sensitivity());
-        termLengths |= 1 << term.words().size();
+  /** The slots of one version, still without its ID. Any thread can prepare them. Immutable. */
+  public static final class Postings {
+
+    private final long[] wholes;
+    private final long[] text;
+    private final int termLengths;
+    private final boolean isComplete;
+
+    public Postings(VersionValues values) {
+      wholes = new long[values.wholes().size()];
+      int count = 0;
+      for (VersionValues.Whole whole : values.wholes().keySet()) {
+        wholes[count++] = firstSlot(Kind.WHOLE, whole.hash()) | whole.sensitivity().code();
       }
+      long[] all = new long[values.words.size() + values.terms().size()];
+      for (count = 0; count < values.words.size(); count++) {
+        all[count] = firstSlot(Kind.WORDS, values.words.word(count)) | values.words.sensitivity(count, 1).code();
+      }
+      int lengths = 0;
+      for (VersionValues.Term term : values.terms().keySet()) {
+        if (term.sensitivity().isSensitive()) {
+          all[count++] = firstSlot(Kind.TERM, term.hash()) | term.sensitivity().code();
+          lengths |= 1 << term.words().size();
+        }
+      }
+      text = distinct(all, count);
+      termLengths = lengths;
+      isComplete = values.isComplete();
     }
-    removeDuplicates(start);
-    int added = size - start;
+
+    /** With open addressing, which is several times as fast as sorting. The hashes are keyed, so they spread evenly. */
+    private static long[] distinct(long[] slots, int count) {
+      int[] positions = new int[4 * Integer.highestOneBit(count)];
+      int mask = positions.length - 1;
+      int kept = 0;
+      for (int i = 0; i < count; i++) {
+        int bucket = (int) (slots[i] >>> Integer.SIZE) & mask;
+        while (positions[bucket] != 0 && slots[positions[bucket] - 1] != slots[i]) {
+          bucket = (bucket + 1) & mask;
+        }
+        if (positions[bucket] == 0) {
+          slots[kept++] = slots[i];
+          positions[bucket] = kept;
+        }
+      }
+      return Arrays.copyOf(slots, kept);
+    }
+  }
+
+  /** Returns false if some of the version's text cannot be found. Call {@link #sort} before the next lookup. */
+  public boolean add(int id, Postings version) {
+    append(id, version.wholes);
+    termLengths |= version.termLengths;
+    int added = version.text.length;
     int large = added > LARGE_VERSION ? added : 0;
     if (textSlots + added > maxTextSlots || largeTextSlots + large > maxTextSlots / 2) {
-      size = start;
       return false;
     }
+    append(id, version.text);
     textSlots += added;
     largeTextSlots += large;
-    return values.isComplete();
+    return version.isComplete;
   }
 
-  private void append(Kind kind, long hash, int id, Sensitivity sensitivity) {
-    if (size == slots.length) {
-      slots = Arrays.copyOf(slots, size + size / 2);
+  private void append(int id, long[] added) {
+    if (size + added.length > slots.length) {
+      slots = Arrays.copyOf(slots, Math.max(size + added.length, size + size / 2));
     }
-    slots[size++] = firstSlot(kind, hash) | ((long) id << SENSITIVITY_BITS) | sensitivity.code();
-  }
-
-  private void removeDuplicates(int start) {
-    Arrays.sort(slots, start, size);
-    int end = size;
-    size = start;
-    for (int i = start; i < end; i++) {
-      if (size == start || slots[i] != slots[size - 1]) {
-        slots[size++] = slots[i];
-      }
+    for (long slot : added) {
+      slots[size++] = slot | ((long) id << SENSITIVITY_BITS);
     }
   }
 

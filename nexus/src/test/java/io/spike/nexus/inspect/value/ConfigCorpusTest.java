@@ -36,7 +36,7 @@ class ConfigCorpusTest {
     List<Side> sides = configs.stream().map(config -> side(config.values())).toList();
     ValueTable table = new ValueTable(Long.MAX_VALUE);
     for (int id = 0; id < sides.size(); id++) {
-      assertThat(table.add(id, sides.get(id).values())).isTrue();
+      assertThat(table.add(id, new ValueTable.Postings(sides.get(id).values()))).isTrue();
     }
     table.sort();
     int copies = 0;

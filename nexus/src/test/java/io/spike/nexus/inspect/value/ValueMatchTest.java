@@ -88,7 +88,7 @@ class ValueMatchTest {
   /** Also checks that the index would yield the holder. */
   private static boolean exposes(Side source, Side holder) {
     ValueTable table = new ValueTable(Long.MAX_VALUE);
-    table.add(0, holder.values());
+    table.add(0, new ValueTable.Postings(holder.values()));
     table.sort();
     boolean isMatch = !new ValueMatch(source, holder, true, false).keys(false).isEmpty();
     assertThat(!isMatch
@@ -264,7 +264,7 @@ class ValueMatchTest {
   void tableReportsTextThatExceedsItsMemory() {
     ValueTable table = new ValueTable(Long.BYTES);
     Side text = side("v", "postgres://shop:sunshine@db/shop");
-    assertThat(table.add(0, text.values())).isFalse();
+    assertThat(table.add(0, new ValueTable.Postings(text.values()))).isFalse();
     table.sort();
     assertThat(table.probesOf(text, false)).allMatch(probe -> table.find(probe, Filter.CREDENTIALS).length == 1);
   }
