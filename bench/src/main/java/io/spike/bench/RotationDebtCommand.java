@@ -70,15 +70,15 @@ final class RotationDebtCommand extends ReportingCommand {
     SecretFiles files = new SecretFiles(fileType, fileBytes);
     List<Series> baselines = new ArrayList<>();
     if (baseline != null) {
-      try (Cluster cluster = start(baseline); 
- LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
+      try (Cluster cluster = start(baseline);
+          LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
         write(data);
         baselines.add(measure("baseline", "baseline version", data, () -> data.listDebt(true)));
       }
     }
     Report measured;
-    try (Cluster cluster = start(Bench.launcher()); 
- LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
+    try (Cluster cluster = start(Bench.launcher());
+        LeakedSecrets data = new LeakedSecrets(cluster, secrets, exposed, files)) {
       write(data);
       Series with = measure("copies", "with copies", data, () -> data.listDebt(true));
       String operation = "rotation-debt, " + secrets + " secrets";
@@ -111,7 +111,7 @@ final class RotationDebtCommand extends ReportingCommand {
   private Cluster start(Path launcher) throws BenchException, InterruptedException {
     printProgress("starting a cluster with " + launcher);
     return TemporaryCluster.start(launcher, Bench.workDirectory(), isQuick ? 1 : TemporaryCluster.DEFAULT_NODES,
- List.of());
+        List.of());
   }
 
   private void write(LeakedSecrets data) throws BenchException, InterruptedException {

@@ -19,14 +19,15 @@ record SecretFiles(String type, int bytes) {
     SplittableRandom random = new SplittableRandom(number);
     return switch (type.equals("mixed") ? MIX.get(number % MIX.size()) : type) {
       case "pem" -> Map.entry("tls.pem", pem("CERTIFICATE", random, bytes / 2) + pem("PRIVATE KEY", random, bytes / 2));
-      case "keystore" -> Map.entry("keystore.p12", Base64.getEncoder().encodeToString(randomBytes(random, bytes * 3 / 4)));
+      case "keystore" ->
+        Map.entry("keystore.p12", Base64.getEncoder().encodeToString(randomBytes(random, bytes * 3 / 4)));
       default -> Map.entry("application.properties", properties(random, bytes));
     };
   }
 
   private static String pem(String label, SplittableRandom random, int bytes) {
     return "-----BEGIN " + label + "-----\n"
-        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(randomBytes(random, bytes * 18 / 25))
+        + Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(randomBytes(random, bytes * 18 / 25))
         + "\n-----END " + label + "-----\n";
   }
 

@@ -360,8 +360,9 @@ class VaultRepeatedImportIT {
       move.put("secret/data/db");
       move.policy("web", "secret/data/db read");
       move.authMethod("cert", "cert", "{}");
-      move.vault.write("auth/cert/certs/web", "{'token_policies':'web','allowed_uri_sans':'spiffe://spike.ist/cert-web',"
-          + "'certificate':" + VaultMove.quote(Files.readString(home.resolve("ca.pem"))) + "}");
+      move.vault.write("auth/cert/certs/web",
+          "{'token_policies':'web','allowed_uri_sans':'spiffe://spike.ist/cert-web',"
+              + "'certificate':" + VaultMove.quote(Files.readString(home.resolve("ca.pem"))) + "}");
       move.runCleanly();
       String entity = move.withAlias("entity", "{'name':'left','disabled':true}", "cert", "old.example.org");
 

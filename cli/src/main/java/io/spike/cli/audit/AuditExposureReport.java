@@ -66,8 +66,9 @@ public final class AuditExposureReport extends ClusterVerb {
 
     List<SecretUse> fetchUsesOfLogin(String login) {
       return fetch(audit, console,
- new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
-          copies, allKeys, 0), notes);
+          new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
+              copies, allKeys, 0),
+          notes);
     }
 
     SecretUsesRequest request(String path, String actor) {

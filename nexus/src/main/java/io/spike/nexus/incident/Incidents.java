@@ -173,10 +173,11 @@ public final class Incidents {
     Opening opening = subjects.parse(request, names.tenantName(tenant));
     IncidentId id = records.id(tenant, 0);
     String job = ScanJobs.idOf(request.after());
-    return respond(call, job, jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
-        () -> new IncidentScanner.Outcome(
-            scanner.view(() -> new StoredIncident(id, opening), call.principal(), IncidentScan.Depth.COMPLETE),
-            Optional.empty())));
+    return respond(call, job,
+        jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
+            () -> new IncidentScanner.Outcome(
+                scanner.view(() -> new StoredIncident(id, opening), call.principal(), IncidentScan.Depth.COMPLETE),
+                Optional.empty())));
   }
 
   public Result<IncidentResponse> get(Call call, IncidentRequest request) throws Exception {

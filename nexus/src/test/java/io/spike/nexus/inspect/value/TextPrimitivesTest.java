@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class TextPrimitivesTest {
 
   private static final int ROUNDS = 5_000;
-  private static final List<String> ASCII = List.of("\\", "\\n", "\\\"", "%", "%2F", "+", " -p", " ", "\n", "\r\n", "\t",
+  private static final List<String> ASCII = List.of("\\", "\\n", "\\\"", "%", "%2F", "+", " -p", " ", "\n", "\r\n",
+      "\t",
       "-", "-----", "://", ":", "]", "$", "a", "Zq9", "?>~");
 
   private final Random random = new Random(1);
