@@ -38,7 +38,12 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
   }
 
   SecretUsesAnswer uses(String body) throws Exception {
-    return call("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
+    SecretUsesAnswer page;
+    // On a busy machine, the first page stays empty until the node has read the values.
+    do {
+      page = call("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
+    } while (page.next().endsWith("\0"));
+    return page;
   }
 
   /** Returns the position of the write. */

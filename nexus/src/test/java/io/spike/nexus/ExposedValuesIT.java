@@ -178,6 +178,10 @@ class ExposedValuesIT {
     assertThat(shown).extracting(ScanProgress::total)
         .containsOnly((long) store.secrets().paths(tenant.path(""), store.state()).size());
     assertThat(reports.join().valueProgress(viewer)).isNull();
+    // They would slow down every later report on the shared cluster.
+    for (int i = 0; i < copies.size(); i++) {
+      tenant.destroy("copy-" + i);
+    }
   }
 
   @Test
