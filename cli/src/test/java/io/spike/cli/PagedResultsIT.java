@@ -80,6 +80,20 @@ class PagedResultsIT {
     }
   }
 
+  /** A scan reads 1 MiB of values at a time, and has several such batches in progress. */
+  @Test
+  void copiesInSeveralBatchesOfValues() {
+    paths = IntStream.range(0, 17).mapToObj(PagedResultsIT::path).toList();
+    for (String path : paths) {
+      String text = path.equals(path(0)) ? "" : "x".repeat(400_000) + " ";
+      byte[] json = ("{\"k\":\"" + text + "k3Jx9QmZ2pLw\"}").getBytes(UTF_8);
+      admin.writeJson(new WriteJsonRequest(path, json, false, OptionalLong.empty()));
+    }
+    nexus.expose("leaver", path(0));
+
+    assertComplete("copies", admin.audit().rotationDebt().stream().map(SecretUse::path));
+  }
+
   /** Reports scan 5,000 secrets for a page, and other requests 20,000 names, entries or records. */
   @Test
   @Tag("nightly")

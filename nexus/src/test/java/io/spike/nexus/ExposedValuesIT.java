@@ -154,13 +154,10 @@ class ExposedValuesIT {
   }
 
   @Test
-  void scanOfSeveralBatchesFindsEveryCopyAndShowsProgressOnlyToItsTenant() throws Exception {
-    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-batches");
+  void scanShowsProgressOnlyToItsTenant() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-progress");
     long source = put(tenant, "db", leaked);
-    List<Long> copies = new ArrayList<>();
-    for (int i = 0; i < 15; i++) {
-      copies.add(put(tenant, "copy-" + i, "{'file':'" + "x".repeat(400_000) + " " + password + "'}"));
-    }
+    long copy = put(tenant, "copy", leaked);
     String pilot = AuditCaller.SCOPED + tenant.name();
     Principal viewer = callOf(pilot).principal();
     List<Principal> others = List.of(Principal.of(cluster.roles, SpiffeId.parse(viewer + "/team")),
@@ -174,14 +171,10 @@ class ExposedValuesIT {
     }));
 
     assertThat(scan(reports.join(), tenant, pilot, _ -> false).copiesOf(source)).extracting(Copy::entry)
-        .isEqualTo(copies);
+        .containsExactly(copy);
     assertThat(shown).extracting(ScanProgress::total)
         .containsOnly((long) store.secrets().paths(tenant.path(""), store.state()).size());
     assertThat(reports.join().valueProgress(viewer)).isNull();
-    // They would slow down every later report on the shared cluster.
-    for (int i = 0; i < copies.size(); i++) {
-      tenant.destroy("copy-" + i);
-    }
   }
 
   @Test
