@@ -13,6 +13,8 @@ import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesRequest;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.UnusedAnswer;
 import io.spike.api.WriteJsonRequest;
@@ -78,6 +80,20 @@ class PagedResultsIT {
     }
   }
 
+  /** A scan reads 1 MiB of values at a time, and has several such batches in progress. */
+  @Test
+  void copiesInSeveralBatchesOfValues() {
+    paths = IntStream.range(0, 17).mapToObj(PagedResultsIT::path).toList();
+    for (String path : paths) {
+      String text = path.equals(path(0)) ? "" : "x".repeat(400_000) + " ";
+      byte[] json = ("{\"k\":\"" + text + "k3Jx9QmZ2pLw\"}").getBytes(UTF_8);
+      admin.writeJson(new WriteJsonRequest(path, json, false, OptionalLong.empty()));
+    }
+    nexus.expose("leaver", path(0));
+
+    assertComplete("copies", admin.audit().rotationDebt().stream().map(SecretUse::path));
+  }
+
   /** Reports scan 5,000 secrets for a page, and other requests 20,000 names, entries or records. */
   @Test
   @Tag("nightly")
@@ -87,6 +103,24 @@ class PagedResultsIT {
       assertAllComplete();
       assertThat(nexus.run("secret list " + FOLDER + " --type kubernetes").out()).doesNotContain(FOLDER);
     }
+  }
+
+  @Test
+  @Tag("nightly")
+  void debtOfSeveralPagesShowsProgressWithinTheCallersTenant() {
+    growTo(5001);
+    admin.put("tenants/other/db", null);
+    Shell pilot = nexus.shell("spike/pilot/scope/tenants/paged");
+    Shell.Result plain = pilot.run("audit rotation-debt -f json");
+    pilot.terminal = true;
+    Shell.Result shown = pilot.run("audit rotation-debt -f json");
+
+    assertThat(shown.err()).contains("scanning: 5000 of 5001 secrets");
+    assertThat(shown.out()).isEqualTo(plain.out());
+    assertThat(plain.err()).doesNotContain("scanning");
+    assertComplete("debt without progress", admin.audit()
+        .uses(new SecretUsesRequest("", "", null, null, ""), page -> assertThat(page.progress()).isNull()).stream()
+        .map(SecretUse::path));
   }
 
   /** A simulation scans 50,000 records for a page, and counts and uses 100,000. */
