@@ -1,4 +1,4 @@
-# Scrapes the health ports of three nodes and three Keepers. See docs/monitoring.md.
+# Scrapes the health ports of three nodes and three Keepers. See docs/operations/monitoring.md.
 scrape_configs:
   # The alert rules count the targets of this job, so it must list only nodes.
   - job_name: spike

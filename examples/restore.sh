@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Saves a backup of a temporary cluster, stops it, and restores the backup into an empty cluster with more Keepers. See docs/backups.md.
+# Saves a backup of a temporary cluster, stops it, and restores the backup into an empty cluster with more Keepers. See docs/operations/backups.md.
 #
 # Usage: examples/restore.sh      Exits with 0 if the restored secret can be read.
 set -euo pipefail

@@ -1,4 +1,4 @@
-# Vault Agent in a pod, logging in with its service account. See "Kubernetes" in docs/login.md.
+# Vault Agent in a pod, logging in with its service account. See "Kubernetes" in docs/guides/login.md.
 
 vault {
   # SPIKE_NEXUS_VAULT_PORT, and the SPIFFE bundle.

@@ -1,4 +1,4 @@
-# Vault Agent with a rotating X.509-SVID. See "Vault Agent" in docs/vault.md.
+# Vault Agent with a rotating X.509-SVID. See "Vault Agent" in docs/guides/vault.md.
 # Another process, such as spiffe-helper, keeps the files in /run/svid up to date.
 
 vault {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Verify proof bundles, spans, findings and histories offline. Implements docs/verify.md independently of the Java code.
+"""Verify proof bundles, spans, findings and histories offline. Implements docs/reference/verify.md independently of the Java code.
 
 Usage: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
 

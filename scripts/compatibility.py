@@ -4,7 +4,7 @@
 Usage: scripts/compatibility.py                  check; needs neither a build nor the Git history
        scripts/compatibility.py freeze COMMIT    record the release that was built from COMMIT
 
-The interface is read from the reference pages, openapi.yaml, the chart and the golden files. See docs/compatibility.md.
+The interface is read from the reference pages, openapi.yaml, the chart and the golden files. See docs/reference/compatibility.md.
 Requires PyYAML.
 """
 import hashlib
@@ -19,12 +19,17 @@ import yaml
 ROOT = Path(__file__).resolve().parent.parent
 RELEASES = ROOT / "config/releases.txt"
 FROZEN = ROOT / "config/released-interface.txt"
-HEADER = "# What released versions promised. Written by `scripts/compatibility.py freeze`; see docs/compatibility.md.\n"
+HEADER = "# What released versions promised. Written by `scripts/compatibility.py freeze`; see docs/reference/compatibility.md.\n"
 METHODS = {"get", "put", "post", "patch", "delete", "head"}
 
 
 def read(tree, name):
     return (tree / name).read_text("utf-8")
+
+
+def manual(tree):
+    """Up to 0.2.0, all pages are in one folder."""
+    return [page for page in tree.glob("docs/**/*.md") if page.parent.name not in ("adr", "contributing")]
 
 
 def read_yaml(tree, name):
@@ -77,7 +82,7 @@ def http_api(tree):
 
 
 def command_line(tree):
-    for section in re.split(r"(?m)^#+ (?=spike\b|Global flags)", read(tree, "docs/cli.md"))[1:]:
+    for section in re.split(r"(?m)^#+ (?=spike\b|Global flags)", next(page for page in manual(tree) if page.name == "cli.md").read_text("utf-8"))[1:]:
         rows = re.findall(r"(?m)^\| `(-[^`]*)`", section) + re.findall(r"(?m)^\[Global flags].*", section)
         rows += re.findall(r"(?m)^\| `-.*\(alias: ([^)]*)\)", section)
         for command in [section.partition("\n")[0], *re.findall(r"(?m)^Alias: `(.*)`", section)]:
@@ -87,7 +92,7 @@ def command_line(tree):
 
 def settings(tree):
     # The controllers' and the CLI's settings are on their own pages.
-    for page in tree.glob("docs/*.md"):
+    for page in manual(tree):
         for variable, flag in re.findall(r"(?m)^\| `((?:SPIKE|SPIFFE)_\w+)`(?: \| `(--[\w-]+))?", page.read_text("utf-8")):
             yield f"setting {variable}"
             if flag:
@@ -97,7 +102,7 @@ def settings(tree):
 
 
 def metrics(tree):
-    for page in tree.glob("docs/*.md"):
+    for page in manual(tree):
         for cell in re.findall(r"(?m)^\| (`spike_[^|]*)\|", page.read_text("utf-8")):
             yield from (f"metric {name}" for name in re.findall(r"`(spike_[a-z_]+)[`{]", cell))
 
@@ -145,7 +150,7 @@ def check():
                for version in re.findall(r"(?m)^## (\d+\.\d+\.\d+) ", read(ROOT, "CHANGELOG.md"))
                if version not in levels and version != project_version(ROOT)]
     if errors:
-        sys.exit("\n".join(f"compatibility: {line}" for line in [*errors, "see docs/compatibility.md#what-is-stable"]))
+        sys.exit("\n".join(f"compatibility: {line}" for line in [*errors, "see docs/reference/compatibility.md#what-is-stable"]))
     print(f"compatibility: all {len(frozen)} released items are present")
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the calls of SPIKE's Go SDK against our Nexus, then runs the commands that SPIKE documents with SPIKE's own Go
-# programs and compares what they print with what they print against SPIKE's: docs/spike-compatibility.md says what is known
+# programs and compares what they print with what they print against SPIKE's: docs/reference/spike-compatibility.md says what is known
 # to differ.
 # Usage: [PORT=8443] [SDK=DIR] scripts/go-clients.sh [PROGRAM...]
 #   PROGRAM  a spike of a Go release, such as v0.8.0 or today's main

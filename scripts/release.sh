@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/compatibility.md.
+# Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
 # Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/image.sh describes.
 # Usage: scripts/release.sh [--trial] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
 # --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog

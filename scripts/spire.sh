@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests SPIKE with a real SPIRE server and agent instead of the development Workload API; see docs/spire.md.
+# Tests SPIKE with a real SPIRE server and agent instead of the development Workload API; see docs/operations/spire.md.
 # Usage: scripts/spire.sh [--load-seconds 300] [--agent-stop-seconds 60]
 # Needs root (each role runs under its own user ID), util-linux' setpriv, and spire-server and spire-agent 1.15 in
 # $SPIRE_BIN or on PATH. Everything listens on loopback and is stored in one temporary directory, removed at the end.

@@ -12,7 +12,7 @@ MOUNT = "compared/approle"
 SECRET = "0123456789abcdef"
 # Random values and times.
 VARYING = {"secret_id", "secret_id_accessor", "creation_time", "last_updated_time", "expiration_time", "role_id"}
-# The statuses of Vault and of SPIKE where they differ; docs/login-reference.md lists these.
+# The statuses of Vault and of SPIKE where they differ; docs/reference/login.md lists these.
 DIFFERENT = {
     "policies": (204, 400), "token addresses": (204, 400), "token uses": (204, 400), "no secret ID needed": (204, 400),
     "short secret ID": (200, 400), "repeated secret ID": (500, 400), "repeated role ID": (500, 400),

@@ -21,7 +21,7 @@ OCCURRENCES = [
     (["api/src/main/java/io/spike/api/BuildVersion.java"], r'CURRENT = "', False),
     # These two are generated from BuildVersion.
     (["api/src/main/resources/openapi.yaml"], r"^  version: ", False),
-    (["docs/cli.md"], r"^SPIKE v", False),
+    (["docs/reference/cli.md"], r"^SPIKE v", False),
 ]
 
 

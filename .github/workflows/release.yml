@@ -1,4 +1,4 @@
-# Builds a release from a tag such as v1.2.3, tests its files, and attaches them to a GitHub release. See docs/compatibility.md.
+# Builds a release from a tag such as v1.2.3, tests its files, and attaches them to a GitHub release. See docs/reference/compatibility.md.
 name: Release
 
 on:

@@ -14,7 +14,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#node-alerts"
+              runbook_url: "docs/operations/outage.md#node-alerts"
               summary: "An upgrade has not been finalized for three days, so some features and security fixes are off"
               description: "Run 'spike operator upgrade status'. Finalize the upgrade, or roll it back."
       - {eval_time: 74h, alertname: SpikeUpgradeNotFinalized}

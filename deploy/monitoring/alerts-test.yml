@@ -22,7 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#no-leader"
+              runbook_url: "docs/operations/outage.md#no-leader"
               summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
               description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
   - name: a broken sealer alerts, and a short failure or a Keeper without a sealer does not
@@ -41,7 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, keeper: "2", address: "https://k2"}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "Keeper 2 at https://k2 cannot save its shard"
               description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
   - name: a server certificate alerts when it is overdue or cannot be reloaded, and a fresh short-lived one does not
@@ -59,7 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The server certificate of a is about to expire, or has expired"
               description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
       - eval_time: 12m
@@ -67,7 +67,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "a cannot load its renewed server certificate"
               description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
   - name: a lost Keeper alerts even if a follower still reports that it holds its shard
@@ -85,7 +85,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, keeper: "2", address: "https://k2"}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "Keeper 2 at https://k2 holds no shard"
               description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
   - name: a clock skew alert includes the node ID
@@ -99,7 +99,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: nexus-2}
             exp_annotations:
-              runbook_url: "docs/outage.md#node-alerts"
+              runbook_url: "docs/operations/outage.md#node-alerts"
               summary: "The clock of nexus-2 is 2s off; check its NTP synchronization"
   - name: losing one of three nodes puts quorum at risk
     interval: 30s
@@ -115,14 +115,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#read-the-status"
+              runbook_url: "docs/operations/outage.md#read-the-status"
               summary: "Serving nodes: 2; quorum is lost, or will be if one more node fails"
       - eval_time: 5m
         alertname: SpikeNodeDown
         exp_alerts:
           - exp_labels: {severity: warning, job: spike, instance: c}
             exp_annotations:
-              runbook_url: "docs/outage.md#node-down"
+              runbook_url: "docs/operations/outage.md#node-down"
               summary: "c is down"
               description: "The cluster stays available while it has a quorum. Check the process and its log."
   - name: a voter that is not a target, such as a pending pod, puts quorum at risk in three nodes but not in five
@@ -144,7 +144,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: three}
             exp_annotations:
-              runbook_url: "docs/outage.md#read-the-status"
+              runbook_url: "docs/operations/outage.md#read-the-status"
               summary: "Serving nodes: 2; quorum is lost, or will be if one more node fails"
   - name: all nodes down is critical, even though no node reports metrics
     interval: 30s
@@ -158,7 +158,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#no-leader"
+              runbook_url: "docs/operations/outage.md#no-leader"
               summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
               description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
       - eval_time: 5m
@@ -166,7 +166,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#read-the-status"
+              runbook_url: "docs/operations/outage.md#read-the-status"
               summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"
   - name: all nodes sealed is critical, even though one of them is the leader
     interval: 30s
@@ -185,7 +185,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#read-the-status"
+              runbook_url: "docs/operations/outage.md#read-the-status"
               summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"
   - name: an SVID that is not renewed alerts before it expires
     interval: 30s
@@ -200,12 +200,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: spike, instance: a}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The SVID of a expires in less than five minutes and has not been renewed"
               description: &agent "Check the SPIRE agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
           - exp_labels: {severity: critical, job: spike-keepers, instance: k}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The SVID of k expires in less than five minutes and has not been renewed"
               description: *agent
   - name: a one-year SVID alerts 30 days ahead, and short-lived or regularly renewed ones do not
@@ -225,7 +225,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: 29-days-left}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The SVID of 29-days-left expires in 29d 0h 0m 0s"
               description: "Renew it. With the Helm chart's self-signed identities, restart the pods one at a time; after expiry, the cluster needs its recovery shards."
   - name: an indispensable zone alerts, whichever node is the leader
@@ -240,7 +240,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#node-alerts"
+              runbook_url: "docs/operations/outage.md#node-alerts"
               summary: "The cluster cannot survive the loss of one zone, which holds too many nodes or Keepers"
               description: "The leader's row in 'spike status' shows the zone and the impact of losing it."
   - name: a two-day-old backup alerts
@@ -255,7 +255,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "No backup from the last two days has been verified by a test restore"
               description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
   - name: a tenant near its limit alerts, and one without limits does not
@@ -269,7 +269,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "Tenant acme has used 95% of its byte, secret, version or policy limit"
               description: "Writes that exceed a limit are rejected. Run 'spike tenant usage' to see which limit, and 'spike tenant update' to change it."
   - name: secrets alert in the week before their expiration date, and after it
@@ -285,7 +285,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "A secret of tenant acme expires in 2d 0h 0m 0s"
               description: "Run 'spike secret list --expires-within 7d' to find it. Rotate it and set a new expiration date."
       - eval_time: 11m
@@ -293,7 +293,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "Tenant acme has 2 expired secrets"
               description: "Reads of them are rejected. Run 'spike secret list --expires-within 7d' to find them, then renew or delete them."
   - name: debt and open incidents alert across a change of leader
@@ -311,7 +311,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "Tenant acme has 3 secrets that someone knows who should not"
               description: "Run 'spike audit rotation-debt' to list them, and replace them."
       - eval_time: 24h5m
@@ -319,7 +319,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "Tenant acme has had open incidents for a day"
               description: "Run 'spike incident list', and 'spike incident get' for what is left to do."
   - name: a healthy cluster does not hide the outage of another
@@ -342,7 +342,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: bad}
             exp_annotations:
-              runbook_url: "docs/outage.md#no-leader"
+              runbook_url: "docs/operations/outage.md#no-leader"
               summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
               description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
       - eval_time: 15m
@@ -350,14 +350,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: bad}
             exp_annotations:
-              runbook_url: "docs/outage.md#read-the-status"
+              runbook_url: "docs/operations/outage.md#read-the-status"
               summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"
       - eval_time: 15m
         alertname: SpikeBackupOld
         exp_alerts:
           - exp_labels: {severity: warning, namespace: bad}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "No backup from the last two days has been verified by a test restore"
               description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
   - name: a clock alert names the Nexus node, not the Kubernetes node
@@ -370,7 +370,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: nexus-2}
             exp_annotations:
-              runbook_url: "docs/outage.md#node-alerts"
+              runbook_url: "docs/operations/outage.md#node-alerts"
               summary: "The clock of nexus-2 is 2s off; check its NTP synchronization"
   - name: missing recovery shards alert until they are exported
     interval: 1m
@@ -382,7 +382,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#key-and-certificate-alerts"
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
               description: "Run 'spike operator shards export' and store the shards offline."
       - {eval_time: 25m, alertname: SpikeNoRecoveryShards}
@@ -399,7 +399,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              runbook_url: "docs/outage.md#full-disk"
+              runbook_url: "docs/operations/outage.md#full-disk"
               summary: "The disk of a is nearly full, or will be within four days"
               description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
   - name: refused writes alert before reads are refused
@@ -413,7 +413,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, tenants: fastest_growing}
             exp_annotations:
-              runbook_url: "docs/outage.md#full-disk"
+              runbook_url: "docs/operations/outage.md#full-disk"
               summary: "The disks are filling up, and the writes of these tenants are refused: fastest_growing"
               description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
   - name: the disk reserve and storage problems alert
@@ -428,7 +428,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#full-disk"
+              runbook_url: "docs/operations/outage.md#full-disk"
               summary: "Reads and writes are refused because the disks are nearly full"
               description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
       - eval_time: 20m
@@ -436,7 +436,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, problem: limit_not_met}
             exp_annotations:
-              runbook_url: "docs/outage.md#full-disk"
+              runbook_url: "docs/operations/outage.md#full-disk"
               summary: "The audit log's size limit or archive has a problem: limit_not_met"
               description: "'spike status' shows the cause. Change the limit with 'spike audit storage set', or check SPIKE_NEXUS_AUDIT_ARCHIVE."
   - name: rejected logins alert when they continue, but not after one burst
@@ -450,7 +450,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "Logins are being rejected"
               description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
   - name: a held Secret alerts across a change of leader, but a takeover does not
@@ -465,7 +465,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: web, reason: VersionDeleted}
             exp_annotations:
-              runbook_url: "docs/outage.md#secret-and-access-alerts"
+              runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
               summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
               description: "See the Events in their namespace, and the sync controller's log."
   - name: the alerts of continuous backup end with their cause
@@ -482,7 +482,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "Changes are not reaching the backup target, and would be lost with the site"
               description: "The Safe line of 'spike status' shows the cause."
       - {eval_time: 18m, alertname: SpikeBackupBehind}
@@ -491,7 +491,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "A key or database password is in use that a restore would lose"
               description: "Fix the cause in the Safe line of 'spike status', or run 'spike operator backup save'."
       - {eval_time: 18m, alertname: SpikeKeyNotBackedUp}
@@ -500,7 +500,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "A test restore of increments failed, or old backups could not be removed"
               description: "See the log of the node that took the last backup."
       - {eval_time: 18m, alertname: SpikeBackupWarning}
@@ -509,7 +509,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "A cluster that was restored later is using the backup target, and this one is still running"
               description: "Keep clients away from the one that should not run, and stop it."
       - {eval_time: 18m, alertname: SpikeClusterReplaced}
@@ -518,7 +518,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "A planned move has stopped writes"
               description: "Finish the move and stop this cluster, or run 'spike operator move cancel'."
       - {eval_time: 18m, alertname: SpikeClusterFrozen}
@@ -536,7 +536,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "Verified backups have disappeared from the backup target"
               description: "See the Backup line of 'spike status', and find out what else deletes files there."
       - {eval_time: 18m, alertname: SpikeBackupMissing}
@@ -545,7 +545,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#backup-alerts"
+              runbook_url: "docs/operations/outage.md#backup-alerts"
               summary: "Another copy of this cluster has written to the backup target"
               description: "Stop the copy that should not run, then run 'spike operator backup delete' for its history."
       - {eval_time: 18m, alertname: SpikeBackupTargetShared}
@@ -554,7 +554,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#after-a-restore"
+              runbook_url: "docs/operations/outage.md#after-a-restore"
               summary: "Rotation rules have been waiting since a restore"
               description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
       - {eval_time: 18m, alertname: SpikeRotationWaiting}
@@ -570,7 +570,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, state: failed}
             exp_annotations:
-              runbook_url: "docs/outage.md#failed-rotation"
+              runbook_url: "docs/operations/outage.md#failed-rotation"
               summary: "Rotation rules in the state failed: 1"
               description: "Run 'spike secret rotation list' for the paths and causes."
       - {eval_time: 12m, alertname: SpikeRotatorDown, exp_alerts: []}
@@ -579,6 +579,6 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/outage.md#failed-rotation"
+              runbook_url: "docs/operations/outage.md#failed-rotation"
               summary: "No rotation controller is working"
               description: "See the controller's log. No secret is rotated until it can list the rules."

@@ -1,4 +1,4 @@
-# Prometheus alert rules; see docs/monitoring.md for how to load them. Scrape the nodes' plain HTTP ports as job "spike" and the
+# Prometheus alert rules; see docs/operations/monitoring.md for how to load them. Scrape the nodes' plain HTTP ports as job "spike" and the
 # Keepers as a different job, because the rules treat that job's targets as nodes.
 # Rules aggregate by the target labels "cluster" and "namespace", so that a healthy cluster does not hide another's outage.
 groups:
@@ -9,7 +9,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-down"
+          runbook_url: "docs/operations/outage.md#node-down"
           summary: "{{ $labels.instance }} is down"
           description: "The cluster stays available while it has a quorum. Check the process and its log."
       - alert: SpikeNoLeader
@@ -19,7 +19,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#no-leader"
+          runbook_url: "docs/operations/outage.md#no-leader"
           summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
           description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
       - alert: SpikeNodeNotServing
@@ -27,7 +27,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#read-the-status"
+          runbook_url: "docs/operations/outage.md#read-the-status"
           summary: "{{ $labels.instance }} is running but not serving requests"
           description: "The node is sealed, fenced or has no leader. Run 'spike status' for the reason."
       - alert: SpikeMajorityAtRisk
@@ -39,7 +39,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#read-the-status"
+          runbook_url: "docs/operations/outage.md#read-the-status"
           summary: "Serving nodes: {{ $value }}; quorum is lost, or will be if one more node fails"
       - alert: SpikeKeeperWithoutShard
         # Only the leader polls the Keepers; followers report the state from when they last unsealed.
@@ -47,7 +47,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} holds no shard"
           description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
       - alert: SpikeKeeperShardNotSaved
@@ -55,14 +55,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} cannot save its shard"
           description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
       - alert: SpikeWrongShard
         expr: increase(spike_keeper_wrong_shards_total[1h]) > 0
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} returned a wrong shard"
           description: "The shard was replaced immediately. Investigate that machine: it may have been tampered with."
       - alert: SpikeServerCertificateExpiresSoon
@@ -71,7 +71,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "The server certificate of {{ $labels.instance }} is about to expire, or has expired"
           description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
       - alert: SpikeServerCertificateNotReloaded
@@ -79,7 +79,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "{{ $labels.instance }} cannot load its renewed server certificate"
           description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
       - alert: SpikeIdentityEnds
@@ -87,7 +87,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "The SVID of {{ $labels.instance }} expires in less than five minutes and has not been renewed"
           description: "Check the SPIRE agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
       - alert: SpikeSvidExpiresSoon
@@ -98,7 +98,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "The SVID of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: "Renew it. With the Helm chart's self-signed identities, restart the pods one at a time; after expiry, the cluster needs its recovery shards."
       - alert: SpikeNoRecoveryShards
@@ -106,7 +106,7 @@ groups:
         for: 15m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#key-and-certificate-alerts"
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
           description: "Run 'spike operator shards export' and store the shards offline."
       - alert: SpikeUpgradeNotFinalized
@@ -114,7 +114,7 @@ groups:
         for: 3d
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "An upgrade has not been finalized for three days, so some features and security fixes are off"
           description: "Run 'spike operator upgrade status'. Finalize the upgrade, or roll it back."
       - alert: SpikeZoneIndispensable
@@ -122,7 +122,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "The cluster cannot survive the loss of one zone, which holds too many nodes or Keepers"
           description: "The leader's row in 'spike status' shows the zone and the impact of losing it."
       - alert: SpikeDiskFillsUp
@@ -135,7 +135,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#full-disk"
+          runbook_url: "docs/operations/outage.md#full-disk"
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be within four days"
           description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
       - alert: SpikeDiskRefusesWrites
@@ -143,7 +143,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#full-disk"
+          runbook_url: "docs/operations/outage.md#full-disk"
           summary: "The disks are filling up, and the writes of these tenants are refused: {{ $labels.tenants }}"
           description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
       - alert: SpikeDiskReserveReached
@@ -151,7 +151,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#full-disk"
+          runbook_url: "docs/operations/outage.md#full-disk"
           summary: "Reads and writes are refused because the disks are nearly full"
           description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
       - alert: SpikeAuditStorage
@@ -159,7 +159,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#full-disk"
+          runbook_url: "docs/operations/outage.md#full-disk"
           summary: "The audit log's size limit or archive has a problem: {{ $labels.problem }}"
           description: "'spike status' shows the cause. Change the limit with 'spike audit storage set', or check SPIKE_NEXUS_AUDIT_ARCHIVE."
       - alert: SpikeWritesSlowed
@@ -167,14 +167,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "Writes on {{ $labels.instance }} are throttled because its disk cannot keep up"
       - alert: SpikeFollowerBehind
         expr: max by (cluster, namespace) (spike_raft_committed_index) - on (cluster, namespace) group_right () spike_raft_applied_index > 100000
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "{{ $labels.instance }} is {{ $value | humanize }} entries behind and is not catching up"
       - alert: SpikeClockOff
         # Where targets have a "node" label, as in Kubernetes, Prometheus renames ours to "exported_node".
@@ -182,56 +182,56 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "The clock of {{ $labels.node }} is {{ $value | humanizeDuration }} off; check its NTP synchronization"
       - alert: SpikeRecordsNotInTheLog
         expr: spike_journal_lag_seconds > 60
         for: 1m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "Access records on {{ $labels.instance }} have not been committed to the log for over a minute"
           description: "The records are safe on the node's disk. When the backlog reaches 1 GiB, the node rejects audited requests."
       - alert: SpikeEntriesLeftOut
         expr: spike_entries_left_out > 0
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "{{ $labels.instance }} is skipping {{ $value }} entries that it cannot decrypt"
           description: "A faulty node wrote these entries. The reporting node's operational log lists each one."
       - alert: SpikeAuditStreamDropped
         expr: increase(spike_audit_stream_dropped_total[10m]) > 0
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "{{ $labels.instance }} is dropping audit stream records because the consumer is too slow"
       - alert: SpikeAnswersSlow
         expr: histogram_quantile(0.99, sum by (cluster, namespace, le, instance) (rate(spike_request_duration_seconds_bucket{outcome="ok"}[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "The p99 request latency of {{ $labels.instance }} is above 500 ms"
       - alert: SpikeRequestsFail
         expr: sum by (cluster, namespace, instance) (rate(spike_request_duration_seconds_count{outcome=~"failed|unavailable"}[5m])) > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "{{ $labels.instance }} is failing {{ $value | humanize }} requests per second with status 500 or 503"
       - alert: SpikeHeapFull
         expr: sum by (cluster, namespace, instance) (jvm_memory_used_bytes{area="heap"}) / sum by (cluster, namespace, instance) (jvm_memory_max_bytes{area="heap"}) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#node-alerts"
+          runbook_url: "docs/operations/outage.md#node-alerts"
           summary: "The heap of {{ $labels.instance }} is nearly full; it must be large enough for the paths of all secrets"
       - alert: SpikeTenantNearlyFull
         expr: max by (cluster, namespace, tenant) (spike_tenant_limit_used_ratio) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "Tenant {{ $labels.tenant }} has used {{ $value | humanizePercentage }} of its byte, secret, version or policy limit"
           description: "Writes that exceed a limit are rejected. Run 'spike tenant usage' to see which limit, and 'spike tenant update' to change it."
       - alert: SpikeSecretExpiresSoon
@@ -239,7 +239,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "A secret of tenant {{ $labels.tenant }} expires in {{ $value | humanizeDuration }}"
           description: "Run 'spike secret list --expires-within 7d' to find it. Rotate it and set a new expiration date."
       - alert: SpikeSecretExpired
@@ -247,7 +247,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "Tenant {{ $labels.tenant }} has {{ $value }} expired secrets"
           description: "Reads of them are rejected. Run 'spike secret list --expires-within 7d' to find them, then renew or delete them."
       - alert: SpikeRotationDebt
@@ -256,7 +256,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "Tenant {{ $labels.tenant }} has {{ $value }} secrets that someone knows who should not"
           description: "Run 'spike audit rotation-debt' to list them, and replace them."
       - alert: SpikeIncidentOpen
@@ -264,7 +264,7 @@ groups:
         for: 24h
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "Tenant {{ $labels.tenant }} has had open incidents for a day"
           description: "Run 'spike incident list', and 'spike incident get' for what is left to do."
       - alert: SpikeBackupOld
@@ -272,7 +272,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "No backup from the last two days has been verified by a test restore"
           description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
       - alert: SpikeBackupMissing
@@ -280,7 +280,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "Verified backups have disappeared from the backup target"
           description: "See the Backup line of 'spike status', and find out what else deletes files there."
       - alert: SpikeBackupTargetShared
@@ -288,7 +288,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "Another copy of this cluster has written to the backup target"
           description: "Stop the copy that should not run, then run 'spike operator backup delete' for its history."
       - alert: SpikeBackupBehind
@@ -296,14 +296,14 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "Changes are not reaching the backup target, and would be lost with the site"
           description: "The Safe line of 'spike status' shows the cause."
       - alert: SpikeKeyNotBackedUp
         expr: max by (cluster, namespace) (spike_backup_unsafe_key_in_use) > 0
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "A key or database password is in use that a restore would lose"
           description: "Fix the cause in the Safe line of 'spike status', or run 'spike operator backup save'."
       - alert: SpikeBackupWarning
@@ -311,14 +311,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "A test restore of increments failed, or old backups could not be removed"
           description: "See the log of the node that took the last backup."
       - alert: SpikeClusterReplaced
         expr: max by (cluster, namespace) (spike_backup_successor) > 0
         labels: {severity: critical}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "A cluster that was restored later is using the backup target, and this one is still running"
           description: "Keep clients away from the one that should not run, and stop it."
       - alert: SpikeClusterFrozen
@@ -326,7 +326,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#backup-alerts"
+          runbook_url: "docs/operations/outage.md#backup-alerts"
           summary: "A planned move has stopped writes"
           description: "Finish the move and stop this cluster, or run 'spike operator move cancel'."
       - alert: SpikeLoginsRejected
@@ -334,7 +334,7 @@ groups:
         for: 20m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "Logins are being rejected"
           description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
       - alert: SpikeSyncFailing
@@ -342,7 +342,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#secret-and-access-alerts"
+          runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
           summary: "{{ $value }} Kubernetes Secrets are not being updated: {{ $labels.reason }}"
           description: "See the Events in their namespace, and the sync controller's log."
       - alert: SpikeRotationFailing
@@ -350,7 +350,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#failed-rotation"
+          runbook_url: "docs/operations/outage.md#failed-rotation"
           summary: "Rotation rules in the state {{ $labels.state }}: {{ $value }}"
           description: "Run 'spike secret rotation list' for the paths and causes."
       - alert: SpikeRotationWaiting
@@ -358,7 +358,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#after-a-restore"
+          runbook_url: "docs/operations/outage.md#after-a-restore"
           summary: "Rotation rules have been waiting since a restore"
           description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
       - alert: SpikeRotatorDown
@@ -366,6 +366,6 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/outage.md#failed-rotation"
+          runbook_url: "docs/operations/outage.md#failed-rotation"
           summary: "No rotation controller is working"
           description: "See the controller's log. No secret is rotated until it can list the rules."

@@ -1,5 +1,5 @@
 # One store for all namespaces of tenant acme. It reads the trust bundle from SPIKE's namespace, so no namespace needs a copy.
-# See docs/external-secrets.md.
+# See docs/guides/external-secrets.md.
 apiVersion: external-secrets.io/v1
 kind: ClusterSecretStore
 metadata:

@@ -1,4 +1,4 @@
-# Copies the Kubernetes Secret "session" into SPIKE, through the SecretStore of vault.yaml. See docs/external-secrets.md.
+# Copies the Kubernetes Secret "session" into SPIKE, through the SecretStore of vault.yaml. See docs/guides/external-secrets.md.
 apiVersion: external-secrets.io/v1alpha1
 kind: PushSecret
 metadata:

@@ -1,4 +1,4 @@
-# Syncs secrets of tenant acme and cluster prod into the namespace web, with the Vault provider. See docs/external-secrets.md.
+# Syncs secrets of tenant acme and cluster prod into the namespace web, with the Vault provider. See docs/guides/external-secrets.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,4 +1,4 @@
-# Syncs a secret of tenant acme and cluster prod into the namespace web, with the webhook provider. See docs/external-secrets.md.
+# Syncs a secret of tenant acme and cluster prod into the namespace web, with the webhook provider. See docs/guides/external-secrets.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

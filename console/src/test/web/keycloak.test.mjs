@@ -1,4 +1,4 @@
-// Runs the setup of docs/people.md against the Keycloak and the cluster that KeycloakIT has started.
+// Runs the setup of docs/guides/people.md against the Keycloak and the cluster that KeycloakIT has started.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -114,7 +114,7 @@ before(async () => {
     users: ["ann", "eve"].map(user),
   });
   for (const team of ["pay", "web", "data"]) spike("secret", "put", `tenants/${team}/db`, `password=value-of-${team}`);
-  const [, setup = ""] = readFileSync("../docs/people.md", "utf8").split(/```(?:yaml)?/);
+  const [, setup = ""] = readFileSync("../docs/guides/people.md", "utf8").split(/```(?:yaml)?/);
   writeFileSync(`${HOME}/people.yaml`, setup.replaceAll("https://sso.example.org", `${KEYCLOAK}/realms/corp`));
   writeFileSync(`${HOME}/secret`, SECRET);
   spike("auth", "apply", "-f", `${HOME}/people.yaml`);

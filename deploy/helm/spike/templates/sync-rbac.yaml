@@ -79,7 +79,7 @@ Give the sync controller access to each {{ if eq $rbac "namespaced" }}selected {
 {{- with include "spike.syncMissingNamespaces" . }}
 
 WARNING: These namespaces in sync.bindings do not exist, so the sync controller has no Role in them: {{ . }}
-Upgrade the release after you create them, or set sync.rbac; see docs/sync-controller.md#kubernetes-permissions.
+Upgrade the release after you create them, or set sync.rbac; see docs/guides/sync-controller.md#kubernetes-permissions.
 {{- end }}
 {{- end }}
 {{- end }}

@@ -78,7 +78,7 @@
     {{- end }}
   {{- end }}
   {{- with $changes }}
-    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/runbooks.md#restore-a-backup." (join ", " .)) }}
+    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/operations/runbooks.md#restore-a-backup." (join ", " .)) }}
   {{- end }}
   {{- $old := get $installed "spike.ist/nexus-replicas" | int }}
   {{- $new := int $v.nexus.replicas }}

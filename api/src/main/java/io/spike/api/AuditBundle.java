@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proof of one log entry, verifiable with only the log's public key. The format is specified in docs/verify.md,
+ * A proof of one log entry, verifiable with only the log's public key. The format is specified in docs/reference/verify.md,
  * section "Proof bundles". Immutable; arrays are not copied.
  *
  * @param format {@link #FORMAT}

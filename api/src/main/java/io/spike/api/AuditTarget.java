@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the tenant that an audit record of the system tenant is about. Requests are recorded there while their own
- * tenant has no keys. Servers and verifiers must agree on this; see docs/verify.md, section "Findings".
+ * tenant has no keys. Servers and verifiers must agree on this; see docs/reference/verify.md, section "Findings".
  */
 public final class AuditTarget {
 

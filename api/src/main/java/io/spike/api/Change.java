@@ -9,7 +9,7 @@ import java.util.List;
  * @param position a watch that starts from this position resumes after this change
  * @param time the time of the log entry or of the expiry. In a heartbeat, the time up to which expiries have been
  *     reported, if any
- * @param kind an entry kind from docs/verify.md, such as {@code SecretWritten}
+ * @param kind an entry kind from docs/reference/verify.md, such as {@code SecretWritten}
  * @param path the secret's path; empty for a policy
  * @param tenant the name of the policy's tenant; empty for the system tenant and for a secret
  * @param policy the policy's name; empty for a secret

@@ -15,7 +15,7 @@ import java.util.List;
  * @param before the earlier state, such as a secret's version, or a policy's or issuer's version and text; empty for nothing. For a sealed
  *     or erased tenant it is reported as unknown, and names are withheld too
  * @param after the final state; for a tenant, key, member, cluster or secret ID, what the latest entry says
- * @param kinds the distinct entry kinds (see docs/verify.md), in order
+ * @param kinds the distinct entry kinds (see docs/reference/verify.md), in order
  * @param actors the distinct SPIFFE IDs that made the changes, in order
  * @param entries the number of entries
  * @param position the latest entry's position

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data in the signed page of an incident. The format is specified in docs/verify.md, section "Incident reports".
+ * The data in the signed page of an incident. The format is specified in docs/reference/verify.md, section "Incident reports".
  *
  * @param format {@link #FORMAT}
  * @param incident its subject, period and state

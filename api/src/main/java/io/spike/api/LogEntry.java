@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event log entry, for inspection; docs/verify.md explains the fields. An AccessBatch is listed as one
+ * One event log entry, for inspection; docs/reference/verify.md explains the fields. An AccessBatch is listed as one
  * AccessRecorded per tenant, all with the same position. A range of removed entries is listed as one EntriesRemoved with
  * the position of the last.
  *
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param stamp the leader's unadjusted clock
  * @param tenant the tenant's number
  * @param tenantName empty for the system tenant; null if unknown
- * @param kind an entry kind from docs/verify.md
+ * @param kind an entry kind from docs/reference/verify.md
  * @param version the version written; 0 for none
  * @param generation the stream's generation; 0 if it has none
  * @param previous the sequence number of the stream's previous entry; 0 for the first

@@ -23,7 +23,7 @@ class DocumentationTest {
   /** An optional page and an optional anchor. Links with a scheme are external, and are not matched. */
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)`");
-  private static final Pattern RUNBOOK = Pattern.compile("runbook_url: \"docs/outage\\.md#(.+)\"");
+  private static final Pattern RUNBOOK = Pattern.compile("runbook_url: \"docs/operations/outage\\.md#(.+)\"");
 
   @Test
   void linksAndAnchorsResolve() throws IOException {
@@ -46,7 +46,7 @@ class DocumentationTest {
 
   @Test
   void everyAlertLinksToSectionThatExplainsIt() throws IOException {
-    Map<String, String> sections = Stream.of(prose(ROOT.resolve("docs/outage.md")).split("(?m)^(?=#)"))
+    Map<String, String> sections = Stream.of(prose(ROOT.resolve("docs/operations/outage.md")).split("(?m)^(?=#)"))
         .collect(Collectors.toMap(section -> anchor(section.lines().findFirst().orElseThrow()), section -> section));
     String rules = Files.readString(ROOT.resolve("deploy/monitoring/alerts.yml"));
 
@@ -59,7 +59,7 @@ class DocumentationTest {
 
   @Test
   void recoveryPagesDoNotAdviseBootstrap() {
-    assertThat(List.of("outage.md", "troubleshooting.md", "runbooks.md", "backups.md", "members.md"))
+    assertThat(List.of("operations/outage.md", "operations/troubleshooting.md", "operations/runbooks.md", "operations/backups.md", "operations/members.md"))
         .allSatisfy(page -> assertThat(ROOT.resolve("docs").resolve(page)).content().doesNotContain("spike bootstrap",
             "bootstrap.force"));
   }

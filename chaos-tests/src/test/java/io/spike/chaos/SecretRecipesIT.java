@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the recipes of docs/secrets.md in one shell, and compares their output with the page. */
+/** Runs the recipes of docs/guides/secrets.md in one shell, and compares their output with the page. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
 class SecretRecipesIT {
 
   @Test
   void recipesPrintDocumentedOutput(ProcessCluster cluster) throws Exception {
-    ShellTranscript recipes = ShellTranscript.parse(Files.readString(Spike.root().resolve("docs/secrets.md")));
+    ShellTranscript recipes = ShellTranscript.parse(Files.readString(Spike.root().resolve("docs/guides/secrets.md")));
     assertThat(recipes.steps()).hasSizeGreaterThan(40);
     recipes.assertOutputIn(Files.createDirectories(cluster.directory().resolveSibling("recipes")));
   }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Rolls a tenant back and moves it to another cluster, with the commands of docs/tenant-moves.md. */
+/** Rolls a tenant back and moves it to another cluster, with the commands of docs/guides/tenant-moves.md. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli cover it in-process: part of scripts/nightly.sh")
 @Tag("faults")
 class TenantMoveIT {

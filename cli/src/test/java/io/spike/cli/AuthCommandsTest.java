@@ -203,7 +203,7 @@ class AuthCommandsTest {
   void applyWritesIssuerAndGroupPoliciesOfManual() throws Exception {
     nexus.respond(PolicyEndpoints.LINT.target(), 200, "{}").respond(PolicyEndpoints.LIST_POLICIES.target(), 200, "{}")
         .respond(Routes.POLICIES, 200, "{}");
-    String file = Files.readString(Path.of("../docs/people.md")).split("```(yaml)?", -1)[1];
+    String file = Files.readString(Path.of("../docs/guides/people.md")).split("```(yaml)?", -1)[1];
     shell.input = file.replace("name: web,", "name: pay,").getBytes(UTF_8);
     assertThat(shell.run("auth apply -f -").err()).contains("more than once");
     assertThat(wrote()).isFalse();

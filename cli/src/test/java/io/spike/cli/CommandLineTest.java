@@ -84,7 +84,7 @@ class CommandLineTest {
     command.subcommands().forEach(this::assertInvocable);
   }
 
-  /** The wording of every command's help is checked against docs/cli.md, in the dev module. */
+  /** The wording of every command's help is checked against docs/reference/cli.md, in the dev module. */
   @Test
   void helpAlignsColumnsAndWrapsDescriptions() {
     Command get = Command.named("get", "<path>", "Read it.", "Details.")

@@ -456,7 +456,7 @@ public final class SpikeClient implements AutoCloseable {
    *
    * @param from the first sequence number to scan; 0 means 1
    * @param to the last sequence number; 0 means the latest
-   * @param kind an entry kind from docs/verify.md; empty for all
+   * @param kind an entry kind from docs/reference/verify.md; empty for all
    */
   public LogAnswer log(long from, long to, String kind) {
     return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));

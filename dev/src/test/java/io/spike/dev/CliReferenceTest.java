@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** In this module because only its class path has the whole command tree, including {@code spike dev}. */
 class CliReferenceTest {
 
-  private static final Path PAGE = Path.of("../docs/cli.md");
+  private static final Path PAGE = Path.of("../docs/reference/cli.md");
 
   @Test
   void referenceIsUpToDate() throws IOException {
@@ -22,7 +22,7 @@ class CliReferenceTest {
       Files.writeString(PAGE, generated);
 
     assertThat(generated).contains("\n### spike dev ps\n");
-    assertThat(PAGE).as("docs/cli.md is stale; regenerate it with: mvn -pl dev -am test -Dtest=CliReferenceTest"
+    assertThat(PAGE).as("docs/reference/cli.md is stale; regenerate it with: mvn -pl dev -am test -Dtest=CliReferenceTest"
         + " -Dsurefire.failIfNoSpecifiedTests=false -Dspike.regenerate").hasContent(generated);
   }
 

@@ -80,7 +80,7 @@ abstract class DatabaseAdminCases {
 
   /** Creates NAME_a, NAME_b and NAME_admin. */
   void runRecipe(String name) throws Exception {
-    String manual = Files.readString(Spike.root().resolve("docs/rotation-databases.md"));
+    String manual = Files.readString(Spike.root().resolve("docs/guides/rotation-databases.md"));
     String recipe = manual.substring(manual.indexOf("### " + heading())).split("```(sql\n)?", -1)[1];
     execute(recipe.replace("shop", name).replace("rotator", name + "_admin").replace("...", OLD).lines()
         .toArray(String[]::new));

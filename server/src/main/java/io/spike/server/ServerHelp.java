@@ -16,7 +16,7 @@ final class ServerHelp {
     StringBuilder text = new StringBuilder("""
         Runs a %1$s server in the foreground until it receives SIGTERM.
         Flags override environment variables, which override the --config file (lines of VARIABLE=value).
-        docs/configure.md describes each setting.
+        docs/reference/configure.md describes each setting.
 
         Usage: spike %1$s [--config FILE] [--flag VALUE]...
 

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node's files reveal to someone who has them but no key (docs/threat-model.md). */
+/** What a node's files reveal to someone who has them but no key (docs/guarantees/threat-model.md). */
 class DataAtRestTest {
 
   @TempDir

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Verifies raw entries using only docs/verify.md. Product classes only fetch the stored bytes; every offset, label and
+ * Verifies raw entries using only docs/reference/verify.md. Product classes only fetch the stored bytes; every offset, label and
  * derivation below comes from the document.
  */
 class VerificationGuideTest {

@@ -66,7 +66,7 @@ class SyncSettingsTest {
 
   @Test
   void manualListsEverySetting() throws Exception {
-    String manual = Files.readString(Path.of("..", "docs", "configure.md"));
+    String manual = Files.readString(Path.of("..", "docs", "reference", "configure.md"));
     assertThat(SyncSettings.KNOWN.options()).filteredOn(option -> !ServerSetting.withCommonSettings().contains(option))
         .isNotEmpty().allSatisfy(option -> assertThat(manual).contains(
             "| `" + option.variable() + "` | `" + option.flag() + "` | "

@@ -118,7 +118,7 @@ public final class AuditEndpoints {
 
   /**
    * Get the node's latest signed checkpoint of the log, in C2SP tlog-checkpoint format. Sealed nodes also serve it. See
-   * docs/verify.md.
+   * docs/reference/verify.md.
    */
   public static final Endpoint<EmptyRequest, String> AUDIT_CHECKPOINT = Endpoint
       .get(Routes.AUDIT_CHECKPOINT, EmptyRequest.class, String.class, "checkpoint read");
@@ -134,7 +134,7 @@ public final class AuditEndpoints {
    * Get a proof bundle for one log entry, without its secret value. Waits up to three seconds for a checkpoint that
    * covers the entry, then returns 503 {@code lagging}. Returns 404 if the entry does not exist, and 410 if it was
    * removed. The format is
-   * {@code spike-audit-bundle/1}; see docs/verify.md.
+   * {@code spike-audit-bundle/1}; see docs/reference/verify.md.
    */
   public static final Endpoint<ProveRequest, AuditBundle> AUDIT_PROVE = Endpoint
       .read(Routes.AUDIT_PROVE, ProveRequest.class, AuditBundle.class, "entry prove");
@@ -143,14 +143,14 @@ public final class AuditEndpoints {
    * Get a proof that a range of log entries is complete. Waits up to three seconds for a checkpoint that covers the
    * range. With {@code support}, adds the entries that name tenants and prove removals ({@code spike-audit-span/2}).
    * A range with an AccessBatch has the format {@code spike-audit-span/3}. Returns 410 if an entry was removed.
-   * See docs/verify.md.
+   * See docs/reference/verify.md.
    */
   public static final Endpoint<SpanRequest, AuditSpan> AUDIT_SPAN = Endpoint
       .read(Routes.AUDIT_SPAN, SpanRequest.class, AuditSpan.class, "entry prove");
 
   /**
    * Get the latest checkpoint and a proof that it extends an earlier one. Sealed nodes also serve it. If the checkpoint
-   * covers fewer entries than {@code size}, there is no proof: the log was truncated. See docs/verify.md.
+   * covers fewer entries than {@code size}, there is no proof: the log was truncated. See docs/reference/verify.md.
    */
   public static final Endpoint<ConsistencyRequest, ConsistencyProof> AUDIT_CONSISTENCY = Endpoint
       .read(Routes.AUDIT_CONSISTENCY, ConsistencyRequest.class, ConsistencyProof.class, "entry prove");

@@ -45,7 +45,7 @@ public final class IncidentEndpoints {
   public static final Endpoint<IncidentRequest, IncidentResponse> CLOSE_INCIDENT = Endpoint
       .write(Routes.INCIDENTS, IncidentRequest.class, IncidentResponse.class, "incident change").withAction("close");
 
-  /** Scan an incident, and get its signed report. See docs/verify.md. */
+  /** Scan an incident, and get its signed report. See docs/reference/verify.md. */
   public static final Endpoint<IncidentRequest, IncidentReportResponse> REPORT_INCIDENT = Endpoint
       .read(Routes.INCIDENTS, IncidentRequest.class, IncidentReportResponse.class, "incident read")
       .withAction("report");

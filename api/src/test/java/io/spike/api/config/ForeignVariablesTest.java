@@ -37,7 +37,7 @@ class ForeignVariablesTest {
 
   @Test
   void documentationListsEveryIgnoredGoSpikeVariable() throws Exception {
-    String document = Files.readString(Path.of("..", "docs", "configure.md"));
+    String document = Files.readString(Path.of("..", "docs", "reference", "configure.md"));
     assertThat(document).contains(ForeignVariables.names().stream()
         .map(name -> "`" + (name.endsWith("_") ? name + "*" : name) + "`").collect(Collectors.toList()));
   }

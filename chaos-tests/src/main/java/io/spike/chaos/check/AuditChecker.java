@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * Checks that the cluster's audit log has a record of each write, read and denial that the clients saw, as
- * docs/audit-reference.md promises under "What is recorded". A read may lack its record if a fault destroyed the node's journal,
+ * docs/reference/audit.md promises under "What is recorded". A read may lack its record if a fault destroyed the node's journal,
  * the local file in which records wait for replication, unless its tenant is in strict mode. A tenant in folded mode
  * aggregates reads, so only their total is checked.
  */

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Fault test steps that take a backup and restore it as in docs/backups.md, while the clients keep sending requests.
+ * Fault test steps that take a backup and restore it as in docs/operations/backups.md, while the clients keep sending requests.
  */
 final class Restores {
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Fault test steps that perform the rolling upgrade of docs/upgrade.md on a cluster that started with a released build.
+ * Fault test steps that perform the rolling upgrade of docs/operations/upgrade.md on a cluster that started with a released build.
  */
 final class Upgrades {
 

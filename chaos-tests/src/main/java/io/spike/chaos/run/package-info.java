@@ -1,4 +1,4 @@
-/** The command line, the scenarios and the builds under test; see docs/fault-testing.md. */
+/** The command line, the scenarios and the builds under test; see docs/guarantees/fault-testing.md. */
 @NullMarked
 package io.spike.chaos.run;
 

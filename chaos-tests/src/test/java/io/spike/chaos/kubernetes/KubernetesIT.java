@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/kubernetes.md, and restarts pods in between. Each test builds on the previous one.
+ * Runs the commands of docs/getting-started/kubernetes.md, and restarts pods in between. Each test builds on the previous one.
  */
 @Tag("kubernetes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -135,7 +135,7 @@ class KubernetesIT {
   @Test
   @Order(5)
   void pluginSavesBackupAndRefusesToRebuildHealthyCluster() throws IOException {
-    assertThat(shell.run(Pods.commands("runbooks.md", "Save a backup"))).contains("all entries")
+    assertThat(shell.run(Pods.commands("operations/runbooks.md", "Save a backup"))).contains("all entries")
         .doesNotContain("cannot be restored");
 
     assertThat(directory.resolve("spike.backup")).isNotEmptyFile();
@@ -249,6 +249,6 @@ class KubernetesIT {
   }
 
   private static String section(String heading) throws IOException {
-    return Pods.commands("kubernetes.md", heading);
+    return Pods.commands("getting-started/kubernetes.md", heading);
   }
 }

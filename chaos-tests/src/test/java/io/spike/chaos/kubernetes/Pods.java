@@ -55,7 +55,7 @@ final class Pods implements AutoCloseable {
     Files.createSymbolicLink(directory.resolve("deploy"), Spike.root().resolve("deploy"));
     int colon = image.lastIndexOf(':');
     shell = new Shell(directory, Map.of("REPOSITORY", image.substring(0, colon), "TAG", image.substring(colon + 1)),
-        commands("runbooks.md", "Kubernetes runbooks") + FUNCTIONS);
+        commands("operations/runbooks.md", "Kubernetes runbooks") + FUNCTIONS);
     // A previous test's namespaces may still be terminating.
     assertThat(run("kubectl get namespace --ignore-not-found -o jsonpath='{..phase}' " + NAMESPACES))
         .as("the namespaces that the tests create and delete must not exist yet: " + NAMESPACES)
@@ -72,9 +72,9 @@ final class Pods implements AutoCloseable {
     return shell.run(script);
   }
 
-  /** The plugin's command in a section of docs/outage.md, which also has the commands for machines. */
+  /** The plugin's command in a section of docs/operations/outage.md, which also has the commands for machines. */
   static String outageCommand(String heading) throws IOException {
-    return commands("outage.md", heading).lines().filter(line -> line.startsWith("kubectl spike ")).findFirst()
+    return commands("operations/outage.md", heading).lines().filter(line -> line.startsWith("kubectl spike ")).findFirst()
         .orElseThrow();
   }
 

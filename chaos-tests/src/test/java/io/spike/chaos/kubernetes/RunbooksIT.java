@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the procedures of docs/runbooks.md and docs/outage.md on real pods. Each test installs its own release. */
+/** Runs the procedures of docs/operations/runbooks.md and docs/operations/outage.md on real pods. Each test installs its own release. */
 @Tag("kubernetes")
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "part of scripts/nightly.sh")
 @SuppressWarnings("NullAway.Init")
@@ -219,7 +219,7 @@ class RunbooksIT {
   void moveToAnotherNamespaceLosesNoAcknowledgedWrite() throws Exception {
     installWithBucket().prepareNamespace("spike2");
     SteadyWriter writer = SteadyWriter.start(pods);
-    List<String> steps = Pods.commands("runbooks.md", "Move to another namespace").lines().toList();
+    List<String> steps = Pods.commands("operations/runbooks.md", "Move to another namespace").lines().toList();
     assertThat(steps).hasSize(4);
 
     assertThat(pods.run(steps.get(0))).contains("restore --from-target");
@@ -252,7 +252,7 @@ class RunbooksIT {
     pods.run("kubectl create namespace web; kubectl create namespace later");
     install(sync("web: acme, later: acme"));
     runbook("Save the recovery shards");
-    pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
+    pods.run(Pods.commands("getting-started/kubernetes.md", "Give a pod a secret"));
     String secretId = secretId();
     pods.run(
         "kubectl delete namespace later; helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait");
@@ -286,7 +286,7 @@ class RunbooksIT {
         """);
     install("keeper: {sealer: {keySecret: {name: spike-sealer}}}\n" + sync("web: acme"));
     runbook("Save the recovery shards");
-    pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
+    pods.run(Pods.commands("getting-started/kubernetes.md", "Give a pod a secret"));
     runbook("Save a backup");
     pods.run("spike secret delete " + DB + " --all");
     String printSecrets = "kubectl -n web get secrets -o jsonpath='{.items[*].metadata.name} {.items[*].metadata.resourceVersion}'";
@@ -432,7 +432,7 @@ class RunbooksIT {
   }
 
   private static String runbookCommands(String heading) throws IOException {
-    String commands = Pods.commands("runbooks.md", heading);
+    String commands = Pods.commands("operations/runbooks.md", heading);
     assertThat(Pods.countCommands(commands)).as(commands).isBetween(1L, 3L);
     return commands;
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A selection from docs/fault-testing.md. */
+/** A selection from docs/guarantees/fault-testing.md. */
 @Tag("chaos")
 class FaultHarnessIT {
 

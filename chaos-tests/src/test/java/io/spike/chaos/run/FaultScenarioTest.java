@@ -43,7 +43,7 @@ class FaultScenarioTest {
 
   @Test
   void documentationListsEveryScenarioFaultAndInjectedBug() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/fault-testing.md"))).contains(
+    assertThat(Files.readString(Path.of("../docs/guarantees/fault-testing.md"))).contains(
         Stream.of(Scenario.values(), Fault.values(), Defect.values()).flatMap(Arrays::stream)
             .map(name -> "`" + name + "`").toList());
   }

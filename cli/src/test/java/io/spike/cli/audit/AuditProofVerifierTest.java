@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The Java verifier and examples/verify.py must agree on genuine and forged bundles. The Python verifier follows only
- * docs/verify.md.
+ * docs/reference/verify.md.
  */
 class AuditProofVerifierTest {
 
@@ -228,7 +228,7 @@ class AuditProofVerifierTest {
     assertThat(python(log.key(), bundles)).isEqualTo(javaResults);
   }
 
-  /** docs/verify.md offers these samples to authors of other verifiers. */
+  /** docs/reference/verify.md offers these samples to authors of other verifiers. */
   @Test
   void javaAndPythonVerifiersAcceptGenuineSampleAndRejectForgedOne() throws Exception {
     Path keyFile = SAMPLES.resolve("log.key");

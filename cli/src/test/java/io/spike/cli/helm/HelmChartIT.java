@@ -216,7 +216,7 @@ class HelmChartIT {
         .containsEntry("SPIKE_NEXUS_SHAMIR_THRESHOLD", String.valueOf(config.threshold()));
 
     // Commands ignore a variable that they do not know, so a misspelled one shows only against the reference.
-    String reference = Files.readString(Path.of("../docs/configure.md"));
+    String reference = Files.readString(Path.of("../docs/reference/configure.md"));
     for (String role : List.of("bootstrap", "recover", "restore", "test")) {
       Map<String, String> environment = environment(manifests, role);
       assertThat(environment.keySet()).filteredOn(name -> !name.equals("HOME"))
@@ -443,7 +443,7 @@ class HelmChartIT {
     List<Manifest> manifests = render(OPTIONS + " --set monitoring.prometheusRule.docsUrl=https://example.org/manual/");
 
     assertThat(named(manifests, "PrometheusRule", "spike-alerts").texts("spec.groups.rules.annotations.runbook_url"))
-        .isNotEmpty().allMatch(url -> url.startsWith("https://example.org/manual/outage.md#"));
+        .isNotEmpty().allMatch(url -> url.startsWith("https://example.org/manual/operations/outage.md#"));
   }
 
   @Test

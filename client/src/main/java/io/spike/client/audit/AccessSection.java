@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * One tenant's access records in a log entry: all those of an AccessRecorded, or one section of an AccessBatch. A node
- * numbers a tenant's records from 1 in each run of its process. See docs/verify.md, section "Access records".
+ * numbers a tenant's records from 1 in each run of its process. See docs/reference/verify.md, section "Access records".
  *
  * @param index its index among the entry's sections
  * @param runId identifies the run of the node's process

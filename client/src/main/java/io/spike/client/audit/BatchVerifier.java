@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Checks the sections that a proof discloses for an AccessBatch; see docs/verify.md, section "Batches in proofs". */
+/** Checks the sections that a proof discloses for an AccessBatch; see docs/reference/verify.md, section "Batches in proofs". */
 final class BatchVerifier {
 
   private static final int MAX_SECTIONS = 1024;

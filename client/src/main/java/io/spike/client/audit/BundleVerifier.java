@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies a bundle: a Merkle proof that one entry is in the signed log, with the entry's disclosed payloads (its
- * parts). Needs only the bundle and the log's public key. Specified in docs/verify.md, section "Proof bundles".
+ * parts). Needs only the bundle and the log's public key. Specified in docs/reference/verify.md, section "Proof bundles".
  * Stateless and thread-safe.
  */
 public final class BundleVerifier {

@@ -2,7 +2,7 @@ package io.spike.client.audit;
 
 import java.util.Map;
 
-/** Maps the numeric type codes of log entries to their names; see docs/verify.md, section "Subjects and kinds". */
+/** Maps the numeric type codes of log entries to their names; see docs/reference/verify.md, section "Subjects and kinds". */
 public final class EntryKinds {
 
   private static final Map<Integer, String> NAMES = Map.ofEntries(Map.entry(1, "Initialized"),

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Maps a log entry to the operation name, such as {@code secret put}, under which an audit query finds it; see
- * docs/verify.md, section "Findings".
+ * docs/reference/verify.md, section "Findings".
  */
 final class EntryOperations {
 

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * Verifies findings, the proof of an audit query's results: the enclosed range of log entries (the span) is valid, and
- * the listed records are exactly those that the query selects from it. Specified in docs/verify.md, section "Findings".
+ * the listed records are exactly those that the query selects from it. Specified in docs/reference/verify.md, section "Findings".
  * Stateless and thread-safe.
  */
 public final class FindingsVerifier {

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Verifies a tenant's history, a proof specified in docs/verify.md, section "Histories": it contains every log entry of
+ * Verifies a tenant's history, a proof specified in docs/reference/verify.md, section "Histories": it contains every log entry of
  * the tenant since the start of the log, and all their access records. Holds one page in memory at a time. Stateless
  * and thread-safe.
  */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the signed page of an incident with only the log's public key. Specified in docs/verify.md, section "Incident
+ * Verifies the signed page of an incident with only the log's public key. Specified in docs/reference/verify.md, section "Incident
  * reports". Stateless and thread-safe.
  */
 public final class IncidentReportVerifier {

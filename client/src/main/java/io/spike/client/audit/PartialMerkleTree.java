@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * Computes the log's Merkle root from some of its leaves and the hashes of the remaining subtrees; see docs/verify.md,
+ * Computes the log's Merkle root from some of its leaves and the hashes of the remaining subtrees; see docs/reference/verify.md,
  * section "Spans".
  */
 final class PartialMerkleTree {

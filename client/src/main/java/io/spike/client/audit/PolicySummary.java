@@ -2,7 +2,7 @@ package io.spike.client.audit;
 
 import java.util.List;
 
-/** Renders a policy as readable text from the value payload of its entry; see docs/verify.md, section "Parts". */
+/** Renders a policy as readable text from the value payload of its entry; see docs/reference/verify.md, section "Parts". */
 final class PolicySummary {
 
   /** The number of the payload that holds the policy. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The filter of an audit query as it is stored in a proof of the query's results, and the test of which records it
- * selects; see docs/verify.md, section "Findings". Immutable.
+ * selects; see docs/reference/verify.md, section "Findings". Immutable.
  */
 public final class ProvenQuery {
 

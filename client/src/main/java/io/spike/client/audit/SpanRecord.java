@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One audit record from a verified range of log entries (a span), with the fields that a query filters on; see
- * docs/verify.md, section "Findings".
+ * docs/reference/verify.md, section "Findings".
  *
  * @param tenant the tenant's number
  * @param targetTenant name of the tenant that a record of the system tenant is about; else empty

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Verifies a span, a proof of a range of log entries: it contains every entry from its first to its last, and all their
- * access records. Specified in docs/verify.md, section "Spans". Stateless and thread-safe.
+ * access records. Specified in docs/reference/verify.md, section "Spans". Stateless and thread-safe.
  */
 public final class SpanVerifier {
 

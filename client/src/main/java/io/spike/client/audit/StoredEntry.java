@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A log entry parsed from its stored bytes in a proof; see docs/verify.md, section "Entry".
+ * A log entry parsed from its stored bytes in a proof; see docs/reference/verify.md, section "Entry".
  *
  * @param sequence its sequence number
  * @param previousSequence the sequence number of the previous entry with the same subject; 0 if none
@@ -26,7 +26,7 @@ record StoredEntry(long sequence, long previousSequence, long tenant, int kind, 
   private static final int FORMAT = 1;
   private static final int COMMITMENT_BYTES = 32;
 
-  /** A new buffer over the event data that follows the header, called facts in docs/verify.md. */
+  /** A new buffer over the event data that follows the header, called facts in docs/reference/verify.md. */
   ByteBuffer eventData() {
     int start = Short.toUnsignedInt(storedBytes.getShort(2)) + 4;
     return storedBytes.slice(start, storedBytes.limit() - start);

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the tables of variables in docs/configure.md against the settings that the servers read. */
+/** Checks the tables of variables in docs/reference/configure.md against the settings that the servers read. */
 class ConfigurationDocsTest {
 
-  private static final Path DOCUMENT = Path.of("..", "docs", "configure.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "configure.md");
   private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\| (none.*|`([^`]+)`) \\| .+ \\|");
 
   @Test

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Renders {@code docs/api.md}. */
+/** Renders {@code docs/reference/api.md}. */
 final class ApiPage {
 
   private static final List<String> FIRST_GROUPS = List.of("Secret", "Policy", "Cipher", "Tenant", "Audit");
@@ -19,8 +19,8 @@ final class ApiPage {
       <!-- Generated from io.spike.api.endpoint by OpenApiTest. Do not edit. -->
       # HTTP API reference
 
-      This page lists the SPIKE-compatible and native endpoints of a Nexus node. [openapi.yaml](../api/src/main/resources/openapi.yaml) has the type
-      and description of every field. The Vault-compatible API has [its own page](vault.md).
+      This page lists the SPIKE-compatible and native endpoints of a Nexus node. [openapi.yaml](../../api/src/main/resources/openapi.yaml) has the type
+      and description of every field. The Vault-compatible API has [its own page](../guides/vault.md).
 
       On the API port, requests use mutual TLS, and the caller is the SPIFFE ID in its X.509-SVID. The token listener serves the same
       endpoints, and also accepts `Authorization: Bearer TOKEN`.

@@ -24,7 +24,7 @@ class OpenApiTest {
 
   @Test
   void referencePageIsUpToDate() throws Exception {
-    assertUpToDate("docs/api.md", new ApiPage(Declarations.load()).render());
+    assertUpToDate("docs/reference/api.md", new ApiPage(Declarations.load()).render());
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** Generates {@code openapi.yaml} and {@code docs/api.md} from the endpoint declarations. */
+/** Generates {@code openapi.yaml} and {@code docs/reference/api.md} from the endpoint declarations. */
 @NullMarked
 package io.spike.nexus.reference;
 

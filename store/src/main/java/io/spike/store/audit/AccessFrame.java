@@ -28,7 +28,7 @@ public record AccessFrame(long firstNumber, byte[] seed, List<byte[]> records) {
 
   private static final int SEED_BYTES = 32;
   private static final byte[] SALT_LABEL = "spike/v1/record".getBytes(US_ASCII);
-  /** The same prefix as for any value: docs/verify.md, "Parts". */
+  /** The same prefix as for any value: docs/reference/verify.md, "Parts". */
   private static final byte[] COMMITMENT_PREFIX = {2, 2};
 
   /** With fresh salts. */

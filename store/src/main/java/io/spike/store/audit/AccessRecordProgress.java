@@ -29,7 +29,7 @@ public record AccessRecordProgress(long lastSequence, long processStart, long hi
     return recordStart < processStart || recordStart == processStart && recordNumber <= highestNumber;
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 3).putShort((short) FORMAT).putLong(lastSequence).putLong(processStart)
         .putLong(highestNumber).array();

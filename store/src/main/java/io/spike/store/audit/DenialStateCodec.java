@@ -13,7 +13,7 @@ public final class DenialStateCodec {
 
   private DenialStateCodec() {}
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public static byte[] encode(long lastSequence) {
     return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(lastSequence).array();
   }

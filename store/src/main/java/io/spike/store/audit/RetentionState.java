@@ -105,7 +105,7 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
             summaryRemovedUpTo);
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8 + (keepsSummary ? 8 : 0))
         .putShort((short) (keepsSummary ? FORMAT_KEEPING_SUMMARY : FORMAT)).putLong(lastSequence).putInt(accessDays)

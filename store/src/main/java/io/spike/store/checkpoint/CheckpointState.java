@@ -29,7 +29,7 @@ public record CheckpointState(long lastSequence, long treeSize, long time, Strin
     return new CheckpointState(header.sequence(), covered, header.logTime(), note);
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     byte[] text = checkpoint.getBytes(UTF_8);
     return ByteBuffer.allocate(2 + 8 * 3 + 4 + text.length).putShort((short) FORMAT).putLong(lastSequence)

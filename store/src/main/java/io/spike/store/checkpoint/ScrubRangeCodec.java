@@ -14,7 +14,7 @@ final class ScrubRangeCodec {
 
   private ScrubRangeCodec() {}
 
-  /** The bytes, as docs/verify.md lays them out. */
+  /** The bytes, as docs/reference/verify.md lays them out. */
   static byte[] encode(Optional<ScrubRange> scrub) {
     return scrub.map(ScrubRangeCodec::encode).orElseGet(() -> new byte[]{NONE});
   }

@@ -34,7 +34,7 @@ public record StateRootHead(long lastSequence, long time, long scrubStartTime, O
         event.scrub().or(() -> scrubRange));
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     byte[] range = ScrubRangeCodec.encode(scrubRange);
     return ByteBuffer.allocate(2 + 8 * 3 + range.length).putShort((short) FORMAT).putLong(lastSequence)

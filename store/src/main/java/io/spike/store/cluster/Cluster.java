@@ -242,7 +242,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         frozenSequence);
   }
 
-  /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
+  /** The stored head as specified in docs/reference/verify.md, in the oldest format that can represent it. */
   public byte[] encode() {
     int format = format();
     ByteBuffer out = ByteBuffer.allocate(2 + 16 + epochBytes(root) + 1 + 2 + 8 + 4 + 32 + 32 + 8 + 8

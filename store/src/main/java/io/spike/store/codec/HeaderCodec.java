@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes and decodes the {@link Header} of a log entry as specified in docs/verify.md. Stateless. */
+/** Encodes and decodes the {@link Header} of a log entry as specified in docs/reference/verify.md. Stateless. */
 final class HeaderCodec {
 
   /** The only format so far. */
@@ -24,7 +24,7 @@ final class HeaderCodec {
     return FIXED_BYTES + 4 * header.scopes().size() + PAYLOAD_BYTES * header.payloads().size();
   }
 
-  /** Appends the header as docs/verify.md lays it out. */
+  /** Appends the header as docs/reference/verify.md lays it out. */
   static void write(Header header, ByteBuffer out) {
     out.putShort((short) FORMAT).putShort((short) size(header));
     out.putLong(header.clusterEpoch()).putLong(header.sequence()).putLong(header.previousSequence());

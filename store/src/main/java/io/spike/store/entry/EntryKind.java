@@ -134,7 +134,7 @@ public enum EntryKind {
   }
 
   /**
-   * The name in docs/verify.md: {@code SECRET_WRITTEN} is {@code SecretWritten}; layouts of one event share it. Never
+   * The name in docs/reference/verify.md: {@code SECRET_WRITTEN} is {@code SecretWritten}; layouts of one event share it. Never
    * changes.
    */
   public String label() {

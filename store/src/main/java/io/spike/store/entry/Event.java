@@ -4,7 +4,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unencrypted data of a log entry, called its facts in docs/verify.md. It is permanent, so it must not contain
+ * The unencrypted data of a log entry, called its facts in docs/reference/verify.md. It is permanent, so it must not contain
  * anything that has to be erasable. The entries about one object, such as a secret, form a stream; the object's stored
  * current state is the stream's head.
  *
@@ -15,7 +15,7 @@ public interface Event {
 
   EntryKind kind();
 
-  /** The event data, without its length, as docs/verify.md lays it out under the kind. */
+  /** The event data, without its length, as docs/reference/verify.md lays it out under the kind. */
   byte[] encodeData();
 
   /** The cluster epoch of this event's entry, given that of the previous entry. */

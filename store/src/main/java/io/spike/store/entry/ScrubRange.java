@@ -7,7 +7,7 @@ import java.util.HexFormat;
  * at a key in one column family and continues through the following families until {@code limit} bytes of keys and
  * values are read. The last row is read in full.
  *
- * @param family its number in docs/verify.md, 1 to {@value #FAMILIES}
+ * @param family its number in docs/reference/verify.md, 1 to {@value #FAMILIES}
  * @param from the first key, not copied
  * @param limit bytes, at least 1
  */

@@ -36,7 +36,7 @@ public record Usage(long secrets, long versions, long bytes, long policies) {
     return new BlindedName(Integer.toUnsignedLong(scope), Integer.toUnsignedLong(tenant));
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 4).putShort((short) FORMAT).putLong(secrets).putLong(versions).putLong(bytes)
         .putLong(policies).array();

@@ -1,4 +1,4 @@
-/** The storage format of entries, as specified byte for byte in docs/verify.md. */
+/** The storage format of entries, as specified byte for byte in docs/reference/verify.md. */
 @NullMarked
 package io.spike.store.entry;
 

@@ -16,7 +16,7 @@ public record IssuerHead(long lastSequence, boolean exists) {
 
   private static final int FORMAT = 1;
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(lastSequence).put((byte) (exists ? 1 : 0))
         .array();

@@ -39,7 +39,7 @@ public record NodeErasure(String node, long purgedUpTo, long lastSequence) {
     return new NodeErasure(event.node(), event.upTo(), header.sequence());
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.US_ASCII);
     return ByteBuffer.allocate(2 + 8 + 8 + 2 + name.length).putShort((short) FORMAT).putLong(purgedUpTo)

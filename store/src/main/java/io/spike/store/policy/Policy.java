@@ -46,7 +46,7 @@ public record Policy(long currentVersion, long highestVersion, long textSequence
     };
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 7).putShort((short) FORMAT).putLong(currentVersion).putLong(highestVersion)
         .putLong(textSequence).putLong(created).putLong(updated).putLong(firstSequence)

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Computes a request's fingerprint: the keyed hash of its content, by which the log distinguishes a retry from another
- * request with the same ID. docs/verify.md has the format.
+ * request with the same ID. docs/reference/verify.md has the format.
  */
 final class Fingerprint {
 

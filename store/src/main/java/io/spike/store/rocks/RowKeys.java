@@ -6,7 +6,7 @@ import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
 
 /**
- * Builds the RocksDB row keys of the replicated column families, as specified in docs/verify.md. Big-endian, so that
+ * Builds the RocksDB row keys of the replicated column families, as specified in docs/reference/verify.md. Big-endian, so that
  * byte order is numeric order.
  */
 public final class RowKeys {

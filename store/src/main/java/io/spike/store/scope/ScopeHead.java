@@ -24,7 +24,7 @@ public record ScopeHead(long firstSequence, long lastSequence, long countSequenc
     return new BlindedName(0, Integer.toUnsignedLong(scope));
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     return limits
         .put(ByteBuffer.allocate(2 + 8 * 3 + limits.encodedSize()).putShort((short) FORMAT).putLong(firstSequence)

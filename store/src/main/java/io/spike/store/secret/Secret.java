@@ -187,7 +187,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return versions.stream().filter(Version::live).mapToLong(Version::number).min().orElse(0);
   }
 
-  /** The stored form, as specified in docs/verify.md. */
+  /** The stored form, as specified in docs/reference/verify.md. */
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(2 + 8 * 4 + 4 + 8 * 4 + 4 + VERSION_BYTES * versions.size());
     out.putShort((short) FORMAT).putLong(generation).putLong(current).putLong(oldest)

@@ -221,7 +221,7 @@ public record Tenant(int number, long created, long authorizationSequence, int k
     }
   }
 
-  /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
+  /** The stored head as specified in docs/reference/verify.md, in the oldest format that can represent it. */
   public byte[] encode() {
     int format = !lifecycle.heldKeyShares.equals(HeldKeyShares.NONE)
         ? FORMAT_HELD_KEY

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks an entry's commitment to its records against docs/verify.md and the definition of the tree. */
+/** Checks an entry's commitment to its records against docs/reference/verify.md and the definition of the tree. */
 class AccessRecordBatchTest {
 
   @ParameterizedTest

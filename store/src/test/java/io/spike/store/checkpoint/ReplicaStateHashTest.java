@@ -255,7 +255,7 @@ class ReplicaStateHashTest {
     return ((Outcome.Refused) f.apply(proposal).getFirst()).refusal();
   }
 
-  /** Builds the expected bytes by hand from docs/verify.md. */
+  /** Builds the expected bytes by hand from docs/reference/verify.md. */
   @Test
   void encodingMatchesDocumentation() {
     try (StoreFixture f = fixture()) {

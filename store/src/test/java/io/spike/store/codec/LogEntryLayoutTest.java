@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the stored bytes of an entry against docs/verify.md, rather than by a round trip. */
+/** Checks the stored bytes of an entry against docs/reference/verify.md, rather than by a round trip. */
 class LogEntryLayoutTest {
 
   /** Field, offset in the document's table (with two scopes), bytes; each with a value that no other field has. */
