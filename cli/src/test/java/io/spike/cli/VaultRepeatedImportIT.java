@@ -330,6 +330,12 @@ class VaultRepeatedImportIT {
       assertThat(verified.exitCode()).as(verified.out()).isZero();
       assertThat(rows(verified, "warnings")).filteredOn(row -> row.contains("only Vault can undelete")).hasSize(2);
 
+      // A client's next check-and-set would fail here.
+      move.put("secret/data/db");
+      move.vault.write("secret/delete/db", "{'versions':[4]}");
+      assertThat(rows(move.run("--verify"), "differences")).singleElement().asString().contains("version 4");
+      move.run();
+
       move.vault.write("secret/undelete/db", "{'versions':[1]}");
       move.vault.write("secret/delete/db", "{'versions':[2]}");
       assertThat(rows(move.run("--verify"), "differences")).satisfiesExactly(
