@@ -132,29 +132,26 @@ public final class Backups {
     if (!new CheckpointSchedule(log).isDeferring()) {
       return copy();
     }
-    String cause = "other checkpoints came first";
-    for (int attempt = 0; attempt < CHECKPOINT_ATTEMPTS; attempt++) {
+    for (int attempt = 1;; attempt++) {
       LogCopy copy = copy();
-      boolean isRecorded = false;
       try {
-        isRecorded = recorder.record(copy.state().sequence());
-        if (isRecorded) {
+        if (recorder.record(copy.state().sequence())) {
           return copy;
         }
-      } catch (InterruptedException e) {
+        if (attempt == CHECKPOINT_ATTEMPTS) {
+          throw new IOException("other checkpoints came first");
+        }
+      } catch (InterruptedException | SealedException e) {
+        copy.close();
         throw e;
       } catch (Exception e) {
-        cause = e.toString();
-        break;
-      } finally {
-        if (!isRecorded) {
-          copy.close();
-        }
+        // Keeps this copy, because its checkpoint may still be committed.
+        LOG.warn("cannot confirm the backup's checkpoint, so it may lose its consistency proof when its audit entries are "
+            + "removed; the backup itself is valid: {}", e.toString());
+        return copy;
       }
+      copy.close();
     }
-    LOG.warn("cannot commit the backup's checkpoint, so it may lose its consistency proof when its audit entries are "
-        + "removed; the backup itself is valid: {}", cause);
-    return copy();
   }
 
   /** Retries while the only database snapshot is in use, as it is for a few seconds when replicas compare rows. */

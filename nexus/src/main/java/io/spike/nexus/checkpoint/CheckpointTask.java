@@ -1,10 +1,10 @@
 package io.spike.nexus.checkpoint;
 
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
@@ -101,12 +101,22 @@ public final class CheckpointTask implements AutoCloseable {
       // A change may shorten the interval.
       return Duration.ofNanos(Math.min(remaining, TICK.toNanos()));
     }
-    commitCheckpoint();
+    commitCheckpoint(COMMIT_TIMEOUT);
     return TICK;
   }
 
-  private void commitCheckpoint() throws Exception {
-    Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
+  void tryCommitCheckpoint(Duration timeout) throws InterruptedException {
+    try {
+      commitCheckpoint(timeout);
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      LOG.warn("the newest audit entries stay unsigned until the next checkpoint: {}", e.toString());
+    }
+  }
+
+  private void commitCheckpoint(Duration timeout) throws Exception {
+    Instant deadline = Instant.now().plus(timeout);
     switch (Outcome.decode(Await.on(raft.submit(store.controlProposals().checkpoint(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         LOG.debug("signed a checkpoint at position {}.{}", accepted.clusterEpoch(), accepted.sequence());

@@ -66,6 +66,13 @@ public final class CheckpointWaiter {
     }
   }
 
+  /** Signs deferred entries on this node without waiting for the schedule, for a caller that must not be held up. */
+  public void trySignNow() throws InterruptedException {
+    if (schedule.isDeferring() && !isSigned(schedule.newestEntryToSign())) {
+      task.tryCommitCheckpoint(REQUEST_INTERVAL);
+    }
+  }
+
   private void waitUntilSigned(long sequence, Instant timeout) throws Exception {
     for (long end = store.state().sequence(); !isSigned(sequence); end = store.state().sequence()) {
       // A checkpoint is itself an entry.

@@ -64,12 +64,12 @@ public final class LogProofs {
    * @param to the size of the newer tree, at least {@code size}; 0 for the latest signed head
    */
   public Result<ConsistencyProof> proveConsistency(Call call, long size, long to) throws Exception {
+    if (to == 0) {
+      checkpoints.tryRefresh(call.deadline());
+    }
     return reader.read(call, view -> {
       if (to > view.state().sequence()) {
         throw Failure.notFound("there is no entry " + to + ": the log ends before it");
-      }
-      if (to == 0) {
-        checkpoints.tryRefresh(call.deadline());
       }
       return prover.proveConsistency(size, to).orElseThrow(() -> noCheckpointFailure(view.state()));
     });

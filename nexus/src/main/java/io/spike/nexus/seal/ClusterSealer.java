@@ -49,7 +49,7 @@ public final class ClusterSealer {
   public LogPosition seal(Call call) throws Exception {
     if (!requireInitializedCluster(call).sealed()) {
       // A sealed leader cannot sign a checkpoint or an increment.
-      checkpoints.tryRefresh(call.deadline());
+      checkpoints.trySignNow();
       reader.backupBarrier().flush(Duration.ofSeconds(1));
       Caller caller = call.permissions().authorize(store.state());
       requireRecorded(writer.submitControlEntry(() -> store.controlProposals().seal(caller), call.deadline()));
