@@ -6,6 +6,7 @@ import io.spike.api.wire.AuditStream;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.tls.HandshakeProvider;
 import io.spike.raft.model.Halt;
 import io.spike.server.ServerProcess;
 import io.spike.server.ServerSettings;
@@ -25,6 +26,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 public final class NexusMain extends ServerProcess<NexusConfig> {
 
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
+  /** Loading Bouncy Castle takes as much CPU as hundreds of handshakes save, and must not delay recovery. */
+  private static final Duration HANDSHAKE_PROVIDER_DELAY = Duration.ofSeconds(30);
 
   private NexusMain() {
     super(Role.NEXUS);
@@ -79,6 +82,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
     AuditStream auditStream = AuditStream.toStandardOutput(config.auditResources());
     RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, auditStream));
     HeapUsageMonitor.start(log::warn);
+    installHandshakeProviderLater(log);
     return new RunningService(() -> {
       if (config.statefulSet() != null) {
         node.awaitRemoval();
@@ -88,6 +92,16 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
       auditStream.close();
     }, config.node() + " as " + identity.current().id() + " at "
         + config.self().address() + ", data in " + config.dataDirectory());
+  }
+
+  private static void installHandshakeProviderLater(Logger log) {
+    CompletableFuture.delayedExecutor(HANDSHAKE_PROVIDER_DELAY.toSeconds(), TimeUnit.SECONDS).execute(() -> {
+      try {
+        HandshakeProvider.install();
+      } catch (RuntimeException | LinkageError e) {
+        log.warn("TLS handshakes are slower, because Bouncy Castle cannot be loaded; check the bcprov jar in lib/", e);
+      }
+    });
   }
 
   /** The pod's grace period is long enough for a removal, which is too long to wait for a shutdown that hangs. */

@@ -42,6 +42,7 @@ import io.spike.store.index.AuditFilter;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
 import java.time.Instant;
+import javax.crypto.KeyAgreement;
 
 /**
  * Ensures that every route of every API is authorized, audited and answered in the same way.
@@ -154,6 +155,12 @@ class ArchitectureTest {
       .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..")
       .orShould().dependOnClassesThat(
           resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
+
+  /** Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082). */
+  @ArchTest
+  static final ArchRule ONLY_TLS_HANDSHAKES_USE_BOUNCY_CASTLE = noClasses().that()
+      .resideOutsideOfPackage("io.spike.nexus.tls").should().dependOnClassesThat()
+      .resideInAPackage("org.bouncycastle..").orShould().dependOnClassesThat().belongToAnyOf(KeyAgreement.class);
 
   /** A node without a bucket target then does not load the SDK. */
   @ArchTest

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.tls;
+
+import org.jspecify.annotations.NullMarked;
