@@ -1,13 +1,14 @@
 package io.spike.identity;
 
-import io.spike.identity.VerifiedPeerCache.Peer;
 import io.spike.identity.SpiffeCertificates.Direction;
+import io.spike.identity.VerifiedPeerCache.Peer;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.util.Arrays;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates peers, at the handshake and again on every request. Thread-safe.
@@ -38,20 +39,36 @@ public final class PeerVerifier {
    * @throws PeerRefusedException if the peer is not, or no longer, trusted
    */
   public SpiffeId verify(SSLSession session) throws PeerRefusedException {
+    if (session.getValue(CACHE_KEY) instanceof ConnectionState known) {
+      return verify(session, known);
+    }
+    ConnectionState state = new ConnectionState();
+    session.putValue(CACHE_KEY, state);
+    return verify(session, state);
+  }
+
+  /** What earlier requests established about the client of one connection. Thread-safe. */
+  public static final class ConnectionState {
+    private volatile @Nullable Peer peer;
+    private volatile boolean lacksCertificate;
+  }
+
+  /**
+   * Like {@link #verify(SSLSession)}, but stores nothing in the session, which would make the JDK send another session
+   * ticket and keep a copy of the session on the heap.
+   *
+   * @param state must be used only with this session
+   */
+  public SpiffeId verify(SSLSession session, ConnectionState state) throws PeerRefusedException {
     Identity ownIdentity = source.current();
-    Object cached = session.getValue(CACHE_KEY);
-    Peer peer = cached instanceof Peer known && known.isValidFor(ownIdentity) ? known : null;
-    if (peer == null) {
-      if (NO_CERTIFICATE.equals(cached)) {
-        // Storing it again would make the JDK send a new session ticket with every response.
-        throw new PeerRefusedException(NO_CERTIFICATE);
-      }
-      if (!hasCertificate(session)) {
-        session.putValue(CACHE_KEY, NO_CERTIFICATE);
+    Peer peer = state.peer;
+    if (peer == null || !peer.isValidFor(ownIdentity)) {
+      if (state.lacksCertificate || !hasCertificate(session)) {
+        state.lacksCertificate = true;
         throw new PeerRefusedException(NO_CERTIFICATE);
       }
       peer = verify(ownIdentity, session, Direction.PEER_IS_CLIENT);
-      session.putValue(CACHE_KEY, peer);
+      state.peer = peer;
     }
     return requireUnexpired(peer);
   }

@@ -2,6 +2,10 @@ package io.spike.identity.http;
 
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
@@ -25,6 +29,20 @@ final class CoalescedResponses extends SslConnectionFactory {
   @Override
   protected SslConnection newSslConnection(Connector connector, EndPoint endPoint, SSLEngine engine) {
     return new PortableSslConnection(this, connector, endPoint, engine) {
+      /** The JDK produces a handshake flight record by record, and Jetty would send each in a packet of its own. */
+      @Override
+      protected SSLEngineResult wrap(SSLEngine tls, ByteBuffer[] input, ByteBuffer output) throws SSLException {
+        SSLEngineResult first = super.wrap(tls, input, output);
+        if (first.getStatus() != Status.OK || first.getHandshakeStatus() != HandshakeStatus.NEED_WRAP
+            || first.bytesConsumed() > 0 || first.bytesProduced() == 0
+            || output.remaining() < tls.getSession().getPacketBufferSize()) {
+          return first;
+        }
+        SSLEngineResult rest = wrap(tls, input, output);
+        return new SSLEngineResult(rest.getStatus() == Status.BUFFER_OVERFLOW ? Status.OK : rest.getStatus(),
+            rest.getHandshakeStatus(), rest.bytesConsumed(), first.bytesProduced() + rest.bytesProduced());
+      }
+
       @Override
       protected SslEndPoint newSslEndPoint() {
         return new SslEndPoint() {

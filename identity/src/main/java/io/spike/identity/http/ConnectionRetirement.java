@@ -14,6 +14,7 @@ import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.http2.frames.GoAwayFrame;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -60,19 +61,20 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     if (session == null) {
       return super.handle(request, response, callback);
     }
+    long notAfter = notAfter(request.getConnectionMetaData(), session);
     if (connection instanceof HTTP2Connection http2) {
       if (connection.getEndPoint().isOpen() && !http2.getSession().isClosed()) {
-        goAways.computeIfAbsent(http2, unused -> goAwayLater(http2, session));
+        goAways.computeIfAbsent(http2, unused -> goAwayLater(http2, notAfter));
       }
     } else {
-      closeWhenDue(connection.getEndPoint(), session, request, response);
+      closeWhenDue(connection.getEndPoint(), notAfter, request, response);
     }
     return super.handle(request, response, callback);
   }
 
-  private Scheduler.Task goAwayLater(HTTP2Connection connection, SSLSession session) {
+  private Scheduler.Task goAwayLater(HTTP2Connection connection, long notAfter) {
     long age = System.currentTimeMillis() - connection.getEndPoint().getCreatedTimeStamp();
-    long delay = Math.max(1, retirementAgeMillis(connection.getEndPoint(), session) - age);
+    long delay = Math.max(1, retirementAgeMillis(connection.getEndPoint(), notAfter) - age);
     return getServer().getScheduler().schedule(() -> goAway(connection), delay, TimeUnit.MILLISECONDS);
   }
 
@@ -86,8 +88,8 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     }, DRAIN_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  private void closeWhenDue(EndPoint endPoint, SSLSession session, Request request, Response response) {
-    long due = retirementAgeMillis(endPoint, session);
+  private void closeWhenDue(EndPoint endPoint, long notAfter, Request request, Response response) {
+    long due = retirementAgeMillis(endPoint, notAfter);
     if (System.currentTimeMillis() - endPoint.getCreatedTimeStamp() > due) {
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     } else if (due < maxIdleMillis) {
@@ -98,8 +100,8 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
   }
 
   /** The age at which this connection should end. */
-  private long retirementAgeMillis(EndPoint endPoint, SSLSession session) {
-    long allowed = Math.clamp((notAfter(session) - endPoint.getCreatedTimeStamp()) / 2, 1, maxAgeMillis);
+  private long retirementAgeMillis(EndPoint endPoint, long notAfter) {
+    long allowed = Math.clamp((notAfter - endPoint.getCreatedTimeStamp()) / 2, 1, maxAgeMillis);
     return allowed - jitter(endPoint, allowed);
   }
 
@@ -109,8 +111,9 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
         Math.max(1, allowed / JITTER_DIVISOR));
   }
 
-  private static long notAfter(SSLSession session) {
-    if (session.getValue(NOT_AFTER) instanceof Long known) {
+  // Not cached in the session: that would make the JDK send another session ticket.
+  private static long notAfter(ConnectionMetaData connection, SSLSession session) {
+    if (connection.getAttribute(NOT_AFTER) instanceof Long known) {
       return known;
     }
     long notAfter = leafExpiryMillis(session.getLocalCertificates());
@@ -119,7 +122,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     } catch (SSLPeerUnverifiedException ignored) {
       // No client certificate: each request is authenticated separately, and a handshake costs more than most requests.
     }
-    session.putValue(NOT_AFTER, notAfter);
+    connection.setAttribute(NOT_AFTER, notAfter);
     return notAfter;
   }
 

@@ -9,12 +9,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 
 /** Request accessors for handlers of {@link MtlsServer}. */
 public final class MtlsRequest {
+
+  private static final String PEER_STATE = "io.spike.identity.http.peer";
 
   private MtlsRequest() {}
 
@@ -28,7 +31,16 @@ public final class MtlsRequest {
     if (session == null || !(attribute(request, MtlsServer.VERIFIER) instanceof PeerVerifier verifier)) {
       throw new PeerRefusedException("the request did not use mutual TLS");
     }
-    return verifier.verify(session);
+    return verifier.verify(session, peerState(request.getConnectionMetaData()));
+  }
+
+  private static PeerVerifier.ConnectionState peerState(ConnectionMetaData connection) {
+    if (connection.getAttribute(PEER_STATE) instanceof PeerVerifier.ConnectionState known) {
+      return known;
+    }
+    PeerVerifier.ConnectionState state = new PeerVerifier.ConnectionState();
+    connection.setAttribute(PEER_STATE, state);
+    return state;
   }
 
   static @Nullable SSLSession sessionOf(Request request) {

@@ -3,14 +3,13 @@ package io.spike.identity.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.Socket;
-import java.net.InetAddress;
-import java.util.Collections;
 import io.spike.identity.Tls;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSvidSource;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -114,18 +114,18 @@ class MtlsServerTest {
   }
 
   @Test
-  void responsesWithoutClientCertificateCarryNoFurtherSessionTickets() throws Exception {
-    SSLContext context = anonymous();
-    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus).withStrangers(), new PeerEcho());
-        RawClient client = new RawClient(context, server.port())) {
-      // A ticket follows the response that caused it, and the client keeps a session for each.
-      client.get();
-      client.get();
-      int sessions = Collections.list(context.getClientSessionContext().getIds()).size();
-      for (int i = 0; i < 5; i++) {
-        client.get();
+  void responsesCarryNoSessionTickets() throws Exception {
+    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus).withStrangers(), new PeerEcho())) {
+      for (SSLContext context : List.of(anonymous(), Tls.client(pilot, TestNet.NEXUS::equals))) {
+        try (RawClient client = new RawClient(context, server.port())) {
+          // A ticket follows the response that caused it.
+          for (int i = 0; i < 3; i++) {
+            client.get();
+          }
+          assertThat(Collections.list(context.getClientSessionContext().getIds()))
+              .as("the connection's session, and one for the ticket of the handshake").hasSize(2);
+        }
       }
-      assertThat(Collections.list(context.getClientSessionContext().getIds())).hasSize(sessions);
     }
   }
 
