@@ -28,10 +28,12 @@ public final class MountResolver {
 
   private final EventStore store;
   private final LogReader reader;
+  private final MountTableCache tables;
 
   public MountResolver(EventStore store, LogReader reader) {
     this.store = store;
     this.reader = reader;
+    this.tables = new MountTableCache(store);
   }
 
   /**
@@ -100,7 +102,7 @@ public final class MountResolver {
   public boolean overridesBuiltIn(String tenant, String path) {
     try {
       return store.tenants().number(tenant).filter(store.keys()::isTenantLoaded)
-          .flatMap(number -> StoredMounts.of(store, number).table().find(path))
+          .flatMap(number -> tables.get(number).find(path))
           .filter(alias -> alias.type() != MountType.KV2).isPresent();
     } catch (SealedException _) {
       return false;
@@ -136,7 +138,7 @@ public final class MountResolver {
       // Others are denied without learning the tenant's state.
       return MountTable.EMPTY;
     }
-    return StoredMounts.of(store, number.get()).table();
+    return tables.get(number.get());
   }
 
   /** Whether the caller may have access to some secret in the folder. */
