@@ -46,11 +46,11 @@ final class ComparisonTable {
 
   private String section(String title, String numberFormat, ToDoubleFunction<Round> measure, boolean withRatio) {
     boolean showsRatio = withRatio && clusters.contains(VaultKvCluster.NAME);
-    StringBuilder text = new StringBuilder(String.format("%-27s", title));
+    StringBuilder text = new StringBuilder(String.format("%-32s", title));
     clusters.forEach(name -> text.append(CELL.formatted(name)));
     text.append(showsRatio ? CELL.formatted("SPIKE / Vault") : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
-      text.append(" %-26s".formatted(workload.title(concurrency)));
+      text.append(" %-31s".formatted(workload.title(concurrency)));
       clusters.forEach(name -> text.append(cell(figure(workload, name, measure), numberFormat)));
       if (showsRatio) {
         Optional<Measurement> ratio = figure(workload, SpikeKvCluster.NAME, measure)

@@ -97,18 +97,12 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
   }
 
   @Override
-  public void put(int key) throws IOException {
-    leader.put(encode(key), fixedValue);
-  }
-
-  @Override
-  public void get(int key) throws IOException {
-    read(key);
-  }
-
-  @Override
-  public void getOverNewConnection(int key) {
-    throw new UnsupportedOperationException("gRPC clients keep their connection");
+  public void send(KvWorkload workload, int key) throws IOException {
+    switch (workload) {
+      case PUT, SINGLE_PUT -> leader.put(encode(key), fixedValue);
+      case GET, SINGLE_GET -> read(key);
+      default -> throw new UnsupportedOperationException("etcd is not measured with " + workload);
+    }
   }
 
   @Override
@@ -128,7 +122,10 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
 
   @Override
   public boolean supports(KvWorkload workload) {
-    return workload != KvWorkload.CONNECT;
+    return switch (workload) {
+      case PUT, SINGLE_PUT, GET, SINGLE_GET -> true;
+      default -> false;
+    };
   }
 
   @Override

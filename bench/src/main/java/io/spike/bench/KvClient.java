@@ -1,60 +1,86 @@
 package io.spike.bench;
 
+import io.spike.bench.http.KeyExchange;
 import io.spike.bench.http.TokenConnection;
 import io.spike.bench.http.TokenConnection.Response;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
-/** A Vault KV v2 client that spreads requests evenly over loopback ports, like a load balancer. Thread-safe. */
+/** A Vault API client that spreads requests evenly over loopback ports, like a load balancer. Thread-safe. */
 final class KvClient implements KvCluster.Client {
+
+  private static final String SECRET_ID = UUID.randomUUID().toString();
+  private static final String LOGIN_BODY = "{\"role_id\":\"bench\",\"secret_id\":\"" + SECRET_ID + "\"}";
 
   private final SSLContext tls;
   private final List<Integer> ports;
   private final String token;
   private final String value;
   private final String body;
+  private final String encryptBody;
   private final List<Queue<TokenConnection>> idleConnections;
   private final AtomicInteger requestCount = new AtomicInteger();
 
   /** @param valueBytes size of each secret's single field */
   KvClient(SSLContext tls, List<Integer> ports, String token, int valueBytes) {
     this.tls = tls;
+    // No session is resumed, so keeping them would only burden the garbage collector.
+    tls.getClientSessionContext().setSessionCacheSize(1);
     this.ports = List.copyOf(ports);
     this.token = token;
     this.value = "x".repeat(valueBytes);
     this.body = "{\"data\":{\"v\":\"" + value + "\"}}";
+    this.encryptBody = "{\"plaintext\":\"" + Base64.getEncoder().encodeToString(new byte[valueBytes]) + "\"}";
     this.idleConnections = ports.stream().<Queue<TokenConnection>>map(_ -> new ConcurrentLinkedQueue<>()).toList();
   }
 
-  @Override
-  public void put(int key) throws IOException {
-    call("PUT", path(key), body);
+  /** Creates the transit key and the AppRole that the workloads use. Call it once per cluster. */
+  void createKeyAndRole() throws IOException {
+    call("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}");
+    call("POST", "/v1/transit/keys/bench", "{}");
+    call("POST", "/v1/sys/auth/approle", "{\"type\":\"approle\"}");
+    call("POST", "/v1/auth/approle/role/bench", "{\"role_id\":\"bench\"}");
+    call("POST", "/v1/auth/approle/role/bench/custom-secret-id", "{\"secret_id\":\"" + SECRET_ID + "\"}");
+    disconnect();
   }
 
   @Override
-  public void get(int key) throws IOException {
-    requireExpectedValue(call("GET", path(key), ""));
+  public void send(KvWorkload workload, int key) throws IOException {
+    switch (workload) {
+      case PUT, SINGLE_PUT, PUT_BESIDE_CONNECTS -> call("PUT", path(key), body);
+      // Vault's reads are always local.
+      case GET, SINGLE_GET, LOCAL_GET -> requireExpectedValue(call("GET", path(key), ""));
+      case ENCRYPT -> requireField("ciphertext", call("POST", "/v1/transit/encrypt/bench", encryptBody));
+      case LOGIN -> requireField("client_token", call("POST", "/v1/auth/approle/login", LOGIN_BODY));
+      case CONNECT -> getOverNewConnection(KeyExchange.X25519, "GET", path(key), "");
+      case CONNECT_P256 -> getOverNewConnection(KeyExchange.P256, "GET", path(key), "");
+      case MTLS_CONNECT, MTLS_CONNECT_P256 -> throw new UnsupportedOperationException("Vault's API needs a token");
+    }
   }
 
-  @Override
-  public void getOverNewConnection(int key) throws IOException {
-    try (TokenConnection connection = TokenConnection.open(tls, ports.get(nextNode()), token)) {
-      requireExpectedValue(requireSuccess(connection.send("GET", path(key), "")));
+  /** Performs a full TLS handshake; throws unless the response holds the value. */
+  void getOverNewConnection(KeyExchange keyExchange, String method, String path, String json) throws IOException {
+    try (TokenConnection connection = TokenConnection.open(tls, keyExchange, ports.get(nextNode()), token)) {
+      requireExpectedValue(requireSuccess(connection.send(method, path, json)));
     }
   }
 
   /** Sends a request over a pooled connection and returns the response body; throws unless the status is 2xx. */
-  String call(String method, String path, String json) throws IOException {
+  String call(String method, String path, String json, String... headers) throws IOException {
     int node = nextNode();
     TokenConnection pooled = idleConnections.get(node).poll();
-    TokenConnection connection = pooled != null ? pooled : TokenConnection.open(tls, ports.get(node), token);
+    TokenConnection connection = pooled != null
+        ? pooled
+        : TokenConnection.open(tls, KeyExchange.X25519, ports.get(node), token);
     boolean keep = false;
     try {
-      Response response = connection.send(method, path, json);
+      Response response = connection.send(method, path, json, headers);
       keep = connection.isReusable();
       return requireSuccess(response);
     } finally {
@@ -81,7 +107,13 @@ final class KvClient implements KvCluster.Client {
     return response.body();
   }
 
-  private void requireExpectedValue(String response) throws IOException {
+  private static void requireField(String name, String response) throws IOException {
+    if (!response.contains("\"" + name + "\":\"")) {
+      throw new IOException("the response has no " + name);
+    }
+  }
+
+  void requireExpectedValue(String response) throws IOException {
     if (!response.contains(value)) {
       throw new IOException("the server returned a different value than was written");
     }

@@ -12,13 +12,8 @@ interface KvCluster extends AutoCloseable {
   /** Operations on numbered keys. Thread-safe. */
   interface Client {
 
-    void put(int key) throws IOException;
-
-    /** Throws unless the response holds the value. */
-    void get(int key) throws IOException;
-
-    /** Like {@link #get}, with a full TLS handshake. Called only if the cluster {@link KvCluster#supports} it. */
-    void getOverNewConnection(int key) throws IOException;
+    /** Sends one request of a workload that the cluster {@link KvCluster#supports}; throws unless the response is right. */
+    void send(KvWorkload workload, int key) throws IOException;
 
     /** Closes idle connections; later operations reconnect. */
     void disconnect();
@@ -34,9 +29,7 @@ interface KvCluster extends AutoCloseable {
     return false;
   }
 
-  default boolean supports(KvWorkload workload) {
-    return true;
-  }
+  boolean supports(KvWorkload workload);
 
   /** Starts the nodes and waits until they serve. */
   void start() throws BenchException, IOException, InterruptedException;

@@ -68,7 +68,7 @@ record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int con
     progress.accept(cluster.name() + ": writing " + keys + " secrets");
     AtomicInteger next = new AtomicInteger();
     requireNoErrors(cluster, LoadGenerator.runUntil(() -> next.get() >= keys, concurrency,
-        () -> cluster.client().put(next.getAndIncrement() % keys)));
+        () -> cluster.client().send(KvWorkload.PUT, next.getAndIncrement() % keys)));
   }
 
   private void warmUp(KvCluster cluster, Duration time) throws BenchException, InterruptedException {

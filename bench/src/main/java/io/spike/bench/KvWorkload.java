@@ -3,14 +3,15 @@ package io.spike.bench;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** The workloads with which {@code spike bench vault} compares SPIKE, Vault and etcd, in the order measured. */
 enum KvWorkload {
 
-  PUT, GET, SINGLE_PUT, SINGLE_GET, CONNECT, PUT_BESIDE_CONNECTS;
+  PUT, GET, SINGLE_PUT, SINGLE_GET, LOCAL_GET, ENCRYPT, LOGIN, CONNECT, CONNECT_P256, MTLS_CONNECT, MTLS_CONNECT_P256, PUT_BESIDE_CONNECTS;
 
   /** The workloads that run without any other load. */
-  static final List<KvWorkload> ALONE = List.of(PUT, GET, SINGLE_PUT, SINGLE_GET, CONNECT);
+  static final List<KvWorkload> ALONE = Stream.of(values()).filter(each -> each != PUT_BESIDE_CONNECTS).toList();
 
   /** Enough to keep the CPUs busy with handshakes. */
   private static final int CONNECTING_CLIENTS = 8;
@@ -21,16 +22,22 @@ enum KvWorkload {
       case GET -> "get, " + concurrency + " clients";
       case SINGLE_PUT -> "put, one client";
       case SINGLE_GET -> "get, one client";
+      case LOCAL_GET -> "get, one client, local";
+      case ENCRYPT -> "transit encrypt, " + concurrency + " clients";
+      case LOGIN -> "AppRole login, " + concurrency + " clients";
       case CONNECT -> "get, new connection each";
+      case CONNECT_P256 -> "get, new connection, P-256";
+      case MTLS_CONNECT -> "get, new mTLS connection";
+      case MTLS_CONNECT_P256 -> "get, new mTLS connection, P-256";
       case PUT_BESIDE_CONNECTS -> "put, while others connect";
     };
   }
 
   int clients(int concurrency) {
     return switch (this) {
-      case PUT, GET -> concurrency;
-      case SINGLE_PUT, SINGLE_GET, PUT_BESIDE_CONNECTS -> 1;
-      case CONNECT -> CONNECTING_CLIENTS;
+      case PUT, GET, ENCRYPT, LOGIN -> concurrency;
+      case SINGLE_PUT, SINGLE_GET, LOCAL_GET, PUT_BESIDE_CONNECTS -> 1;
+      case CONNECT, CONNECT_P256, MTLS_CONNECT, MTLS_CONNECT_P256 -> CONNECTING_CLIENTS;
     };
   }
 
@@ -41,11 +48,6 @@ enum KvWorkload {
 
   /** Requests for uniformly random keys below {@code keys}. */
   LoadGenerator.Operation operationOn(KvCluster cluster, int keys) {
-    return switch (this) {
-      case PUT, SINGLE_PUT, PUT_BESIDE_CONNECTS ->
-        () -> cluster.client().put(ThreadLocalRandom.current().nextInt(keys));
-      case GET, SINGLE_GET -> () -> cluster.client().get(ThreadLocalRandom.current().nextInt(keys));
-      case CONNECT -> () -> cluster.client().getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
-    };
+    return () -> cluster.client().send(this, ThreadLocalRandom.current().nextInt(keys));
   }
 }

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.cli.context.DevFile;
 import io.spike.client.SpikeClient;
 import io.spike.identity.ExternalTls;
+import io.spike.identity.Tls;
 import io.spike.identity.dev.HeldPorts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +29,9 @@ final class SpikeKvCluster implements KvCluster {
   private final HeldPorts ports;
   private final TemporaryCluster cluster;
   private final DevProcesses nodes;
-  private final KvClient client;
+  private final Client client;
 
-  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, KvClient client) {
+  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, Client client) {
     this.ports = ports;
     this.cluster = cluster;
     this.nodes = nodes;
@@ -52,7 +54,11 @@ final class SpikeKvCluster implements KvCluster {
     try {
       DevFile dev = cluster.devFile().orElseThrow();
       KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
-      SpikeKvCluster created = new SpikeKvCluster(reservedPorts, cluster, new DevProcesses(dev), client);
+      client.createKeyAndRole();
+      KvClient mtls = new KvClient(Tls.client(cluster.settings().identity(), cluster.settings().isNexus()),
+          dev.addresses().stream().map(address -> URI.create(address).getPort()).toList(), "", valueBytes);
+      SpikeKvCluster created = new SpikeKvCluster(reservedPorts, cluster, new DevProcesses(dev),
+          new SpikeKvClient(client, mtls));
       created.stop();
       return created;
     } catch (BenchException | IOException | InterruptedException | RuntimeException e) {
@@ -92,6 +98,11 @@ final class SpikeKvCluster implements KvCluster {
 
   @Override
   public boolean needsWarmUp() {
+    return true;
+  }
+
+  @Override
+  public boolean supports(KvWorkload workload) {
     return true;
   }
 

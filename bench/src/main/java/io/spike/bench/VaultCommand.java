@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import io.spike.bench.command.Programs;
 import io.spike.bench.etcd.Etcd;
+import io.spike.bench.http.KeyExchange;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -13,9 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ final class VaultCommand extends ReportingCommand {
   public Command command() {
     return Command.named("vault", "",
         "Compare a warm SPIKE cluster with Vault, with TLS and auditing on: three nodes each, then one node each.",
-        "Takes about half an hour.")
+        "Takes about 40 minutes.")
         .with(Flag.value("FILE",
             "the 'vault' or 'bao' binary (default: 'vault' on PATH; without it, only SPIKE is measured)",
             "--against"))
@@ -113,6 +114,7 @@ final class VaultCommand extends ReportingCommand {
 
   @Override
   public int call() throws BenchException, InterruptedException {
+    KeyExchange.accelerate();
     if (vault == null) {
       printProgress("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
     }

@@ -94,6 +94,11 @@ final class VaultKvCluster implements KvCluster {
   }
 
   @Override
+  public boolean supports(KvWorkload workload) {
+    return workload != KvWorkload.MTLS_CONNECT && workload != KvWorkload.MTLS_CONNECT_P256;
+  }
+
+  @Override
   public void start() throws BenchException, IOException, InterruptedException {
     for (int node = 0; node < nodes; node++) {
       launch(node);
@@ -142,6 +147,7 @@ final class VaultKvCluster implements KvCluster {
     put(0, "sys/mounts/secret", "{\"type\":\"kv\",\"options\":{\"version\":\"2\"}}");
     put(0, "sys/audit/file",
         "{\"type\":\"file\",\"options\":{\"file_path\":\"" + directory.resolve("audit.log") + "\"}}");
+    client(0).createKeyAndRole();
     String authority = Files.readString(directory.resolve("ca.pem")).replace("\n", "\\n");
     for (int node = 1; node < nodes; node++) {
       put(node, "sys/storage/raft/join", "{\"leader_api_addr\":\"https://localhost:" + ports.getFirst()

@@ -29,7 +29,9 @@ class AlternatingClusterBenchmarkTest {
     assertThat(run(2, new FakeCluster("A", true), new FakeCluster("B", false)))
         .allSatisfy(series -> assertThat(series.rounds()).hasSize(2))
         .extracting(Series::key, Series::inFlight).containsExactly(tuple("a-put", 3), tuple("a-get", 3),
-            tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-connect", 8), tuple("b-put", 3),
+            tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-local-get", 1), tuple("a-encrypt", 3),
+            tuple("a-login", 3), tuple("a-connect", 8), tuple("a-connect-p256", 8), tuple("a-mtls-connect", 8),
+            tuple("a-mtls-connect-p256", 8), tuple("b-put", 3),
             tuple("b-get", 3), tuple("b-single-put", 1), tuple("b-single-get", 1), tuple("a-put-beside-connects", 1));
   }
 
@@ -59,7 +61,7 @@ class AlternatingClusterBenchmarkTest {
 
     @Override
     public boolean supports(KvWorkload workload) {
-      return supportsConnect || workload != KvWorkload.CONNECT;
+      return supportsConnect || workload.compareTo(KvWorkload.SINGLE_GET) <= 0;
     }
 
     @Override
@@ -86,18 +88,8 @@ class AlternatingClusterBenchmarkTest {
     public void close() {}
 
     @Override
-    public void put(int key) {
+    public void send(KvWorkload workload, int key) {
       LockSupport.parkNanos(1_000_000);
-    }
-
-    @Override
-    public void get(int key) {
-      put(key);
-    }
-
-    @Override
-    public void getOverNewConnection(int key) {
-      put(key);
     }
 
     @Override

@@ -39,8 +39,13 @@ public final class TokenConnection implements AutoCloseable {
     this.commonHeaders = commonHeaders;
   }
 
-  /** Connects. The first request performs a full handshake with X25519, as with curl and Go. */
-  public static TokenConnection open(SSLContext tls, int port, String token) throws IOException {
+  /**
+   * Connects. The first request performs a full handshake.
+   *
+   * @param token empty to authenticate with the certificate of {@code tls}
+   */
+  public static TokenConnection open(SSLContext tls, KeyExchange keyExchange, int port, String token)
+      throws IOException {
     Socket plain = new Socket();
     try {
       plain.setTcpNoDelay(true);
@@ -51,9 +56,10 @@ public final class TokenConnection implements AutoCloseable {
           "new" + CONNECTION_COUNT.incrementAndGet(), port,
           true);
       SSLParameters parameters = new SSLParameters(new String[]{"TLS_AES_128_GCM_SHA256"}, new String[]{"TLSv1.3"});
-      parameters.setNamedGroups(new String[]{"x25519"});
+      parameters.setNamedGroups(new String[]{keyExchange.group});
       socket.setSSLParameters(parameters);
-      return new TokenConnection(socket, "Host: localhost:" + port + "\r\nX-Vault-Token: " + token + "\r\n");
+      return new TokenConnection(socket,
+          "Host: localhost:" + port + "\r\n" + (token.isEmpty() ? "" : "X-Vault-Token: " + token + "\r\n"));
     } catch (IOException e) {
       plain.close();
       throw e;
@@ -61,12 +67,14 @@ public final class TokenConnection implements AutoCloseable {
   }
 
   /** Sends a request with an ASCII JSON body, or none if {@code body} is empty. After an exception, close the connection. */
-  public Response send(String method, String path, String body) throws IOException {
+  public Response send(String method, String path, String body, String... headers) throws IOException {
+    String extraHeaders = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
     String content = body.isEmpty()
         ? ""
         : "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n";
     socket.getOutputStream()
-        .write((method + " " + path + " HTTP/1.1\r\n" + commonHeaders + content + "\r\n" + body).getBytes(ISO_8859_1));
+        .write((method + " " + path + " HTTP/1.1\r\n" + commonHeaders + extraHeaders + content + "\r\n" + body)
+            .getBytes(ISO_8859_1));
     int status = Integer.parseInt(readLine().substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()));
     int length = 0;
     boolean chunked = false;

@@ -45,7 +45,8 @@ final class X25519KeyPairGenerator extends KeyPairGeneratorSpi {
       X25519.generatePublicKey(scalar, 0, point, 0);
       KeyFactory keys = KeyFactory.getInstance("XDH", HandshakeProvider.JDK_PROVIDER);
       return new KeyPair(
-          keys.generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, new BigInteger(1, Arrays.reverse(point)))),
+          keys.generatePublic(
+              new XECPublicKeySpec(NamedParameterSpec.X25519, new BigInteger(1, Arrays.reverse(point)))),
           keys.generatePrivate(new XECPrivateKeySpec(NamedParameterSpec.X25519, scalar)));
     } catch (GeneralSecurityException e) {
       throw new ProviderException("this JDK cannot represent X25519 keys", e);
