@@ -29,7 +29,7 @@ final class CoalescedResponses extends SslConnectionFactory {
   @Override
   protected SslConnection newSslConnection(Connector connector, EndPoint endPoint, SSLEngine engine) {
     return new PortableSslConnection(this, connector, endPoint, engine) {
-      /** The JDK produces a handshake flight record by record, and Jetty would send each in a packet of its own. */
+      // The JDK produces a handshake flight record by record, and Jetty would send each in a packet of its own.
       @Override
       protected SSLEngineResult wrap(SSLEngine tls, ByteBuffer[] input, ByteBuffer output) throws SSLException {
         SSLEngineResult first = super.wrap(tls, input, output);
