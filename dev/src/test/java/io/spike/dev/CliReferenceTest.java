@@ -22,8 +22,10 @@ class CliReferenceTest {
       Files.writeString(PAGE, generated);
 
     assertThat(generated).contains("\n### spike dev ps\n");
-    assertThat(PAGE).as("docs/reference/cli.md is stale; regenerate it with: mvn -pl dev -am test -Dtest=CliReferenceTest"
-        + " -Dsurefire.failIfNoSpecifiedTests=false -Dspike.regenerate").hasContent(generated);
+    assertThat(PAGE)
+        .as("docs/reference/cli.md is stale; regenerate it with: mvn -pl dev -am test -Dtest=CliReferenceTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dspike.regenerate")
+        .hasContent(generated);
   }
 
   @Test

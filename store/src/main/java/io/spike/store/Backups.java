@@ -146,8 +146,10 @@ public final class Backups {
         throw e;
       } catch (Exception e) {
         // Keeps this copy, because its checkpoint may still be committed.
-        LOG.warn("cannot confirm the backup's checkpoint, so it may lose its consistency proof when its audit entries are "
-            + "removed; the backup itself is valid: {}", e.toString());
+        LOG.warn(
+            "cannot confirm the backup's checkpoint, so it may lose its consistency proof when its audit entries are "
+                + "removed; the backup itself is valid: {}",
+            e.toString());
         return copy;
       }
       copy.close();

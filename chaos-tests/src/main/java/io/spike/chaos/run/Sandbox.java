@@ -52,7 +52,8 @@ final class Sandbox {
       missing.add(Settings.LIBFAKETIME.toString());
     }
     if (!missing.isEmpty()) {
-      throw new IOException(String.join(", ", missing) + " not found; see the requirements in docs/guarantees/fault-testing.md");
+      throw new IOException(
+          String.join(", ", missing) + " not found; see the requirements in docs/guarantees/fault-testing.md");
     }
   }
 

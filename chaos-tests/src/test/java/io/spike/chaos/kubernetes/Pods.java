@@ -74,7 +74,8 @@ final class Pods implements AutoCloseable {
 
   /** The plugin's command in a section of docs/operations/outage.md, which also has the commands for machines. */
   static String outageCommand(String heading) throws IOException {
-    return commands("operations/outage.md", heading).lines().filter(line -> line.startsWith("kubectl spike ")).findFirst()
+    return commands("operations/outage.md", heading).lines().filter(line -> line.startsWith("kubectl spike "))
+        .findFirst()
         .orElseThrow();
   }
 

@@ -47,7 +47,8 @@ record ValueVerifier(ImportRun run, VerifyReport report) {
       VersionState state = here.getOrDefault(number, VersionState.DESTROYED);
       String version = "version " + number;
       // No import can copy it, and no client can read it on either side. Check-and-set needs the newest number, though.
-      if (inVault == VersionState.DELETED && state == VersionState.DESTROYED && here.keySet().stream().anyMatch(each -> each >= number))
+      if (inVault == VersionState.DELETED && state == VersionState.DESTROYED
+          && here.keySet().stream().anyMatch(each -> each >= number))
         run.report().warn(what, version + " is deleted, and only Vault can undelete it; if you need it, copy it first");
       else if (state != inVault)
         report.add(state.compareTo(inVault) < 0 ? Result.WIDER : Result.MISSING, what, version + " is "

@@ -13,6 +13,8 @@ final class EngineFactory extends SslContextFactory.Server implements Connection
 
   EngineFactory(TlsProvider.Engines engines) {
     this.engines = engines;
+    // A peer is verified once per connection, so its session must not change.
+    setRenegotiationAllowed(false);
   }
 
   /** The engines come configured, so there is no key store to load. */
