@@ -31,7 +31,7 @@ class CatchUpIT {
       cluster.reuseConnections();
       try (ExecutorService writers = Executors.newFixedThreadPool(32)) {
         for (Future<Integer> status : writers
-            .invokeAll(IntStream.range(0, 4200).<Callable<Integer>>mapToObj(i -> () -> put(cluster, i)).toList())) {
+            .invokeAll(IntStream.range(0, 2100).<Callable<Integer>>mapToObj(i -> () -> put(cluster, i)).toList())) {
           assertThat(status.get()).isEqualTo(200);
         }
       }
@@ -41,7 +41,7 @@ class CatchUpIT {
         FileTrees.delete(crashImage);
         FileTrees.copy(directory.resolve("nexus-1/store"), crashImage, _ -> false);
         try (LogStore restarted = LogStore.open(crashImage)) {
-          return restarted.state().sequence() >= 4096;
+          return restarted.state().sequence() >= 2048;
         }
       });
     }

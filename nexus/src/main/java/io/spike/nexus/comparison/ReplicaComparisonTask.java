@@ -1,10 +1,10 @@
 package io.spike.nexus.comparison;
 
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.CheckpointDecider;
@@ -13,11 +13,11 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.ComparisonPoint;
-import io.spike.store.log.StoreSnapshot;
 import io.spike.store.log.LogState;
+import io.spike.store.log.StoreSnapshot;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.scrub.Throttle;
 import io.spike.store.scrub.Scrub;
+import io.spike.store.scrub.Throttle;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,12 +43,15 @@ public final class ReplicaComparisonTask implements AutoCloseable {
   private static final int SECONDS_PER_RANGE = 8;
   /** A range that takes longer is abandoned, so that a slow disk does not retain rows forever. */
   private static final int MAX_READ_SECONDS = 60;
+  /** A node that has just started needs its processors to replay the log, so it abstains from long scrubs. */
+  private static final Duration STARTUP_PERIOD = Duration.ofSeconds(15);
 
   private final EventStore store;
   private final RaftNode raft;
   private final ReplicaComparisons comparisons;
   private final InstantSource clock;
   private final Settings settings;
+  private final long startNanos = System.nanoTime();
   private final RunCondition isLeader;
   private final RunningTask comparisonLoop;
   private final RunningTask scrubLoop;
@@ -163,6 +166,11 @@ public final class ReplicaComparisonTask implements AutoCloseable {
   }
 
   private void scrubRows(ComparisonPoint point, StoreSnapshot rows, ScrubRange range) throws InterruptedException {
+    if (System.nanoTime() - startNanos < STARTUP_PERIOD.toNanos()
+        && store.log().databaseLoad().filter(load -> load.bytes() > settings.scrubBytesPerSecond).isPresent()) {
+      comparisons.onScrubAbandoned(point);
+      return;
+    }
     try {
       Scrub.hash(rows, range, new Throttle(settings.scrubBytesPerSecond, MAX_READ_SECONDS)).ifPresentOrElse(
           digest -> comparisons.onRowsHashed(point, digest), () -> {

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * thousands of entries. Runs from construction to {@link #close()}.
  */
 public final class FlushTask implements AutoCloseable {
-  static final long MAX_UNFLUSHED_ENTRIES = 4096;
+  private static final long MAX_UNFLUSHED_ENTRIES = 2048;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration MERGE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
