@@ -17,11 +17,13 @@ import java.util.stream.Stream;
  * Compares the throughput and latency of key-value clusters (SPIKE, Vault, etcd). Only one is under load at a time.
  *
  * @param clusters all stopped, before and after each method
+ * @param selected some of {@link KvWorkload#ALONE}
  * @param keys the number of secrets
  * @param connecting the number of clients that keep connecting during {@link KvWorkload#PUT_BESIDE_CONNECTS}; 0 to skip it
  * @param directory on the disk that holds the clusters' data
  */
-record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int connecting, Path directory,
+record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int keys, int concurrency, int connecting,
+    Path directory,
     Consumer<String> progress) {
 
   /** The width of a point in the plot. */
@@ -73,7 +75,7 @@ record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int con
 
   private void warmUp(KvCluster cluster, Duration time) throws BenchException, InterruptedException {
     progress.accept(cluster.name() + ": warming up for " + time.toSeconds() + " s");
-    List<KvWorkload> workloads = KvWorkload.ALONE.stream().filter(cluster::supports).toList();
+    List<KvWorkload> workloads = selected.stream().filter(cluster::supports).toList();
     for (Duration left = time; left.isPositive(); left = left.minus(WARM_UP_CYCLE)) {
       for (KvWorkload workload : workloads) {
         requireNoErrors(cluster, LoadGenerator.runClosedLoop(workload.clients(concurrency), Duration.ZERO,
@@ -84,7 +86,7 @@ record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int con
 
   private SystemUnderTest subject(KvCluster cluster) {
     return new SystemUnderTest(cluster.name(),
-        KvWorkload.ALONE.stream().filter(cluster::supports).map(workload -> load(cluster, workload)).toList(),
+        selected.stream().filter(cluster::supports).map(workload -> load(cluster, workload)).toList(),
         cluster::processes, directory, () -> {
           prepare(cluster);
           return () -> {};

@@ -41,6 +41,10 @@ enum KvWorkload {
     };
   }
 
+  String flagValue() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   /** Identifies this workload's series for one cluster. */
   String reportKey(String cluster, int nodes) {
     return (cluster + (nodes == 1 ? "-one-node-" : "-") + name()).toLowerCase(Locale.ROOT).replace('_', '-');

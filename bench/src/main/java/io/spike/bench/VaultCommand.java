@@ -28,6 +28,7 @@ final class VaultCommand extends ReportingCommand {
 
   private int concurrency;
   private List<Integer> nodeCounts = List.of();
+  private List<KvWorkload> workloads = List.of();
   private boolean nativeTls;
   private int connecting;
   private int seconds;
@@ -44,18 +45,19 @@ final class VaultCommand extends ReportingCommand {
   public Command command() {
     return Command.named("vault", "",
         "Compare a warm SPIKE cluster with Vault, with TLS and auditing on: three nodes each, then one node each.",
-        "Takes about 40 minutes.")
+        "Takes about 50 minutes.")
         .with(Flag.value("FILE",
             "the 'vault' or 'bao' binary (default: 'vault' on PATH; without it, only SPIKE is measured)",
             "--against"))
         .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
+        .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
         .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
         .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload",
             "--connecting").withDefault(1500))
         .with(Flag.value("N", "number of clients in the concurrent put and get workloads", "--concurrency")
             .withDefault(CONCURRENCY))
-        .with(Flag.value("N", "seconds of load on SPIKE before the first round", "--warm-up").withDefault(240))
+        .with(Flag.value("N", "seconds of load on SPIKE before the first round", "--warm-up").withDefault(540))
         .with(Flag.value("N", "seconds for which each workload is measured in a round", "--seconds").withDefault(10))
         .with(
             Flag.value("N", "number of rounds; the median is reported", "--rounds").withDefault(3))
@@ -73,6 +75,7 @@ final class VaultCommand extends ReportingCommand {
     if (!NODE_COUNTS.containsAll(nodeCounts)) {
       throw CommandException.usage("--nodes must be 3 or 1, not " + nodeCounts.getFirst() + ".");
     }
+    workloads = selectWorkloads(given);
     nativeTls = given.has("--native-tls");
     connecting = requireAtLeast(0, given, "--connecting");
     seconds = requireAtLeast(1, given, "--seconds");
@@ -92,6 +95,15 @@ final class VaultCommand extends ReportingCommand {
     if (etcd && Etcd.findProgram().isEmpty()) {
       throw CommandException.usage("--etcd requires etcd on PATH.");
     }
+  }
+
+  private static List<KvWorkload> selectWorkloads(ParsedArguments given) throws CommandException {
+    List<String> known = KvWorkload.ALONE.stream().map(KvWorkload::flagValue).toList();
+    List<String> names = given.has("--only") ? List.of(given.value("--only", "").split(",", -1)) : known;
+    if (!known.containsAll(names)) {
+      throw CommandException.usage("--only takes some of: " + String.join(", ", known) + ".");
+    }
+    return KvWorkload.ALONE.stream().filter(each -> names.contains(each.flagValue())).toList();
   }
 
   /** Like a shell, looks up a name without a directory on PATH. */
@@ -147,7 +159,8 @@ final class VaultCommand extends ReportingCommand {
         etcdCluster.stop();
       }
       List<KvCluster> clusters = Stream.of(spike, vaultCluster, etcdCluster).filter(Objects::nonNull).toList();
-      KvComparison comparison = new KvComparison(clusters, secrets, concurrency, connecting, Bench.workDirectory(),
+      KvComparison comparison = new KvComparison(clusters, workloads, secrets, concurrency, connecting,
+          Bench.workDirectory(),
           this::printProgress);
       List<Series> measured = comparison.measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
       out().println(

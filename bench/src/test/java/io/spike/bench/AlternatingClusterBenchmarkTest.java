@@ -36,7 +36,8 @@ class AlternatingClusterBenchmarkTest {
   }
 
   private static List<Series> run(int rounds, KvCluster... clusters) throws Exception {
-    return new KvComparison(List.of(clusters), 10, 3, 5, Path.of(""), _ -> {}).measureWarm(rounds, SHORT, SHORT);
+    return new KvComparison(List.of(clusters), KvWorkload.ALONE, 10, 3, 5, Path.of(""), _ -> {}).measureWarm(rounds,
+        SHORT, SHORT);
   }
 
   private final class FakeCluster implements KvCluster, KvCluster.Client {
