@@ -8,7 +8,10 @@ export interface Warning {
 
 const KEEPER_REMEDIES: Record<string, [problem: string, remedy: string]> = {
   unreachable: ["is unreachable", "Start or replace it. Nodes need enough Keepers to unseal after a restart."],
-  empty: ["has no shard", "An unsealed leader sends it one. If all nodes are sealed, run 'spike operator shards submit'."],
+  empty: [
+    "has no shard",
+    "An unsealed leader sends it one. If all nodes are sealed, run 'spike operator shards submit'.",
+  ],
   "wrong-shard": ["has a wrong shard", "Check that no other cluster uses this Keeper, and see the leader's log."],
 };
 
