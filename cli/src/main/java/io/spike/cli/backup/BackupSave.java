@@ -9,7 +9,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.store.backup.Backup;
-import io.spike.store.files.DamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -42,9 +41,6 @@ public final class BackupSave extends ClusterVerb {
           Progress progress = Progress.start(console, "saving the backup")) {
         backup = VerifiedDownload.copy(client.backups()::save, progress.counting(file));
         file.finish();
-      } catch (DamagedException e) {
-        throw new CommandException(ExitCode.VERIFICATION_FAILED,
-            "the backup '" + name + "' failed verification and was not saved: " + e.getMessage() + "; try again.");
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
       }

@@ -1,7 +1,10 @@
 package io.spike.cli.backup;
 
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.files.DamagedException;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -25,8 +28,8 @@ final class VerifiedDownload {
 
   private VerifiedDownload() {}
 
-  /** Copies the backup to {@code file}; throws {@link DamagedException} if it fails verification. */
-  static Backup copy(Source source, OutputStream file) throws IOException {
+  /** Copies the backup to {@code file}; fails with {@link ExitCode#VERIFICATION_FAILED} if it is damaged. */
+  static Backup copy(Source source, OutputStream file) throws IOException, CommandException {
     Pipe pipe = Pipe.open();
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       CompletableFuture<Backup> verified = CompletableFuture.supplyAsync(() -> verify(pipe, file), thread);
@@ -38,6 +41,9 @@ final class VerifiedDownload {
         throw e;
       }
       return await(verified);
+    } catch (DamagedException e) {
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "the backup failed verification and was not saved: " + e.getMessage() + "; try again.");
     }
   }
 
