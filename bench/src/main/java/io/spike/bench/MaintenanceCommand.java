@@ -1,8 +1,6 @@
 package io.spike.bench;
 
 import io.spike.api.LogEntry;
-import io.spike.api.LogRequest;
-import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -38,12 +36,10 @@ final class MaintenanceCommand extends ReportingCommand {
 
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
-    secrets = given.number("--secrets");
-    valueBytes = given.number("--value-bytes");
-    repetitions = given.number("--times");
+    secrets = requirePositiveFlag(given, "--secrets");
+    valueBytes = requirePositiveFlag(given, "--value-bytes");
+    repetitions = requirePositiveFlag(given, "--times");
     readJsonFlag(given);
-    if (secrets <= 0 || valueBytes <= 0 || repetitions <= 0)
-      throw CommandException.usage("--secrets, --value-bytes and --times must be positive.");
   }
 
   @Override
@@ -88,12 +84,12 @@ final class MaintenanceCommand extends ReportingCommand {
 
   private Round erase(Cluster cluster, SpikeClient client, String path) throws BenchException, InterruptedException {
     awaitQuietDisk(cluster);
-    long before = client.call(AuditEndpoints.AUDIT_LOG, new LogRequest(1, 1, "")).newest();
+    long before = client.log(1, 1, "").newest();
     ResourceUsage.Meter meter = meter(cluster);
     long begin = System.nanoTime();
     client.destroy(path, List.of(1L));
     ClusterHealth.await("all nodes have erased the version",
-        () -> client.call(AuditEndpoints.AUDIT_LOG, new LogRequest(before + 1, 0, "NodeErased"))
+        () -> client.log(before + 1, 0, "NodeErased")
             .entries().stream().map(LogEntry::stream).distinct().count() == TemporaryCluster.DEFAULT_NODES);
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     // Includes the compactions that the erasure has caused.

@@ -35,12 +35,10 @@ final class RecoveryCommand extends ReportingCommand {
 
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
-    writes = given.number("--writes");
-    step = given.number("--step");
-    repetitions = given.number("--times");
+    writes = requirePositiveFlag(given, "--writes");
+    step = requirePositiveFlag(given, "--step");
+    repetitions = requirePositiveFlag(given, "--times");
     readJsonFlag(given);
-    if (writes <= 0 || step <= 0 || repetitions <= 0)
-      throw CommandException.usage("--writes, --step and --times must be positive.");
   }
 
   @Override
@@ -55,7 +53,7 @@ final class RecoveryCommand extends ReportingCommand {
       List<Round> rounds = new ArrayList<>();
       int total = writes;
       for (int i = 0; i < repetitions; i++) {
-        // Each kill comes at another distance from the last snapshot.
+        // Each kill comes at another distance from the last flush.
         total += i * step;
         printProgress("writing up to " + total + " secrets");
         filler.fillTo(total);

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** Asks the leader to sign the log, and waits briefly for that. Needs no keys. Thread-safe. */
+/** Asks the leader to sign the log, and waits briefly for that. Only {@link #trySignNow} needs keys. Thread-safe. */
 public final class CheckpointWaiter {
 
   /** Requested checkpoints are a second apart. */
