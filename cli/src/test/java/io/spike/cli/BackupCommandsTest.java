@@ -64,6 +64,7 @@ class BackupCommandsTest {
 
   @Test
   void saveRefusesStandardOutput() {
+    assertThat(nexus.shell().run("operator backup save /dev/null").err()).contains("is not a regular file");
     assertThat(nexus.shell().run("operator backup save /dev/stdout").err())
         .contains("cannot be saved to standard output");
   }

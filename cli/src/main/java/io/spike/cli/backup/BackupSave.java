@@ -35,6 +35,9 @@ public final class BackupSave extends ClusterVerb {
     // The summary would become part of the backup.
     if (name.isEmpty() || isStandardOutput(name, console))
       throw CommandException.usage("a backup cannot be saved to standard output; name a file.");
+    if (isSpecialFile(name, console))
+      throw CommandException
+          .usage("'" + name + "' is not a regular file, so the backup might not be kept; name a file.");
     return client -> {
       Backup backup;
       try (OutputTarget file = OutputTarget.of(name, console);
@@ -56,6 +59,15 @@ public final class BackupSave extends ClusterVerb {
     try {
       return Files.isSameFile(console.directory().resolve(name), Path.of("/dev/stdout"));
     } catch (IOException | InvalidPathException _) {
+      return false;
+    }
+  }
+
+  private static boolean isSpecialFile(String name, Console console) {
+    try {
+      Path file = console.directory().resolve(name);
+      return Files.exists(file) && !Files.isRegularFile(file);
+    } catch (InvalidPathException _) {
       return false;
     }
   }
