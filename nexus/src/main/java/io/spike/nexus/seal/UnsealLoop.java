@@ -74,15 +74,10 @@ public final class UnsealLoop implements AutoCloseable {
       retryRequested = false;
       retries = 0;
     }
-    long appliedBefore = store.state().raftPosition().index();
     if (!shouldUnseal() || tryUnseal()) {
       retries = 0;
       polling = false;
       return POLL_INTERVAL;
-    }
-    if (!polling && store.state().raftPosition().index() != appliedBefore) {
-      // The node is catching up, and a backoff would outlast that.
-      retries = 0;
     }
     return BACKOFF.delay(retries++);
   }
@@ -94,6 +89,7 @@ public final class UnsealLoop implements AutoCloseable {
   }
 
   private boolean tryUnseal() throws InterruptedException {
+    long appliedBefore = store.state().raftPosition().index();
     try {
       reader.catchUp(Instant.now().plus(CATCH_UP_TIMEOUT));
       if (!shouldUnseal()) {
@@ -121,6 +117,10 @@ public final class UnsealLoop implements AutoCloseable {
     } catch (Exception e) {
       polling = false;
       setSealedReason("cannot confirm the cluster state: " + e.getMessage());
+      if (store.state().raftPosition().index() != appliedBefore) {
+        // The node is catching up, and a backoff would outlast that.
+        retries = 0;
+      }
     }
     return false;
   }
