@@ -14,14 +14,12 @@ import io.spike.dev.DevException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /** Many secrets in one cluster, of which an identity that has lost access knows some. For one thread. */
@@ -103,13 +101,7 @@ final class LeakedSecrets implements AutoCloseable {
 
   /** Visits {@code count} secrets that are evenly spread. */
   private void forEachSecret(int count, IntConsumer action) throws BenchException, InterruptedException {
-    AtomicInteger next = new AtomicInteger();
-    Tasks.runConcurrently(Collections.nCopies(THREADS, () -> {
-      for (int index; (index = next.getAndIncrement()) < count;) {
-        action.accept(index * (secrets / count));
-      }
-      return "";
-    }));
+    Tasks.forEach(0, count, THREADS, index -> action.accept(index * (secrets / count)));
   }
 
   private static String path(int number) {

@@ -3,9 +3,7 @@ package io.spike.bench;
 import io.spike.api.SecretValues;
 import io.spike.client.SpikeClient;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Fills a temporary cluster with numbered secrets of one size. */
 final class StoreFiller implements AutoCloseable {
@@ -23,13 +21,7 @@ final class StoreFiller implements AutoCloseable {
 
   /** Adds secrets until there are {@code total}. */
   void fillTo(int total) throws BenchException, InterruptedException {
-    AtomicInteger next = new AtomicInteger(written);
-    Tasks.runConcurrently(Collections.nCopies(WRITERS, () -> {
-      for (int number; (number = next.getAndIncrement()) < total;) {
-        put(client, "apps/" + number, value);
-      }
-      return "";
-    }));
+    Tasks.forEach(written, total, WRITERS, number -> put(client, "apps/" + number, value));
     written = Math.max(written, total);
   }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
-import io.spike.store.memory.MemoryBudget;
 import io.spike.store.rocks.SmallFiles.TableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,37 +17,23 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Snapshot;
-import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,25 +48,16 @@ import org.slf4j.LoggerFactory;
 public final class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final long MEMTABLE_BYTES = MemoryBudget.PROCESS.nativeShare(96L << 20);
-  /** Memtables are charged to the cache; with less, filters and indexes would be reread for each lookup. */
-  private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
   /** A compaction frees its input only when it ends, so its output must fit on a nearly full disk. */
   static final long MAX_COMPACTION_BYTES = 256L << 20;
   private static final long MIN_COMPACTION_BYTES = 4L << 20;
-  /** The unit in which an erasure rewrites values. Smaller files would slow snapshots, which link each one. */
-  private static final long PAYLOAD_FILE_BYTES = 16L << 20;
-  /** Eight shards keep contention low. */
-  private static final int CACHE_SHARD_BITS = 3;
-  /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
-  private static final double CACHE_FOR_FILTERS = 0.5;
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
 
   private final Path directory;
   private final DiskFaultHook faultHook;
   private final RocksDB db;
   private final Map<Family, ColumnFamilyHandle> handles = new EnumMap<>(Family.class);
-  private final List<AutoCloseable> resources;
+  private final DatabaseOptions setup;
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
   /** Range deletes are never used, so RocksDB need not check each file for them. */
   private final ReadOptions withoutRangeDeletes = new ReadOptions().setIgnoreRangeDeletions(true);
@@ -90,11 +66,11 @@ public final class Database implements AutoCloseable {
   private final StaleRowFinder stalePayloads = new StaleRowFinder(() -> liveFiles(Family.PAYLOADS));
 
   private Database(Path directory, DiskFaultHook faultHook, RocksDB db, List<ColumnFamilyHandle> handles,
-      List<AutoCloseable> resources, Consumer<DamagedException> damageListener) {
+      DatabaseOptions setup, Consumer<DamagedException> damageListener) {
     this.directory = directory;
     this.faultHook = faultHook;
     this.db = db;
-    this.resources = resources;
+    this.setup = setup;
     this.damageListener = damageListener;
     for (Family family : Family.values()) {
       this.handles.put(family, handles.get(family.ordinal() + 1));
@@ -124,14 +100,13 @@ public final class Database implements AutoCloseable {
     NativeLibrary.load();
     Files.createDirectories(directory);
     requireManifest(directory);
-    List<AutoCloseable> resources = new ArrayList<>();
-    Setup setup = Setup.of(resources, compactionBytes(directory));
+    DatabaseOptions setup = new DatabaseOptions(compactionBytes(directory));
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try {
       RocksDB db = RocksDB.open(setup.options, directory.toString(), setup.families, handles);
-      return new Database(directory, faultHook, db, handles, resources, damageListener);
+      return new Database(directory, faultHook, db, handles, setup, damageListener);
     } catch (RocksDBException e) {
-      closeAll(resources);
+      setup.close();
       throw DamagedTables.find(directory, e)
           .<IOException>map(
               clause -> new DamagedException("store " + directory + " cannot be opened: " + clause, e))
@@ -173,8 +148,7 @@ public final class Database implements AutoCloseable {
    */
   public static void verify(Path directory, Path scratch) throws IOException {
     NativeLibrary.load();
-    List<AutoCloseable> resources = new ArrayList<>();
-    Setup setup = Setup.of(resources, MAX_COMPACTION_BYTES);
+    DatabaseOptions setup = new DatabaseOptions(MAX_COMPACTION_BYTES);
     setup.options.setDbLogDir(scratch.toString());
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (RocksDB db = RocksDB.openReadOnly(setup.options, directory.toString(), setup.families, handles)) {
@@ -186,80 +160,7 @@ public final class Database implements AutoCloseable {
     } catch (RocksDBException e) {
       throw failure("failed verification", directory, e);
     } finally {
-      closeAll(resources);
-    }
-  }
-
-  /** How the database is opened. */
-  private record Setup(DBOptions options, List<ColumnFamilyDescriptor> families) {
-
-    static Setup of(List<AutoCloseable> resources, long compactionBytes) {
-      // RocksDB's default of 64 shards makes each too small for a large file's filter plus its share of the memtables.
-      Cache cache = track(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
-      DBOptions options = track(resources, new DBOptions()).setCreateIfMissing(true)
-          .setCreateMissingColumnFamilies(true)
-          .setAtomicFlush(true)
-          .setWriteBufferManager(track(resources, new WriteBufferManager(MEMTABLE_BYTES, cache)))
-          .setMaxBackgroundJobs(2).setKeepLogFileNum(3).setMaxLogFileSize(4L << 20)
-          .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(512)
-          // The manifest grows with every flush, by default to 1 GiB, and every snapshot copies it.
-          .setMaxManifestFileSize(1L << 20);
-      BlockBasedTableConfig table = table(resources, cache, 10);
-      ColumnFamilyOptions family = family(resources, table);
-      // Most lookups during apply are misses (new secrets). Each checks a dozen files, so false positives must be rare.
-      ColumnFamilyOptions heads = rarelyCompacted(resources, table(resources, cache, 16), 24)
-          .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
-      // Hardly any request id is looked up.
-      ColumnFamilyOptions requests = rarelyCompacted(resources, table, 32);
-      ColumnFamilyOptions payloads = family(resources, table);
-      for (ColumnFamilyOptions each : List.of(family, heads, requests, payloads)) {
-        // RocksDB's default proportions.
-        each.setMaxCompactionBytes(compactionBytes).setMaxBytesForLevelBase(compactionBytes)
-            .setTargetFileSizeBase(compactionBytes / 4)
-            .setWriteBufferSize(Math.min(MEMTABLE_BYTES / 3, compactionBytes / 4));
-      }
-      // A flushed file with an old key overlaps the whole level below it, so that level is small. The prefix separates
-      // the rows of audit segments, which change all the time, from the newest values.
-      long fileBytes = Math.min(PAYLOAD_FILE_BYTES, compactionBytes / 4);
-      payloads.setTargetFileSizeBase(fileBytes).setMaxBytesForLevelBase(fileBytes).setMaxCompactionBytes(2 * fileBytes)
-          .setSstPartitionerFactory(track(resources, new SstPartitionerFixedPrefixFactory(1)));
-      List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-      descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
-      for (Family f : Family.values()) {
-        descriptors.add(new ColumnFamilyDescriptor(f.label().getBytes(US_ASCII), switch (f) {
-          case HEADS -> heads;
-          case REQUESTS -> requests;
-          case PAYLOADS -> payloads;
-          case META, ENTRIES, KEYS, MERKLE -> family;
-        }));
-      }
-      return new Setup(options, List.copyOf(descriptors));
-    }
-
-    private static BlockBasedTableConfig table(List<AutoCloseable> resources, Cache cache, int filterBits) {
-      return new BlockBasedTableConfig().setBlockCache(cache)
-          .setFilterPolicy(track(resources, new BloomFilter(filterBits))).setCacheIndexAndFilterBlocks(true)
-          .setPinL0FilterAndIndexBlocksInCache(true);
-    }
-
-    /** For random keys, where each compaction rewrites all files. */
-    private static ColumnFamilyOptions rarelyCompacted(List<AutoCloseable> resources, BlockBasedTableConfig table,
-        int flushes) {
-      return family(resources, table).setLevel0FileNumCompactionTrigger(flushes)
-          .setLevel0SlowdownWritesTrigger(2 * flushes)
-          .setLevel0StopWritesTrigger(3 * flushes);
-    }
-
-    private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
-      // By default, closing a snapshot makes RocksDB rewrite all new files at once. This option has no setter.
-      Properties delayed = new Properties();
-      delayed.setProperty("bottommost_file_compaction_delay", Long.toString(TimeUnit.DAYS.toSeconds(1)));
-      // Ciphertext does not compress; what is left is small.
-      return track(resources, Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(delayed)))
-          .setTableFormatConfig(table)
-          .setCompressionType(CompressionType.NO_COMPRESSION)
-          // Small, frequent flushes must not throttle writes while another family is compacted.
-          .setLevel0SlowdownWritesTrigger(48).setLevel0StopWritesTrigger(72);
+      setup.close();
     }
   }
 
@@ -559,22 +460,7 @@ public final class Database implements AutoCloseable {
       db.close();
       withoutWal.close();
       withoutRangeDeletes.close();
-      closeAll(resources);
-    }
-  }
-
-  private static <T extends AutoCloseable> T track(List<AutoCloseable> resources, T resource) {
-    resources.add(resource);
-    return resource;
-  }
-
-  private static void closeAll(List<AutoCloseable> resources) {
-    for (AutoCloseable resource : resources.reversed()) {
-      try {
-        resource.close();
-      } catch (Exception e) {
-        throw new IllegalStateException("a RocksDB option object cannot be closed", e);
-      }
+      setup.close();
     }
   }
 

@@ -1,10 +1,12 @@
 package io.spike.store.rocks;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -58,9 +60,11 @@ public final class StaleRowFinder {
       }
     }
     cleanFiles.retainAll(files.stream().map(LiveFileMetaData::fileName).collect(Collectors.toSet()));
+    Map<ByteBuffer, List<LiveFileMetaData>> byFirstKey = files.stream()
+        .collect(Collectors.groupingBy(file -> ByteBuffer.wrap(file.smallestKey())));
     List<KeyRange> ranges = new ArrayList<>();
     for (LiveFileMetaData file : files) {
-      if (!isClean(file) || touchesNeighbor(file, files)) {
+      if (!isClean(file) || touchesNeighbor(file, byFirstKey)) {
         ranges.add(new KeyRange(file.smallestKey(), file.largestKey()));
       }
     }
@@ -73,9 +77,9 @@ public final class StaleRowFinder {
   }
 
   /** Within a level, a file can end between two versions of a key. The newer one has a sequence number. */
-  private static boolean touchesNeighbor(LiveFileMetaData file, List<LiveFileMetaData> files) {
+  private static boolean touchesNeighbor(LiveFileMetaData file, Map<ByteBuffer, List<LiveFileMetaData>> byFirstKey) {
     return file.largestSeqno() > 0
-        && files.stream().filter(other -> Arrays.equals(other.smallestKey(), file.largestKey()))
+        && byFirstKey.getOrDefault(ByteBuffer.wrap(file.largestKey()), List.of()).stream()
             .anyMatch(other -> !other.fileName().equals(file.fileName()));
   }
 
