@@ -218,6 +218,7 @@ class AuthCommandsTest {
     nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 200,
         "{'revokedUntil':'2026-01-01T00:00:00Z','otherSubjects':['old']}");
     assertThat(shell.run("auth revoke-tokens tenants/a/sso:x:y").out()).contains("'tenants/a/sso:old'",
+        "check its spelling",
         "can log in again", "spike auth block tenants/a/sso:x:y");
     assertThat(nexus.requests.getLast()).endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}");
     assertThat(shell.run("auth revoke-tokens spiffe://spike.ist/people/ann@example.org").out())

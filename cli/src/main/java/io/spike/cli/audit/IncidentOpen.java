@@ -44,7 +44,7 @@ final class IncidentOpen extends ClusterVerb {
 
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'
-              spike incident open tenants/shop/db --since 2d"""))
+              spike incident open tenants/shop/db --since 2d"""), "when its access ends; for a path, now")
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
         .with(Flag.toggle("block its logins without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))

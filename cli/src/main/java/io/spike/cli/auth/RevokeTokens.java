@@ -56,6 +56,7 @@ final class RevokeTokens extends ClusterVerb {
       console.out().println("All tokens that an SVID obtained for '" + id + "' are revoked.");
       console.out().println("The SVID still works and can log in again; to stop that, remove its entry in SPIRE.");
       console.out().println("Tokens that an issuer gave this ID stay valid; to revoke those, name their login.");
+      console.out().println(spellingAdvice("actor"));
       return ExitCode.OK;
     };
   }
@@ -73,7 +74,13 @@ final class RevokeTokens extends ClusterVerb {
       response.warnings().forEach(warning -> console.notice("warning: " + warning));
       console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
           + ShellWord.of(login) + "'.");
+      console.out().println(spellingAdvice("login"));
       return ExitCode.OK;
     };
+  }
+
+  private static String spellingAdvice(String field) {
+    return "Whether this name had any token is unknown; check its spelling against 'spike audit query --group-by "
+        + field + "'.";
   }
 }

@@ -39,7 +39,8 @@ final class RoleFlags {
             Flag.value("CLAIM", "the claim that lists the caller's groups, to which policies can grant", GROUPS_CLAIM))
         .with(Flag.value("PATTERN", "keep only the groups that match; * matches any text (default: all)", GROUPS_FILTER)
             .repeatable())
-        .with(Flag.value("TYPE", "batch, service or periodic (default: batch for Vault clients, otherwise service)",
+        .with(Flag.value("TYPE",
+            "batch, service or periodic (default: batch for Vault clients with a JWT, otherwise service)",
             TOKEN_TYPE).withChoices("batch", "service", "periodic"))
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
             + "the server's SPIKE_NEXUS_TOKEN_TTL, 1h unless set)", TTL))

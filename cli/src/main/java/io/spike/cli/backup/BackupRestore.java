@@ -52,7 +52,7 @@ public final class BackupRestore extends ClusterVerb {
             .value("FILE", "a recovery shard file or -, used locally with --to, or to pass a root key rotation", SHARD)
             .repeatable())
         .with(Flag.toggle(
-            "with --from, only verify; with --to, list what is undone and exit with 10 unless that is nothing",
+            "with --from, only verify; with --to, exit with 10 if keys or revocations are undone or need a check",
             DRY_RUN))
         .with(Flag.toggle("accept an unsigned backup, such as one from 'spike operator raft export'", UNSIGNED))
         .with(

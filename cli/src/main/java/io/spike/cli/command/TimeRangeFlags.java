@@ -16,8 +16,11 @@ public record TimeRangeFlags(@Nullable Instant since, @Nullable Instant until) {
   private static final String UNTIL = "--until";
 
   public static Command addTo(Command command) {
-    return addSinceTo(command)
-        .with(Flag.value("TIME", "end of the time range (default: now)", UNTIL));
+    return addTo(command, "now");
+  }
+
+  public static Command addTo(Command command, String defaultEnd) {
+    return addSinceTo(command).with(Flag.value("TIME", "end of the time range (default: " + defaultEnd + ")", UNTIL));
   }
 
   public static Command addSinceTo(Command command) {

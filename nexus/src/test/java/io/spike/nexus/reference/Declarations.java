@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.PolicyAnswer;
 import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.access.AllowedCallers;
 import io.spike.nexus.access.Operation;
 import java.io.IOException;
@@ -38,6 +39,10 @@ public record Declarations(List<Declared> endpoints, Map<String, Object> schemas
     }
 
     String callers() {
+      if (endpoint.equals(PolicyEndpoints.PUT_TENANT_POLICY) || endpoint.equals(PolicyEndpoints.DELETE_TENANT_POLICY))
+        return "superuser";
+      if (endpoint.equals(PolicyEndpoints.LIST_TENANT_POLICIES))
+        return "superuser, the tenant's pilot";
       return AllowedCallers.of(operation());
     }
   }
