@@ -10,6 +10,7 @@
   <name>spike-console</name>
   <description>The web console's files, and the rules for serving them</description>
   <properties>
+    <!-- bundle.sh has the checksums of this version. -->
     <esbuild.version>0.28.2</esbuild.version>
     <!-- The newest WebJar without CVE-2026-22028, which came with 10.26.5. Upgrade once there is one of 10.28.2 or later. -->
     <preact.version>10.26.4</preact.version>
@@ -54,6 +55,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${project.basedir}/bundle.sh</executable>
+              <arguments><argument>${os.name} ${os.arch}</argument></arguments>
               <skip>false</skip>
             </configuration>
           </execution>

@@ -16,7 +16,7 @@
     <test.forks>2</test.forks>
   </properties>
   <dependencies>
-    <!-- Only for Backoff, as ArchitectureTest checks. -->
+    <!-- Only for Backoff and Platform, as ArchitectureTest checks. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -2,6 +2,7 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.platform.Platform;
 import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
@@ -54,6 +55,12 @@ class ServerStartIT {
       cluster.start(NODE);
       HealthChecks.awaitHealthy(client.spike());
     }
+  }
+
+  @Test
+  void productionServerRequiresLinux() {
+    assertStartFails(Spike.run(Map.of(Platform.VARIABLE, "portable"), "keeper", "--socket", NO_SOCKET,
+        "--identity-timeout", "1s"), USAGE, KEEPER, "production servers need Linux");
   }
 
   @Test

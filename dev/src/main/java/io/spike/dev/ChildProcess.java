@@ -1,6 +1,7 @@
 package io.spike.dev;
 
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.platform.Platform;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ final class ChildProcess {
 
   private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(15);
   private static final int TAIL_BYTES = 4096;
+  private static final Set<String> INHERITED = Set.of(ForeignAgents.ALLOWED, Platform.VARIABLE);
   /** Keepers and training runs do too little work for full JIT compilation to pay off. */
   static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
   /**
@@ -47,11 +50,10 @@ final class ChildProcess {
   /** Notified when processes start and exit. Must not block. */
   interface Listener {
 
-    /** The process has just been created and needs an identity. */
-    void onStarted(ChildProcess child, long pid);
+    void onStarted(ChildProcess child);
 
     /** The process has exited; {@code requested} is false if it exited unexpectedly. */
-    void onExited(ChildProcess child, long pid, int status, boolean requested);
+    void onExited(ChildProcess child, int status, boolean requested);
   }
 
   private final LaunchSpec spec;
@@ -76,13 +78,13 @@ final class ChildProcess {
     try {
       Files.createDirectories(spec.log.getParent());
       ProcessBuilder builder = new ProcessBuilder(command());
-      builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !name.equals(ForeignAgents.ALLOWED)
+      builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !INHERITED.contains(name)
           || name.startsWith("SPIFFE_"));
       builder.environment().putAll(spec.environment);
       builder.redirectError(ProcessBuilder.Redirect.appendTo(spec.log.toFile()));
       builder.redirectOutput(ProcessBuilder.Redirect.appendTo(spec.audit.toFile()));
       Process started = builder.start();
-      listener.onStarted(this, started.pid());
+      listener.onStarted(this);
       process = started;
       shouldRun = true;
       var _ = started.onExit().thenAccept(this::ended);
@@ -173,7 +175,7 @@ final class ChildProcess {
     synchronized (this) {
       requested = !shouldRun;
     }
-    listener.onExited(this, exited.pid(), exited.exitValue(), requested);
+    listener.onExited(this, exited.exitValue(), requested);
   }
 
   /** The JVM options that the launcher would add to a server. */
@@ -199,6 +201,7 @@ final class ChildProcess {
     String dist = System.getProperty("spike.dist");
     if (dist != null) {
       command.add("@" + Path.of(dist, "server.flags"));
+      command.add("@" + Path.of(dist, Platform.CURRENT.isLinux() ? "linux.flags" : "portable.flags"));
       command.addAll(aotOptions(Path.of(dist, ServerTraining.CACHE_FILE)));
     }
     if (spec.data == null) {

@@ -1,8 +1,8 @@
 package io.spike.dev;
 
-import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,7 +21,8 @@ record DevAdd() implements DevSubcommand {
       throws CommandException, DevException, IOException {
     parsed.arguments(0, 0);
     String name = ControlClient.requestOnce(DevSubcommand.findRunningCluster(parsed), "add").getFirst().getLast();
-    err.println("started " + name + "; to add it to the cluster, run './spike operator members add " + name + "'");
+    err.println("started " + name + "; to add it to the cluster, run '" + DevGreeting.LAUNCHER
+        + " operator members add " + name + "'");
     return ExitCode.OK;
   }
 }

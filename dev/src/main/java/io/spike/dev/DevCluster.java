@@ -3,7 +3,6 @@ package io.spike.dev;
 import io.spike.api.Position;
 import io.spike.cli.context.DevFile;
 import io.spike.dev.HealthProbe.Health;
-import io.spike.identity.SpiffeId;
 import io.spike.identity.TrustRoot;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,7 +74,7 @@ final class DevCluster implements AutoCloseable {
   private final Map<String, ChildProcess> nodes = new ConcurrentSkipListMap<>();
 
   private DevCluster(Settings settings, DevDirectory directory, ClusterLayout layout, DevIdentities identities,
-      int vaultPort, Shutdown shutdown, PrintWriter err) {
+      int vaultPort, Shutdown shutdown, PrintWriter err) throws DevException {
     this.settings = settings;
     this.directory = directory;
     this.layout = layout;
@@ -86,8 +85,12 @@ final class DevCluster implements AutoCloseable {
     this.restarts = new RestartScheduler(this::restart,
         (task, time) -> timer.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS), System::nanoTime, err::println);
     this.vaultPort = vaultPort;
-    layout.keepers().forEach(keeper -> keepers.put(keeper.name(), newChild(launchSpec(keeper), "/spike/keeper/")));
-    layout.nodes().forEach(node -> nodes.put(node.name(), newChild(launchSpec(node), "/spike/nexus/")));
+    for (ClusterLayout.Keeper keeper : layout.keepers()) {
+      keepers.put(keeper.name(), newChild(launchSpec(keeper)));
+    }
+    for (ClusterLayout.Nexus node : layout.nodes()) {
+      nodes.put(node.name(), newChild(launchSpec(node)));
+    }
   }
 
   /**
@@ -127,7 +130,7 @@ final class DevCluster implements AutoCloseable {
       extended.store(directory.root());
       layout = extended;
       ClusterLayout.Nexus node = extended.nodes().getLast();
-      child = newChild(launchSpec(node), "/spike/nexus/");
+      child = newChild(launchSpec(node));
       nodes.put(node.name(), child);
       writeDiscoveryFile();
     }
@@ -284,7 +287,7 @@ final class DevCluster implements AutoCloseable {
     try {
       shutdown.await(() -> readiness.awaitedNodes(nodesNotServing()).isEmpty(), MEMBERS_TIMEOUT,
           () -> "not ready: still waiting for " + String.join(", ", readiness.awaitedNodes(nodesNotServing()))
-              + "; run './spike status' for the reason, or see the logs in " + directory.logs());
+              + "; run '" + DevGreeting.LAUNCHER + " status' for the reason, or see the logs in " + directory.logs());
       return true;
     } catch (DevException e) {
       err.println(e.getMessage());
@@ -332,7 +335,7 @@ final class DevCluster implements AutoCloseable {
     shutdown.await(() -> leader().isPresent() || isSealedByOperator(), READY_TIMEOUT,
         () -> "no leader was elected within " + READY_TIMEOUT.toSeconds() + " s; see the logs in " + directory.logs());
     if (isSealedByOperator()) {
-      err.println("the cluster is still sealed; run './spike operator unseal' to unseal it");
+      err.println("the cluster is still sealed; run '" + DevGreeting.LAUNCHER + " operator unseal' to unseal it");
       return false;
     }
     return true;
@@ -410,35 +413,34 @@ final class DevCluster implements AutoCloseable {
     return layout.nodes().stream().map(ClusterLayout.Nexus::address).toList();
   }
 
-  private ChildProcess newChild(ChildProcess.LaunchSpec spec, String idPrefix) {
-    SpiffeId id = identities.id(idPrefix + spec.name());
+  private ChildProcess newChild(ChildProcess.LaunchSpec spec) {
     return new ChildProcess(spec, new ChildProcess.Listener() {
       @Override
-      public void onStarted(ChildProcess child, long pid) {
-        identities.assign(pid, id);
+      public void onStarted(ChildProcess child) {
         restarts.started(child);
       }
 
       @Override
-      public void onExited(ChildProcess child, long pid, int status, boolean requested) {
-        identities.withdraw(pid);
+      public void onExited(ChildProcess child, int status, boolean requested) {
         if (!requested && !shutdown.isRequested())
           restarts.onCrashed(child, status);
       }
     });
   }
 
-  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Keeper keeper) {
+  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Keeper keeper) throws DevException {
+    String socket = identities.openServerSocket("/spike/keeper/" + keeper.name());
     return new ChildProcess.LaunchSpec(keeper.name(), "io.spike.keeper.KeeperMain",
-        Environment.keeper(keeper, identities.endpoint(), identities.trustRoot()), KEEPER_HEAP_MEGABYTES,
+        Environment.keeper(keeper, socket, identities.trustRoot()), KEEPER_HEAP_MEGABYTES,
         keeper.address(), null, directory.logOf(keeper.name()), directory.auditOf(keeper.name()),
         () -> PortReservations.isListening(keeper.port()));
   }
 
-  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Nexus node) {
+  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Nexus node) throws DevException {
+    String socket = identities.openServerSocket("/spike/nexus/" + node.name());
     Path data = directory.dataOf(node.name());
     Map<String, String> environment = new TreeMap<>(
-        Environment.nexus(layout, node, data, identities.endpoint(), identities.trustRoot()));
+        Environment.nexus(layout, node, data, socket, identities.trustRoot()));
     boolean first = node.equals(layout.nodes().getFirst());
     if (first) {
       environment.putAll(Environment.vault(vaultPort));

@@ -1,5 +1,6 @@
 package io.spike.dev;
 
+import io.spike.api.platform.Platform;
 import io.spike.cli.context.DevFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class DevDirectory implements AutoCloseable {
 
   private static final String LOCK = "lock";
-  /** The kernel's limit on a Unix socket path, minus our longest socket name. */
-  private static final int MAX_SOCKET_PARENT = 107 - "/workload.sock".length();
+  /** The JDK's limit on a Unix socket path on Linux and on macOS, minus our longest socket name. */
+  private static final int MAX_SOCKET_PARENT = (Platform.CURRENT.isLinux() ? 106 : 102) - "/workload.sock".length();
 
   private final Path root;
   private final FileChannel lockFile;

@@ -12,32 +12,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Issues the SPIFFE identities of a development cluster. Its processes are attested by PID; any other process that can
+ * Issues the SPIFFE identities of a development cluster. Each server has its own socket; any process that can
  * open the main socket, which only the owner can, is a superuser. The CA exists only in this process. Thread-safe.
  */
 final class DevIdentities implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(DevIdentities.class);
 
   private final DevDirectory directory;
   private final TrustRoot root;
   private final DevAuthority authority;
   private final DevWorkloadApi api;
-  private final Registrations registrations;
   private final DevSocket mainSocket;
   private final AtomicInteger socketCount = new AtomicInteger();
 
   private DevIdentities(DevDirectory directory, TrustRoot root, DevAuthority authority, DevWorkloadApi api,
-      Registrations registrations, DevSocket mainSocket) {
+      DevSocket mainSocket) {
     this.directory = directory;
     this.root = root;
     this.authority = authority;
     this.api = api;
-    this.registrations = registrations;
     this.mainSocket = mainSocket;
   }
 
@@ -48,7 +42,7 @@ final class DevIdentities implements AutoCloseable {
     DevWorkloadApi api = DevWorkloadApi.start(authority, true);
     Files.writeString(directory.caBundleFile(), Pem.of(authority.x509Bundle()));
     DevSocket mainSocket = api.listen(directory.socket("workload.sock"), registrations);
-    return new DevIdentities(directory, root, authority, api, registrations, mainSocket);
+    return new DevIdentities(directory, root, authority, api, mainSocket);
   }
 
   /** The main socket, in {@code SPIFFE_ENDPOINT_SOCKET} format. */
@@ -66,18 +60,9 @@ final class DevIdentities implements AutoCloseable {
     return root.id(path);
   }
 
-  /** Assigns {@code id} to a cluster process. */
-  void assign(long pid, SpiffeId id) {
-    try {
-      registrations.registerPid(pid, id);
-    } catch (IllegalArgumentException e) {
-      LOG.debug("process {} exited before it was assigned {}", pid, id);
-    }
-  }
-
-  /** Forgets an exited process. */
-  void withdraw(long pid) {
-    registrations.unregisterPid(pid);
+  /** Opens a socket for the server with this path below the trust root, until {@link #close}; returns its endpoint. */
+  String openServerSocket(String path) throws DevException {
+    return openSocketFor(id(path)).endpoint();
   }
 
   /** Reissues all certificates now. */

@@ -1,10 +1,10 @@
 package io.spike.dev;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Reserves loopback ports by keeping them bound until {@link #close}. They are released seconds before their servers
- * bind them, so a second socket, on {@link #RESERVATION_ADDRESS}, keeps other {@code spike dev} processes off them for
+ * bind them, so a UDP socket with the same port number keeps other {@code spike dev} processes off them for
  * the life of this process. Not thread-safe.
  */
 final class PortReservations implements AutoCloseable {
@@ -22,9 +22,7 @@ final class PortReservations implements AutoCloseable {
   private static final int MAX_PORT = 65_535;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** An otherwise unused loopback address. Binding a port here marks the same port on {@code 127.0.0.1} as reserved. */
-  static final InetAddress RESERVATION_ADDRESS = address(127, 0, 83, 80);
-  private static final Map<Integer, ServerSocket> RESERVATIONS = new ConcurrentHashMap<>();
+  private static final Map<Integer, DatagramSocket> RESERVATIONS = new ConcurrentHashMap<>();
 
   private final List<ServerSocket> boundSockets = new ArrayList<>();
 
@@ -40,7 +38,9 @@ final class PortReservations implements AutoCloseable {
   /** Reserves this port; false if it is in use. */
   boolean tryReserve(int port) throws DevException {
     try {
-      ServerSocket reservation = RESERVATIONS.containsKey(port) ? null : new ServerSocket(port, 1, RESERVATION_ADDRESS);
+      DatagramSocket reservation = RESERVATIONS.containsKey(port)
+          ? null
+          : new DatagramSocket(port, InetAddress.getLoopbackAddress());
       try {
         boundSockets.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
       } catch (IOException e) {
@@ -67,18 +67,6 @@ final class PortReservations implements AutoCloseable {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     return true;
-  }
-
-  private static InetAddress address(int... numbers) {
-    byte[] bytes = new byte[numbers.length];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) numbers[i];
-    }
-    try {
-      return InetAddress.getByAddress(bytes);
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Whether a loopback port accepts connections. */

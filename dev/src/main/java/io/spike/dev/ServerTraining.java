@@ -2,9 +2,10 @@ package io.spike.dev;
 
 import io.spike.api.SecretValues;
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.platform.Platform;
 import io.spike.api.wire.BadMessageException;
-import io.spike.cli.context.DevFile;
 import io.spike.cli.Spike;
+import io.spike.cli.context.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -177,7 +178,8 @@ final class ServerTraining {
   private static Process start(List<String> command, Path workDirectory) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(workDirectory.resolve("output").toFile());
-    builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK"));
+    builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK")
+        && !name.equals(Platform.VARIABLE));
     builder.environment().keySet().removeAll(ForeignAgents.VARIABLES);
     return builder.start();
   }

@@ -3,6 +3,7 @@ package io.spike.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ final class DevClusterLayoutTest {
 
   @Test
   void skipsPortReservedByAnotherCluster() throws Exception {
-    try (ServerSocket chosen = new ServerSocket(0, 1, PortReservations.RESERVATION_ADDRESS);
+    try (DatagramSocket chosen = new DatagramSocket(0, InetAddress.getLoopbackAddress());
         PortReservations ports = new PortReservations()) {
       assertThat(ports.reserveNextFree(chosen.getLocalPort())).isGreaterThan(chosen.getLocalPort());
     }

@@ -58,12 +58,12 @@ final class RestartsTest {
         directory.resolve("audit"), () -> true);
     return new ChildProcess(plan, new ChildProcess.Listener() {
       @Override
-      public void onStarted(ChildProcess child, long pid) {
+      public void onStarted(ChildProcess child) {
         restarts.started(child);
       }
 
       @Override
-      public void onExited(ChildProcess child, long pid, int status, boolean requested) {
+      public void onExited(ChildProcess child, int status, boolean requested) {
         if (!requested) {
           restarts.onCrashed(child, status);
         }

@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.Backoff;
+import io.spike.api.platform.Platform;
 
 /** Confines heavy libraries to their packages, so that short-lived commands do not load them. */
 @AnalyzeClasses(packages = "io.spike.identity", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -36,9 +37,9 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.identity", "org.slf4j..");
 
   @ArchTest
-  static final ArchRule USES_ONLY_BACKOFF_FROM_THE_API = noClasses().should().dependOnClassesThat(
+  static final ArchRule USES_ONLY_BACKOFF_AND_PLATFORM_FROM_THE_API = noClasses().should().dependOnClassesThat(
       JavaClass.Predicates.resideInAPackage("io.spike.api..")
-          .and(DescribedPredicate.not(JavaClass.Predicates.type(Backoff.class))));
+          .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(Backoff.class, Platform.class))));
 
   @ArchTest
   static final ArchRule DOES_NOT_DEPEND_ON_OTHER_MODULES = noClasses()

@@ -6,9 +6,10 @@ import io.spike.api.config.DnsCache;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
 import io.spike.api.config.Option;
+import io.spike.api.platform.Platform;
 import io.spike.api.wire.StandardError;
-import io.spike.identity.SvidSource;
 import io.spike.identity.Role;
+import io.spike.identity.SvidSource;
 import io.spike.store.crypto.ProcessHardening;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
@@ -87,6 +88,10 @@ public abstract class ServerProcess<C> {
     try {
       ForeignAgents.refuse(environment);
       C settings = readSettings(arguments, environment);
+      if (!Platform.CURRENT.isLinux() && !commonSettings(settings).development()) {
+        throw new ConfigException("production servers need Linux, which protects their memory; "
+            + "on this system, use 'spike dev' or set SPIKE_DEVELOPMENT=true");
+      }
       startLogging(commonSettings(settings));
       Logger log = LoggerFactory.getLogger(getClass());
       ForeignVariables.warnings(environment).forEach(log::warn);

@@ -22,6 +22,7 @@ import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.TransitPaths;
+import io.spike.api.platform.Platform;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.entry.Event;
 import io.spike.store.proposal.Command;
@@ -46,7 +47,7 @@ class ArchitectureTest {
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
                   RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
                   LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
-                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class))));
+                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, Platform.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(
@@ -54,7 +55,7 @@ class ArchitectureTest {
       "io.spike.store.entry", "io.spike.store.merkle", "io.spike.store.checkpoint", "io.spike.store.node",
       "io.spike.store.policy", "io.spike.store.audit", "io.spike.store.segment").should().dependOnClassesThat()
       .resideInAPackage("java.time..")
-      .orShould().dependOnClassesThat().belongToAnyOf(Backoff.class)
+      .orShould().dependOnClassesThat().belongToAnyOf(Backoff.class, Platform.class)
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.Random")
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.security.SecureRandom")
       .orShould().callMethod(System.class, "currentTimeMillis").orShould().callMethod(System.class, "nanoTime");

@@ -1,10 +1,7 @@
 package io.spike.api.config;
 
-import java.io.IOException;
+import io.spike.api.platform.Platform;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -31,7 +28,7 @@ public final class ForeignAgents {
     if (variables.isEmpty() || environment.getOrDefault(ALLOWED, "").strip().equals("true")) {
       return;
     }
-    String ownOptions = commandLine();
+    String ownOptions = Platform.CURRENT.commandLine();
     // Ask the JVM, because the variables can also refer to option files.
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (OPTIONS.stream().anyMatch(option::startsWith) && !ownOptions.contains(option)) {
@@ -39,14 +36,6 @@ public final class ForeignAgents {
             String.join(" or ", variables) + " loads an external agent into a process that holds keys ("
                 + option.split("=", 2)[0] + "); remove the option, or set " + ALLOWED + "=true to allow it");
       }
-    }
-  }
-
-  private static String commandLine() {
-    try {
-      return new String(Files.readAllBytes(Path.of("/proc/self/cmdline")), StandardCharsets.UTF_8);
-    } catch (IOException ignored) {
-      return "";
     }
   }
 }

@@ -2,9 +2,9 @@ package io.spike.cli.command;
 
 import io.spike.api.Printable;
 import io.spike.api.Utf8;
+import io.spike.api.platform.Platform;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.process.Platform;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -31,7 +31,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
 
   private static final int BUFFER_BYTES = 8192;
   /** The maximum length of a terminal input line on Linux, and on macOS and the BSDs, without the newline. */
-  private static final int MAX_TERMINAL_LINE_BYTES = Platform.LINUX ? 4095 : 1023;
+  private static final int MAX_TERMINAL_LINE_BYTES = Platform.CURRENT.isLinux() ? 4095 : 1023;
   private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
 
   /** Text printed to either stream is escaped, see {@link EscapingStream}. */
@@ -50,7 +50,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
 
   /** On Linux, checks the descriptor's target in /proc, which starts faster than a native call. */
   private static boolean isTerminal(int descriptor) {
-    if (!Platform.LINUX)
+    if (!Platform.CURRENT.isLinux())
       return PosixTerminal.isTerminal(descriptor);
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();

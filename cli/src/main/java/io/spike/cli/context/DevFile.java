@@ -1,6 +1,6 @@
 package io.spike.cli.context;
 
-import io.spike.cli.process.Platform;
+import io.spike.api.platform.Platform;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -61,8 +61,9 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
    * @throws IOException if it belongs to another user, who would receive the caller's secrets
    */
   public static Optional<DevFile> findRunning(Path dataDirectory) throws IOException {
-    // A development cluster runs only on Linux.
-    return Platform.LINUX ? findRunning(dataDirectory, ownerUid(Path.of("/proc/self"))) : Optional.empty();
+    return Files.exists(dataDirectory.resolve(NAME))
+        ? findRunning(dataDirectory, Platform.CURRENT.userId())
+        : Optional.empty();
   }
 
   /** As {@link #findRunning(Path)}, for this UID. */
@@ -80,15 +81,11 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
   }
 
   private static void requireTrustedOwner(Path file, int callerUid) throws IOException {
-    int owner = ownerUid(file, LinkOption.NOFOLLOW_LINKS);
+    int owner = (int) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     if (owner != callerUid && owner != ROOT_UID)
       throw new IOException(file + " belongs to " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
           + ", and only its owner can use a development cluster; change to another directory, or set "
           + "SPIFFE_ENDPOINT_SOCKET");
-  }
-
-  private static int ownerUid(Path file, LinkOption... options) throws IOException {
-    return (int) Files.getAttribute(file, "unix:uid", options);
   }
 
   /** Reads a file; throws {@link IOException} if it was not written by {@code spike dev}. */

@@ -1,18 +1,17 @@
 package io.spike.cli.export;
 
+import io.spike.api.platform.Platform;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.cli.process.Platform;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -135,15 +134,11 @@ record SinkOptions(ParsedArguments parsed, Console console) {
     }
   }
 
-  /** Shells set {@code HOSTNAME} without exporting it, and the JDK's own lookup depends on DNS. */
+  /** Shells set {@code HOSTNAME} without exporting it. */
   private String hostname() {
     try {
       String exported = console.variable("HOSTNAME");
-      if (!exported.isEmpty())
-        return exported;
-      return Platform.LINUX
-          ? Files.readString(Path.of("/proc/sys/kernel/hostname")).strip()
-          : InetAddress.getLocalHost().getHostName();
+      return exported.isEmpty() ? Platform.CURRENT.hostName() : exported;
     } catch (IOException _) {
       return "";
     }

@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.platform.Platform;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
@@ -12,7 +13,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.process.CallersEnvironment;
-import io.spike.cli.process.Platform;
 import io.spike.client.CallOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ public final class SecretRun extends ClusterVerb {
     for (String path : arguments.subList(0, pathCount)) {
       SecretArguments.path(path);
     }
-    ProcessExec exec = Platform.LINUX ? new ProcessExec() : null;
+    ProcessExec exec = Platform.CURRENT.isLinux() ? new ProcessExec() : null;
     return client -> {
       try (SecretEnvironment variables = new SecretEnvironment(parsed, console)) {
         for (String path : arguments.subList(0, pathCount)) {

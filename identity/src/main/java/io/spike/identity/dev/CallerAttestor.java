@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.PeerCredentials;
+import io.spike.api.platform.Platform;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.Collections;
@@ -68,7 +69,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
       return refuse(call, Status.INVALID_ARGUMENT.withDescription("security header missing from request"));
     }
     SocketAddress address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-    CallingProcess caller = address == null ? null : callers.get(address);
+    CallingProcess caller = Platform.CURRENT.isLinux() ? callers.get(address) : CallingProcess.UNKNOWN;
     if (caller == null || !caller.isAlive()) {
       return refuse(call, Status.UNAVAILABLE.withDescription("cannot identify the calling process"));
     }

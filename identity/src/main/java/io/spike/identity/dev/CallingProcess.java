@@ -14,12 +14,18 @@ import java.util.OptionalLong;
  */
 public record CallingProcess(int uid, long pid, long started) {
 
+  /** Every caller on a system other than Linux. It matches no registered user or process. */
+  static final CallingProcess UNKNOWN = new CallingProcess(-1, -1, -1);
+
   /** In {@code /proc/pid/stat}, counted from 1. */
   private static final int START_TIME_FIELD = 22;
   private static final int STATE_FIELD = 3;
 
   /** Whether the process is still the one that connected. */
   boolean isAlive() {
+    if (equals(UNKNOWN)) {
+      return true;
+    }
     OptionalLong now = startTimeOf(pid);
     return now.isPresent() && now.getAsLong() == started;
   }

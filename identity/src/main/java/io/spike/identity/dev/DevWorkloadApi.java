@@ -8,8 +8,11 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.spike.api.platform.Platform;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -24,13 +27,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A SPIFFE Workload API server for development and tests. It speaks the real protocol over Unix sockets, backed by a
- * {@link DevAuthority}. Each socket has its own {@link Registrations}; callers are identified by their kernel-reported
- * user and process. Linux only. Thread-safe.
+ * {@link DevAuthority}. Each socket has its own {@link Registrations}; on Linux, callers are identified by their
+ * kernel-reported user and process. Elsewhere, all callers of a socket get the same identities. Thread-safe.
  */
 public final class DevWorkloadApi implements AutoCloseable {
 
+  private static final boolean LINUX = Platform.CURRENT.isLinux();
   /** The kernel's limit on a socket path, excluding the terminating zero. */
-  private static final int MAX_PATH_BYTES = 107;
+  private static final int MAX_PATH_BYTES = LINUX ? 107 : 102;
   private static final int MAX_REQUEST_BYTES = 64 * 1024;
 
   private final DevAuthority authority;
@@ -40,7 +44,7 @@ public final class DevWorkloadApi implements AutoCloseable {
   private DevWorkloadApi(DevAuthority authority) {
     this.authority = authority;
     this.eventLoops = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dev-workload-api", true),
-        EpollIoHandler.newFactory());
+        LINUX ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 
   /**
@@ -74,8 +78,9 @@ public final class DevWorkloadApi implements AutoCloseable {
     CallerAttestor attestor = new CallerAttestor();
     WorkloadService service = new WorkloadService(authority, registrations);
     try {
-      Server server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
-          .channelFactory(() -> newServerChannel(attestor))
+      Server server = NettyServerBuilder
+          .forAddress(LINUX ? new DomainSocketAddress(socket.toFile()) : UnixDomainSocketAddress.of(socket))
+          .channelFactory(() -> LINUX ? newAttestingChannel(attestor) : new NioServerDomainSocketChannel())
           // Unset gRPC's TCP default, which would cause a warning on every connection.
           .withChildOption(ChannelOption.SO_KEEPALIVE, null)
           .bossEventLoopGroup(eventLoops)
@@ -96,7 +101,7 @@ public final class DevWorkloadApi implements AutoCloseable {
     }
   }
 
-  private static ServerChannel newServerChannel(CallerAttestor attestor) {
+  private static ServerChannel newAttestingChannel(CallerAttestor attestor) {
     EpollServerDomainSocketChannel channel = new EpollServerDomainSocketChannel();
     channel.pipeline().addLast(attestor);
     return channel;

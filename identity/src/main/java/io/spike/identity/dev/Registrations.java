@@ -1,5 +1,6 @@
 package io.spike.identity.dev;
 
+import io.spike.api.platform.Platform;
 import io.spike.identity.SpiffeId;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class Registrations {
    * @throws IllegalArgumentException if there is no such process
    */
   public void registerPid(long pid, SpiffeId... ids) {
+    requireAttestation();
     OptionalLong started = CallingProcess.startTimeOf(pid);
     if (started.isEmpty()) {
       throw new IllegalArgumentException("there is no process " + pid + " to register");
@@ -58,6 +60,7 @@ public final class Registrations {
 
   /** All processes of a user get {@code ids}, unless registered by process. */
   public void registerUid(int uid, SpiffeId... ids) {
+    requireAttestation();
     byUid.put(uid, List.of(ids));
     notifyListeners();
   }
@@ -96,6 +99,12 @@ public final class Registrations {
   private void notifyListeners() {
     for (Runnable listener : listeners) {
       listener.run();
+    }
+  }
+
+  private static void requireAttestation() {
+    if (!Platform.CURRENT.isLinux()) {
+      throw new UnsupportedOperationException("only Linux identifies callers; use one socket per identity");
     }
   }
 }

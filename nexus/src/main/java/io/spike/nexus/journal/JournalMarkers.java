@@ -1,5 +1,6 @@
 package io.spike.nexus.journal;
 
+import io.spike.api.platform.Platform;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -16,7 +17,6 @@ import java.util.UUID;
  */
 public final class JournalMarkers implements AutoCloseable {
 
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   /** Followed by the boot ID, because a killed process loses nothing unless the machine has restarted too. */
   private static final String RUNNING_MARKER_PREFIX = "running-";
 
@@ -45,8 +45,7 @@ public final class JournalMarkers implements AutoCloseable {
 
   /** Call before anything else creates the journal's directory, and close after the journal. */
   public static JournalMarkers open(Path directory) throws IOException {
-    return open(directory,
-        Files.isReadable(BOOT_ID) ? Files.readString(BOOT_ID).strip() : UUID.randomUUID().toString());
+    return open(directory, Platform.CURRENT.bootId().orElseGet(() -> UUID.randomUUID().toString()));
   }
 
   public static JournalMarkers open(Path directory, String bootId) throws IOException {

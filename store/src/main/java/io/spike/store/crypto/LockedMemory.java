@@ -1,5 +1,6 @@
 package io.spike.store.crypto;
 
+import io.spike.api.platform.Platform;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ final class LockedMemory {
     if (lease.region.isEmpty() && lease.region.memory().byteSize() > REGION_BYTES) {
       regions.remove(lease.region);
       mappedBytes -= lease.region.memory().byteSize();
-      LinuxMemory.unmap(lease.region.memory());
+      NativeMemory.unmap(lease.region.memory());
     }
   }
 
@@ -80,13 +81,15 @@ final class LockedMemory {
     if (mappedBytes + bytes > MAX_BYTES) {
       throw new IllegalStateException("keys in memory exceed the limit of " + MAX_BYTES + " bytes");
     }
-    var memory = LinuxMemory.map(bytes);
+    var memory = NativeMemory.map(bytes);
     int errno = locker.applyAsInt(memory);
     if (errno != 0) {
       refuseOrWarn(memory, errno);
     }
-    advise(memory, LinuxMemory.MADV_DONTDUMP);
-    advise(memory, LinuxMemory.MADV_WIPEONFORK);
+    if (Platform.CURRENT.isLinux()) {
+      advise(memory, NativeMemory.MADV_DONTDUMP);
+      advise(memory, NativeMemory.MADV_WIPEONFORK);
+    }
     var region = new LockedRegion(memory);
     regions.add(region);
     mappedBytes += bytes;
@@ -97,7 +100,7 @@ final class LockedMemory {
     String what = "cannot lock memory for keys (mlock of " + memory.byteSize() + " bytes, errno " + errno
         + "); raise RLIMIT_MEMLOCK (ulimit -l)";
     if (policy == LockPolicy.REFUSE) {
-      LinuxMemory.unmap(memory);
+      NativeMemory.unmap(memory);
       throw new IllegalStateException(what + ", or allow unlocked memory with " + LockPolicy.ALLOW_VARIABLE + "=true");
     }
     if (allLocked) {
@@ -107,7 +110,7 @@ final class LockedMemory {
   }
 
   private void advise(MemorySegment memory, int advice) {
-    int errno = LinuxMemory.advise(memory, advice);
+    int errno = NativeMemory.advise(memory, advice);
     if (errno != 0 && !adviceWarned) {
       adviceWarned = true;
       LOG.warn("cannot exclude key memory from core dumps and child processes (madvise {}, errno {})", advice, errno);

@@ -15,7 +15,7 @@ public final class ProcessHardening {
 
   /** Permanently sets {@code RLIMIT_CORE} to 0, so that a crash leaves no core file. Returns whether it succeeded. */
   public static boolean forbidCoreFiles() {
-    return report("setrlimit(RLIMIT_CORE, 0)", LinuxMemory.forbidCoreFiles());
+    return report("setrlimit(RLIMIT_CORE, 0)", NativeMemory.forbidCoreFiles());
   }
 
   /**
@@ -24,7 +24,7 @@ public final class ProcessHardening {
    * as root. Returns whether it succeeded.
    */
   public static boolean forbidDumping() {
-    return report("prctl(PR_SET_DUMPABLE, 0)", LinuxMemory.forbidDumping());
+    return report("prctl(PR_SET_DUMPABLE, 0)", NativeMemory.forbidDumping());
   }
 
   private static boolean report(String call, int errno) {

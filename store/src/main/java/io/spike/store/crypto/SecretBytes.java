@@ -122,6 +122,6 @@ public final class SecretBytes implements AutoCloseable {
 
   /** Initialized on first use, so that loading the class makes no system calls. */
   private static final class Shared {
-    static final LockedMemory MEMORY = new LockedMemory(LockPolicy.from(System.getenv()), LinuxMemory::lock);
+    static final LockedMemory MEMORY = new LockedMemory(LockPolicy.from(System.getenv()), NativeMemory::lock);
   }
 }

@@ -122,7 +122,7 @@ class SecretBytesTest {
 
   @Test
   void smallKeysSharePagesAndReuseMemory() {
-    var memory = new LockedMemory(LockPolicy.WARN, LinuxMemory::lock);
+    var memory = new LockedMemory(LockPolicy.WARN, NativeMemory::lock);
     for (int round = 0; round < 3; round++) {
       var keys = new ArrayList<SecretBytes>();
       for (int i = 0; i < 4096; i++) {

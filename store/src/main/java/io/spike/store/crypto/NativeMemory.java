@@ -10,17 +10,19 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 
 /**
- * System calls for locked memory and process hardening. Linux only, like the whole server. Thread-safe.
+ * System calls for locked memory and process hardening. Thread-safe.
  *
  * <p>Each call returns 0 or its {@code errno}; none throws when the kernel refuses.
  */
-final class LinuxMemory {
+final class NativeMemory {
 
   static final int MADV_WIPEONFORK = 18;
   static final int MADV_DONTDUMP = 16;
 
   private static final int PROT_READ_WRITE = 0x1 | 0x2;
-  private static final int MAP_PRIVATE_ANONYMOUS = 0x02 | 0x20;
+  /** Follows the real kernel even when tests select the portable platform. The other value is that of macOS and BSD. */
+  private static final int MAP_ANONYMOUS = "Linux".equals(System.getProperty("os.name")) ? 0x20 : 0x1000;
+  private static final int MAP_PRIVATE_ANONYMOUS = 0x02 | MAP_ANONYMOUS;
   private static final int PR_SET_DUMPABLE = 4;
   private static final int RLIMIT_CORE = 4;
   private static final long MAP_FAILED = -1;
@@ -40,10 +42,8 @@ final class LinuxMemory {
   private static final MethodHandle MADVISE = call("madvise", FunctionDescriptor.of(INT, LONG, LONG, INT), ERRNO);
   private static final MethodHandle SETRLIMIT = call("setrlimit",
       FunctionDescriptor.of(INT, INT, ValueLayout.ADDRESS), ERRNO);
-  private static final MethodHandle PRCTL = call("prctl", FunctionDescriptor.of(INT, INT, LONG, LONG, LONG, LONG),
-      ERRNO, Linker.Option.firstVariadicArg(1));
 
-  private LinuxMemory() {}
+  private NativeMemory() {}
 
   /** Private zeroed pages, at least {@code bytes} long, for as long as the process lives or until {@link #unmap}. */
   static MemorySegment map(long bytes) {
@@ -69,6 +69,7 @@ final class LinuxMemory {
     return run(state -> (int) MLOCK.invokeExact(state, memory.address(), memory.byteSize()));
   }
 
+  /** Linux only. */
   static int advise(MemorySegment memory, int advice) {
     return run(state -> (int) MADVISE.invokeExact(state, memory.address(), memory.byteSize(), advice));
   }
@@ -83,8 +84,11 @@ final class LinuxMemory {
     });
   }
 
+  /** Linux only. */
   static int forbidDumping() {
-    return run(state -> (int) PRCTL.invokeExact(state, PR_SET_DUMPABLE, 0L, 0L, 0L, 0L));
+    MethodHandle prctl = call("prctl", FunctionDescriptor.of(INT, INT, LONG, LONG, LONG, LONG), ERRNO,
+        Linker.Option.firstVariadicArg(1));
+    return run(state -> (int) prctl.invokeExact(state, PR_SET_DUMPABLE, 0L, 0L, 0L, 0L));
   }
 
   private static int run(SystemCall call) {
@@ -102,7 +106,7 @@ final class LinuxMemory {
 
   private static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
     var address = LINKER.defaultLookup().find(name)
-        .orElseThrow(() -> new IllegalStateException("the C library has no " + name + "; SPIKE requires Linux"));
+        .orElseThrow(() -> new IllegalStateException("the C library has no " + name));
     return LINKER.downcallHandle(address, shape, options);
   }
 
