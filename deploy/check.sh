@@ -12,6 +12,7 @@ umask 022
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 packages=$(realpath "${1:-$root/target/package}")
+architecture=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
 . "$root/scripts/find-java.sh"
 find_java
 jdk=${java%/bin/java}
@@ -37,7 +38,7 @@ has_notices() {
 # ---- The archive
 place="$work/a place"
 mkdir -p "$place" "$work/bin" "$work/home"
-tar -C "$place" -xzf "$packages"/spike-*-linux-*.tar.gz
+tar -C "$place" -xzf "$packages"/spike-*-linux-"$architecture".tar.gz
 spike=$(echo "$place"/spike-*/bin/spike)
 chmod -R a-w "$place"
 has_notices "${spike%/bin/spike}"
@@ -138,7 +139,7 @@ if [ -f "$packages/SHA256SUMS" ]; then
 fi
 
 # ---- The Debian package
-deb=$(echo "$packages"/spike_*.deb)
+deb=$(echo "$packages"/spike_*_"${architecture/x64/amd64}".deb)
 if [ ! -f "$deb" ]; then
   echo "skipping the Debian package: building it requires dpkg-deb"
   exit 0

@@ -5,12 +5,13 @@
 #   spike-client-VERSION.tar.gz      the command without the servers, for any architecture; uses an installed JDK 25
 #   repository/                      the Java client and the Spring Boot starter as a Maven repository
 #   spike-VERSION.cdx.json, THIRD-PARTY-NOTICES.txt      the bill of materials and license notices of the first two, which also contain them
-# ARCH is this machine's architecture. All but the repository require Python 3.9.
+# ARCH is x64 or arm64. The first two require Linux, and all but the repository Python 3.9.
 # Usage: deploy/package.sh [--client | --repository] [DIRECTORY]      default: target/package; output of an earlier run is replaced
 # --client: build only the client archive
 # --repository: build only the Maven repository
 # SPIKE_PACKAGE_CACHES=no: omit the AOT caches, for tests; packaging is faster and startup is slower
 # SPIKE_PACKAGE_JAVADOC=yes: add Javadoc to the repository, as a release does
+# SPIKE_PACKAGE_JDK: the JDK 25 to bundle, which decides ARCH and must run on this machine, if only emulated; default: the build's
 set -euo pipefail
 umask 022
 
@@ -25,7 +26,13 @@ if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
   echo "Usage: spike package [--client | --repository] [DIRECTORY]" >&2
   exit 1
 fi
-to=$(realpath -m "${1:-$root/target/package}")
+if [ -z "$only" ] && [ "$(uname -s)" != Linux ]; then
+  echo "package: server packages are built on Linux; here, use --client or --repository" >&2
+  exit 1
+fi
+to=${1:-$root/target/package}
+mkdir -p "$to"
+to=$(CDPATH='' cd -P "$to" && pwd)
 IFS= read -r java < "$dist/java"
 jdk=${java%/bin/java}
 maven_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
@@ -33,8 +40,13 @@ version=${maven_version%-SNAPSHOT}
 timestamp=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
 libraries=(api identity client spring-boot-starter)
 image=$to/spike-$version
-architecture=$(uname -m)
-[ "$architecture" != x86_64 ] || architecture=x64
+runtime_jdk=${SPIKE_PACKAGE_JDK:-$jdk}
+architecture=$(sed -n 's/x86_64/x64/; s/amd64/x64/; s/aarch64/arm64/; s/^OS_ARCH="\(.*\)"/\1/p' "$runtime_jdk/release")
+case $(tar --version) in
+  *'GNU tar'*) as_root=(--owner=0 --group=0) ;;
+  *) as_root=(--uid 0 --gid 0) ;;
+esac
+sha1=$(command -v sha1sum || command -v shasum)
 
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
 # It does not report jdk.crypto.cryptoki, the provider of the PKCS#11 sealer.
@@ -64,15 +76,18 @@ list_dependencies() {
     -DoutputReactorProjects=false -DoutputDirectory="$work" -DoutputName=dependencies
 }
 
-add_notices() { "$root/deploy/third-party.py" "$work/dependencies.json" "$1"; }
+add_notices() { "$root/deploy/third-party.py" "$work/dependencies.json" "$runtime_jdk" "$1"; }
 
 # Services run as dedicated users, and the checkout may have been created and built with a umask that denies them access.
 open_to_all() { chmod -R u=rwX,go=rX "$1"; }
 
 # The distribution with a JVM, and AOT caches built by that JVM. The caches stay valid in any location if file times are preserved.
 make_image() {
+  local strip=--strip-debug
+  # That option runs this machine's objcopy, which reads only its own architecture.
+  [ "$runtime_jdk" = "$jdk" ] || strip=--strip-java-debug-attributes
   mkdir -p "$image/bin"
-  "$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$image/runtime"
+  "$runtime_jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$modules" "$strip" --no-header-files --no-man-pages --output "$image/runtime"
   # jlink copies the build machine's CA certificates. Commands and servers read the CA bundle of the machine that they run on.
   rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
@@ -101,20 +116,20 @@ make_client() {
   rm -rf "$stage"
   mkdir -p "$stage"/{bin,lib}
   jars=$(tr : '\n' < "$dist/lean.classpath" | grep -v '^lib/spike-dev-')
-  (cd "$dist" && xargs cp -t "$stage/lib" <<< "$jars")
-  paste -sd : <<< "$jars" > "$stage/lean.classpath"
+  (cd "$dist" && xargs -I {} cp {} "$stage/lib" <<< "$jars")
+  paste -s -d : - <<< "$jars" > "$stage/lean.classpath"
   cp "$dist/lean.flags" "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
   cp "$root/spike" "$stage/bin"
   add_notices "$stage"
   open_to_all "$stage"
-  tar -C "$to" --owner=0 --group=0 -czf "$stage.tar.gz" "$name"
+  tar -C "$to" "${as_root[@]}" -czf "$stage.tar.gz" "$name"
   rm -r "$stage"
 }
 
 # The files of directories $2... as a jar whose bytes depend only on their names and content.
 reproducible_jar() {
   local directory contents
-  contents=$(mktemp -d -p "$work")
+  contents=$(mktemp -d "$work/jar.XXXXXX")
   for directory in "${@:2}"; do cp -r "$directory/." "$contents"; done
   "$jdk/bin/jar" --create --file "$1" --date "$timestamp" -C "$contents" .
 }
@@ -143,7 +158,7 @@ add_artifact() { # artifact, module
     reproducible_jar "$file-sources.jar" "${sources[@]}"
     [ "${SPIKE_PACKAGE_JAVADOC-}" != yes ] || add_javadoc "$file-javadoc.jar" "$2" "${sources[@]}"
   fi
-  (cd "$place" && for each in *; do sha1sum "$each" | cut -d ' ' -f 1 > "$each.sha1"; done)
+  (cd "$place" && for each in *; do "$sha1" "$each" | cut -d ' ' -f 1 > "$each.sha1"; done)
 }
 
 make_repository() {
@@ -157,8 +172,7 @@ make_repository() {
 }
 
 make_deb() {
-  local stage=$to/deb shell debian_architecture
-  debian_architecture=$(dpkg --print-architecture)
+  local stage=$to/deb shell debian_architecture=${architecture/x64/amd64}
   mkdir -p "$stage"/usr/{bin,lib,share/doc/spike}
   cp -r "$root/deploy/debian/." "$stage"
   cp -rl "$image" "$stage/usr/lib/spike"
@@ -182,18 +196,17 @@ if [ "$only" = --repository ]; then
   exit 0
 fi
 [ -n "$only" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,spike-*.cdx.json,deb}
-mkdir -p "$to"
 list_dependencies
 note "building the client archive"
 make_client
 if [ -n "$only" ]; then
-  (cd "$to" && du -sh --apparent-size "spike-client-$version.tar.gz")
+  (cd "$to" && du -h "spike-client-$version.tar.gz")
   exit 0
 fi
 note "building the JVM and its AOT caches"
 make_image
 note "building the archive"
-tar -C "$to" --owner=0 --group=0 -czf "$image-linux-$architecture.tar.gz" "spike-$version"
+tar -C "$to" "${as_root[@]}" -czf "$image-linux-$architecture.tar.gz" "spike-$version"
 if command -v dpkg-deb > /dev/null; then
   note "building the Debian package"
   make_deb

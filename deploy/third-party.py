@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Writes a CycloneDX bill of materials (bom.cdx.json) and the third-party notices (THIRD-PARTY-NOTICES.txt) into an unpacked package.
 
-Usage: deploy/third-party.py DEPENDENCIES PACKAGE      DEPENDENCIES: the output of cyclonedx-maven-plugin, with license texts
+Usage: deploy/third-party.py DEPENDENCIES JDK PACKAGE
+DEPENDENCIES is the output of cyclonedx-maven-plugin, with license texts. JDK is the source of the bundled runtime.
 
 Maven also lists dependencies that are not shipped, and does not know what a jar bundles. So the package's files decide what is
 listed, and Maven supplies their coordinates and licenses. A jar that Maven does not know, or that has no license, is an error.
@@ -97,9 +98,8 @@ def console_libraries():
             {file.name: file.read_text("utf-8") for file in sorted(manifest.parent.iterdir()) if LEGAL_FILE.search(file.name)})
 
 
-def java_runtime(package):
+def java_runtime(jdk, package):
     """The bundled runtime, described by the JDK that it was linked from."""
-    jdk = Path((ROOT / "cli/target/dist/java").read_text().strip()).parent.parent
     release = properties((jdk / "release").read_text())
     version = release.get("JAVA_RUNTIME_VERSION", release["JAVA_VERSION"])
     legal = package / "runtime/legal"
@@ -147,18 +147,18 @@ def notices(components):
     return "\n".join(lines)
 
 
-def main(dependencies, package):
+def main(dependencies, jdk, package):
     maven = json.loads(dependencies.read_text("utf-8"))
     jars = {jar.name: jar for jar in package.rglob("*.jar") if jar.relative_to(package).parts[0] != "runtime"}
     bundled_in_console = list(console_libraries())
     components = [jar_component(jar, maven["components"]) for jar in jars.values()] + bundled_in_console
     if (package / "runtime").is_dir():
-        components.append(java_runtime(package))
+        components.append(java_runtime(jdk, package))
     components.sort(key=lambda component: title(component.fields))
     (package / "bom.cdx.json").write_text(json.dumps(bill_of_materials(maven, components, bundled_in_console), indent=2) + "\n", "utf-8")
     (package / "THIRD-PARTY-NOTICES.txt").write_text(notices([each for each in components if not each.is_own()]), "utf-8")
 
 
-if len(sys.argv) != 3:
+if len(sys.argv) != 4:
     sys.exit(__doc__)
 main(*map(Path, sys.argv[1:]))

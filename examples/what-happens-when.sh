@@ -194,10 +194,10 @@ restart_all() { # launcher
     esac
   done
 }
-store_records() { "$root/scripts/upgrade-records.sh" store "$RELEASED/spike" "$WORK" "$1" >&2; }
+store_records() { "$root/scripts/test/upgrade-records.sh" store "$RELEASED/spike" "$WORK" "$1" >&2; }
 read_records() {
   local tenant
-  for tenant in "$@"; do "$root/scripts/upgrade-records.sh" read "$RELEASED/spike" "$WORK" "$tenant" >&2; done
+  for tenant in "$@"; do "$root/scripts/test/upgrade-records.sh" read "$RELEASED/spike" "$WORK" "$tenant" >&2; done
 }
 levels() { spike operator log --kind FeatureLevelRaised | wc -l; }
 released() { # commit: builds that release, unless it is already built

@@ -3,7 +3,7 @@
 # Usage: scripts/compare-api.sh [RELEASE...]      default: all in config/releases.txt, each of which is built once
 set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
-. scripts/releases.sh
+. scripts/release/releases.sh
 
 releases=$(select_releases "$@")
 # Public only because other modules use them; see docs/reference/compatibility.md.

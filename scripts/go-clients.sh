@@ -9,7 +9,7 @@
 # temporary directory.
 set -euo pipefail
 
-command -v go > /dev/null || { echo "go-clients.sh: building scripts/go-sdk requires Go, but 'go' is not on PATH" >&2; exit 1; }
+command -v go > /dev/null || { echo "go-clients.sh: building scripts/test/clients/go-sdk requires Go, but 'go' is not on PATH" >&2; exit 1; }
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/spike" version > /dev/null
 export SPIKE_BUILD=never
@@ -22,10 +22,10 @@ stop() {
 }
 trap 'stop $?' EXIT
 
-build() { go -C "$root/scripts/go-sdk" build "$@"; }
+build() { go -C "$root/scripts/test/clients/go-sdk" build "$@"; }
 build -o "$work/go-sdk" .
 if [ "${SDK:-}" ]; then
-  cp "$root"/scripts/go-sdk/go.{mod,sum} "$work"
+  cp "$root"/scripts/test/clients/go-sdk/go.{mod,sum} "$work"
   go mod edit -replace "github.com/spiffe/spike-sdk-go=$(readlink -f "$SDK")" "$work/go.mod"
   build -mod=mod -modfile="$work/go.mod" -tags sdk016 -o "$work/go-sdk-0.16" .
 fi
@@ -65,7 +65,7 @@ seal() {
   all sealed-by-operator
 }
 
-# sdk ID RUN: a run of scripts/go-sdk, or of its build $sdk, under that identity.
+# sdk ID RUN: a run of scripts/test/clients/go-sdk, or of its build $sdk, under that identity.
 sdk() {
   timeout 60 "${as[@]}" "$1" -- "$work/${sdk:-go-sdk}" "$2" "$work/shards" | tee "$work/out"
   calls=$((calls + $(grep -o '^[0-9]*' "$work/out")))

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/kube-node.sh, which lists the requirements, loads an
+# Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/test/kube-node.sh, which lists the requirements, loads an
 # image of this checkout, runs the tests and stops the cluster. The node's logs stay in target/kube/state/log.
 # Usage: scripts/kubernetes.sh [--image ARCHIVE | --release DIRECTORY] [MAVEN-OPTION...]
-# --image: test the image that `scripts/image.sh ARCHIVE` saved, instead of assembling one with scripts/test-image.sh
+# --image: test the image that `scripts/release/image.sh ARCHIVE` saved, instead of assembling one with scripts/test/test-image.sh
 # --release: test the image, the packaged chart and its kubectl plugin that `scripts/release.sh DIRECTORY` built
 set -euo pipefail
 
@@ -21,7 +21,7 @@ dir=$PWD/target/kube
 image=localhost/spike:test
 [ -z "$archive" ] || image=$(tar -xOf "$archive" manifest.json | sed -n 's/.*"RepoTags": *\["\([^"]*\)".*/\1/p')
 
-node() { scripts/kube-node.sh "$1" "$dir" "${@:2}"; }
+node() { scripts/test/kube-node.sh "$1" "$dir" "${@:2}"; }
 
 phase() {
   local start=$SECONDS
@@ -34,7 +34,7 @@ load_image() {
   if [ -n "$archive" ]; then
     node load-image "$archive"
   else
-    config=$(scripts/test-image.sh "$dir/image")
+    config=$(scripts/test/test-image.sh "$dir/image")
     node load-image "$dir/image" "$image" "$config"
   fi
 }

@@ -4,6 +4,7 @@
 #
 # Usage: scripts/nightly.sh [STEP...]      Runs only the named steps, or else all; --help lists them.
 # Exits with 1 if a step failed, and with 2 for an unknown step. Throughput is reported, not enforced.
+# shellcheck disable=SC2016 # the report has Markdown code spans
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -11,7 +12,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup recovery maintenance growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup recovery maintenance growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults arm64 release image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -59,7 +60,7 @@ section() {
 
 # Runs the integration tests $2 of module $1; further arguments go to Maven.
 tests() {
-  mvn -B -pl "$1" -am verify -Pslow,faults,packaging,clients,nightly -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
+  mvn -B -pl "$1" -am verify -Pslow,faults,packaging,clients,nightly -Dtier.default='none() | core' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
 }
 
 # Only the nightly tests need Keycloak, which is a large download.
@@ -96,8 +97,8 @@ with_mysql() {
 
 # Uses the files of the step release, or else the image of the step image, if those ran.
 kubernetes() {
-  if ! scripts/kube-node.sh check target/kube; then
-    echo 'the Kubernetes tests were not run: this machine cannot run scripts/kube-node.sh'
+  if ! scripts/test/kube-node.sh check target/kube; then
+    echo 'the Kubernetes tests were not run: this machine cannot run scripts/test/kube-node.sh'
   elif [ -s "$work/release/SHA256SUMS" ]; then
     scripts/kubernetes.sh --release "$work/release" -Dspike.chaos.nightly=true
   elif [ -s "$work/image.tar" ]; then
@@ -109,9 +110,10 @@ kubernetes() {
 
 # Uses the JDK 21 of the step java21, if that has ever run.
 release() {
-  local jdk=${SPIKE_TEST_JDK21:-$root/target/tools/jdk21/lib/jvm}
+  local arm=() jdk=${SPIKE_TEST_JDK21:-$root/target/tools/jdk21/lib/jvm}
   [ -d "$jdk" ] || jdk=
-  scripts/release.sh --trial "$work/release" && CLIENT_JAVA_HOME=$jdk deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
+  [ ! -s "$work/arm64/image.tar" ] || arm=(--include "$work/arm64")
+  scripts/release.sh --trial "${arm[@]}" "$work/release" && CLIENT_JAVA_HOME=$jdk deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
 }
 
 spire() {
@@ -143,16 +145,17 @@ step growth ./spike bench growth --plot "$work/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
 step cold-start scripts/cold-start.sh --own 41
 step vault-clients scripts/vault-clients.sh
-step vault-import scripts/vault-import.sh
-step alert-rules scripts/alert-rules.sh
+step vault-import scripts/test/vault-import.sh
+step alert-rules scripts/test/alert-rules.sh
 step gatekeeper scripts/admission-policies.sh gator
 step java21 scripts/java21.sh
 step api scripts/compare-api.sh
 step upgrade scripts/test-upgrade.sh
 # The soak upgrades only from the newest release.
 step upgrade-faults scripts/chaos.sh --scenario upgrade --upgrade-from 4454067 --output "$work/soak"
+step arm64 scripts/test/arm64.sh "$work/arm64"
 step release release
-step image scripts/image.sh "$work/image.tar"
+step image scripts/release/image.sh "$work/image.tar"
 step kubernetes kubernetes
 step what-happens examples/what-happens-when.sh all
 step spire spire
@@ -191,11 +194,12 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section '`scripts/compare-api.sh`' "$work/api.txt"
   section '`scripts/test-upgrade.sh`' "$work/upgrade.txt"
   section '`scripts/chaos.sh --scenario upgrade --upgrade-from 4454067`' "$work/upgrade-faults.txt"
+  section 'ARM64 under emulation' "$work/arm64.txt"
   section 'A trial release' "$work/release.txt"
-  section '`scripts/image.sh`' "$work/image.txt"
+  section '`scripts/release/image.sh`' "$work/image.txt"
   section '`scripts/vault-clients.sh`' "$work/vault-clients.txt"
-  section '`scripts/vault-import.sh`' "$work/vault-import.txt"
-  section '`scripts/alert-rules.sh`' "$work/alert-rules.txt"
+  section '`scripts/test/vault-import.sh`' "$work/vault-import.txt"
+  section '`scripts/test/alert-rules.sh`' "$work/alert-rules.txt"
   section '`scripts/admission-policies.sh gator`' "$work/gatekeeper.txt"
   section '`scripts/spire.sh`' "$work/spire.txt"
 } > "$report"

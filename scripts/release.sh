@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
-# Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/image.sh describes.
-# Usage: scripts/release.sh [--trial] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
+# Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
+# Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
 # --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog
+# --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
 set -euo pipefail
 umask 022
 
@@ -15,8 +16,14 @@ if [ "${1-}" = --trial ]; then
   trial=yes
   shift
 fi
+other=
+if [ "${1-}" = --include ]; then
+  other=$(realpath -e "${2:?--include needs a directory}")
+  [ -s "$other/image.tar" ] || fail "$other has no image.tar; build it with scripts/release/image.sh"
+  shift 2
+fi
 if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
-  echo "Usage: scripts/release.sh [--trial] [DIRECTORY]" >&2
+  echo "Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]" >&2
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/release}")
@@ -62,9 +69,20 @@ note "building the chart"
 helm package "$source/deploy/helm/spike" --destination "$files" > "$work/helm.log" 2>&1 || fail "$(cat "$work/helm.log")"
 
 note "building the image"
-"$source/scripts/image.sh" --packages "$files" "$work/image.tar" >&2
+"$source/scripts/release/image.sh" --packages "$files" "$work/image.tar" >&2
 [ -s "$work/image.tar" ] || fail "a release needs the image; start a Docker engine"
-"$source/scripts/oci-archive.py" "localhost/spike:$version" "$work/image.tar" "$files/spike-image-$version.oci.tar"
+jar_checksums() {
+  # shellcheck disable=SC2016 # tar sets the variable
+  tar -xzf "$1"/spike-*-linux-*.tar.gz --exclude='*/runtime/*' --wildcards '*.jar' --to-command='echo "$TAR_FILENAME $(sha256sum)"' | sort
+}
+if [ -n "$other" ]; then
+  diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has other jars; build it from this commit, with the same JDK version"
+  tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/spike.aot' > /dev/null || fail "the archive in $other lacks an AOT cache"
+  cp "$other"/{spike-*-linux-*.tar.gz,spike_*.deb} "$files"
+else
+  note "the release has only this machine's architecture; --include adds the other"
+fi
+"$source/scripts/release/oci-archive.py" "localhost/spike:$version" "$work/image.tar" ${other:+"$other/image.tar"} "$files/spike-image-$version.oci.tar"
 
 (cd "$files" && sha256sum -- * > "$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
 [ $# = 1 ] || rm -rf "$to"

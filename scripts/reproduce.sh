@@ -7,11 +7,12 @@ umask 022
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$(realpath -e "${1:-$root/target/release}")
+architecture=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work"/{released,built/{sync,rotator}}
 
-tar -C "$work/released" -xzf "$release"/spike-*-linux-*.tar.gz --strip-components=1 --exclude='*/runtime/*' --wildcards '*.jar'
+tar -C "$work/released" -xzf "$release"/spike-*-linux-"$architecture".tar.gz --strip-components=1 --exclude='*/runtime/*' --wildcards '*.jar'
 tar -C "$work/released" -xzf "$release"/spike-maven-repository-*.tar.gz
 
 SPIKE_PACKAGE_JAVADOC=yes "$root/spike" package --repository "$work/built"

@@ -3,11 +3,14 @@
 #   - What the release stored can be read, also by its own CLI, and the audit log extends the checkpoint that it signed.
 #   - Its backup restores into an empty cluster.
 #   - Three nodes are upgraded, rolled back and upgraded again under load, without a failed write. From 0.2.0, also with the hold.
-# Usage: scripts/test-upgrade.sh [RELEASE...]      default: all in config/releases.txt, each of which is built once
+# Usage: scripts/test-upgrade.sh [--quick] [RELEASE...]      default: all in config/releases.txt, each of which is built once
+# --quick: only the first two
 set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
-. scripts/releases.sh
+. scripts/release/releases.sh
 
+quick=
+[ "${1-}" != --quick ] || { quick=yes && shift; }
 releases=$(select_releases "$@")
 new=$PWD/spike
 workload=spiffe://spike.ist/workload/shop
@@ -17,14 +20,14 @@ first_level_with_backups=3
 first_level_with_all_records=5
 
 "$new" version > /dev/null
-work=$(mktemp -d)
+work=$(mktemp -d -t spike-upgrade.XXXXXX)
 dev=
 stop() {
   [ -z "$dev" ] || { kill "$dev" && wait "$dev"; } 2> /dev/null || true
   dev=
   unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 }
-trap 'stop; rm -rf "$work"' EXIT
+trap 'stop; [ ! -d "$work" ] || echo "upgrade: the logs are in $work" >&2' EXIT
 fail() { echo "upgrade from $release: $*" >&2; exit 1; }
 
 start() { # launcher, data directory, flags of 'spike dev'...
@@ -113,6 +116,7 @@ for release in $releases; do
     echo "$release: its backup restores"
   fi
 
+  [ -z "$quick" ] || continue
   result=$(RELEASED=$checkout HOLD=10 examples/what-happens-when.sh upgrade-half-way) || fail "$result"
   echo "$release: $result"
   if [ "$(release_level "$release")" -ge $first_level_with_all_records ]; then
@@ -120,3 +124,4 @@ for release in $releases; do
     echo "$release: $result"
   fi
 done
+rm -r "$work"

@@ -71,17 +71,17 @@ else
 fi
 
 if python3 -c 'import hvac' 2> /dev/null; then
-  client python3 scripts/vault-clients.py || wrong hvac
+  client python3 scripts/test/clients/vault-clients.py || wrong hvac
 elif python3 -m venv "$work/python" && "$work/python/bin/pip" -q install hvac > "$work/pip.txt" 2>&1; then
-  client "$work/python/bin/python" scripts/vault-clients.py || wrong hvac
+  client "$work/python/bin/python" scripts/test/clients/vault-clients.py || wrong hvac
 else
   without hvac
 fi
 
 if command -v node > /dev/null && node -e 'require("node-vault")' 2> /dev/null; then
-  client node scripts/vault-clients.cjs || wrong node-vault
+  client node scripts/test/clients/vault-clients.cjs || wrong node-vault
 elif command -v npm > /dev/null && npm install --silent --prefix "$work/node" node-vault > "$work/npm.txt" 2>&1; then
-  NODE_PATH=$work/node/node_modules client node scripts/vault-clients.cjs || wrong node-vault
+  NODE_PATH=$work/node/node_modules client node scripts/test/clients/vault-clients.cjs || wrong node-vault
 else
   without node-vault
 fi
@@ -107,7 +107,7 @@ fi
 # The operator's own code is compiled here: minutes the first time, which is why Go may keep it in its caches.
 operator=$work/external-secrets
 mkdir "$operator"
-cp scripts/vault-clients.go "$operator/main.go"
+cp scripts/test/clients/vault-clients.go "$operator/main.go"
 cat > "$operator/go.mod" << 'EOF'
 module clients
 

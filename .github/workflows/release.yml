@@ -8,7 +8,32 @@ on:
 permissions: {}
 
 jobs:
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Build and test the packages and the image
+        run: |
+          ./spike package
+          deploy/check.sh
+          scripts/release/image.sh --packages target/package target/package/image.tar
+      - uses: actions/upload-artifact@v5
+        with:
+          name: arm64
+          path: target/package
+          if-no-files-found: error
+
   build:
+    needs: arm64
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -30,8 +55,12 @@ jobs:
         run: |
           version=$(scripts/version.py)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::the tag is $GITHUB_REF_NAME, but the version is $version"; exit 1; }
+      - uses: actions/download-artifact@v6
+        with:
+          name: arm64
+          path: ${{ runner.temp }}/arm64
       - name: Build
-        run: scripts/release.sh "$RUNNER_TEMP/release"
+        run: scripts/release.sh --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
       - name: Test the files
         run: CLIENT_JAVA_HOME=$JAVA_HOME_21_X64 deploy/check.sh "$RUNNER_TEMP/release"
       - name: Compare with a second build

@@ -201,7 +201,7 @@ class VaultClientsIT {
   @Test
   void hvacHandlesVersionsMetadataAndUnusualNames(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
-    int status = python(directory, "../scripts/vault-clients.py");
+    int status = python(directory, "../scripts/test/clients/vault-clients.py");
     assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();
   }
 
@@ -213,7 +213,7 @@ class VaultClientsIT {
       int port = ports.next();
       try (ExternalServer _ = ExternalServer.start(directory, port, "vault", "server", "-dev", "-dev-no-store-token",
           "-dev-root-token-id=root", "-dev-listen-address=127.0.0.1:" + port)) {
-        int status = python(directory, "../scripts/vault-approle.py", "http://127.0.0.1:" + port);
+        int status = python(directory, "../scripts/test/clients/vault-approle.py", "http://127.0.0.1:" + port);
         assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();
       }
     }

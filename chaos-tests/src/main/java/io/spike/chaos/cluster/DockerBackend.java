@@ -30,12 +30,12 @@ public final class DockerBackend implements Backend {
   public static final Map<String, String> ENVIRONMENT = Map.of("DOCKER_HOST", "unix:///run/docker.sock",
       "TESTCONTAINERS_RYUK_DISABLED", "true", "TESTCONTAINERS_CHECKS_DISABLE", "true",
       "TESTCONTAINERS_HOST_OVERRIDE", "127.0.0.1");
-  /** The name that scripts/image.sh gives the image. */
+  /** The name that scripts/release/image.sh gives the image. */
   private static final String IMAGE = "localhost/spike:test";
 
   private final NetworkImpl network;
 
-  /** @param image the archive that scripts/image.sh saved */
+  /** @param image the archive that scripts/release/image.sh saved */
   public DockerBackend(Path image, Path log) throws IOException, InterruptedException {
     Path config = Files.writeString(Path.of("/run/docker.json"), "{}");
     // The engine ends with the sandbox, after Testcontainers' shutdown hook has used it.

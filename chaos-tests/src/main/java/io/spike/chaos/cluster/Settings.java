@@ -15,7 +15,8 @@ import java.util.Map;
  */
 public final class Settings {
 
-  public static final Path LIBFAKETIME = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1");
+  public static final Path LIBFAKETIME = Path.of("/usr/lib",
+      System.getProperty("os.arch").replace("amd64", "x86_64") + "-linux-gnu", "faketime/libfaketime.so.1");
 
   private Settings() {}
 

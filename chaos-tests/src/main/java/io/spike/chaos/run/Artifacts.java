@@ -35,7 +35,7 @@ record Artifacts(Path root) {
         .compareTo(Files.getLastModifiedTime(root.resolve("cli/target/dist/built"))) < 0)) {
       System.out.println("building the image");
       Path partial = root.resolve("target/chaos/image.partial");
-      String output = Shell.run(root.resolve("scripts/image.sh"), partial);
+      String output = Shell.run(root.resolve("scripts/release/image.sh"), partial);
       if (!Files.exists(partial)) {
         throw new IOException(output);
       }

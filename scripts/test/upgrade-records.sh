@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Stores one record of every kind in a new tenant of a development cluster, or checks that they all still work. The scenario upgrade-held
 # uses it to prove that a release can use what this checkout wrote during a hold. Extend it when a release adds a kind.
-# Usage: scripts/upgrade-records.sh store|read LAUNCHER DIRECTORY TENANT      with the variables of 'spike dev env'
+# Usage: scripts/test/upgrade-records.sh store|read LAUNCHER DIRECTORY TENANT      with the variables of 'spike dev env'
 set -euo pipefail
 shopt -s inherit_errexit
 

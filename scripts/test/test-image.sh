@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
 # Assembles a root file system like that of deploy/Dockerfile in seconds, without Docker or an image registry, and prints its OCI config.
 # It uses the build's JDK instead of a jlink runtime, so that the distribution's AOT caches stay valid. Requires Debian 12.
-# Usage: scripts/test-image.sh DIRECTORY      an earlier image in it is replaced
+# Usage: scripts/test/test-image.sh DIRECTORY      an earlier image in it is replaced
 set -euo pipefail
 umask 022
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 dist=$root/cli/target/dist
-image=$(realpath -m "${1:?usage: scripts/test-image.sh DIRECTORY}")
+image=$(realpath -m "${1:?usage: scripts/test/test-image.sh DIRECTORY}")
 spike=$image/opt/spike
 
-# The programs of debian:12-slim that the launcher, the chart and the manual use, and their libraries.
+# The programs of Debian's slim image that the launcher, the chart and the manual use, and their libraries.
 if [ ! -x "$image/bin/bash" ]; then
   debs=$(mktemp -d)
   trap 'rm -r "$debs"' EXIT

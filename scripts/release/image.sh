@@ -2,12 +2,12 @@
 # Builds deploy/Dockerfile and runs the image as its header describes: the CLI must print its version, and a Keeper must fail only
 # because the Workload API is missing.
 # A running Docker engine pulls the base image from a registry. Without one, root on Debian 12 gets a temporary engine, and a base image
-# from debootstrap. Otherwise the script does nothing.
-# Usage: scripts/image.sh [--packages DIRECTORY] [ARCHIVE]      ARCHIVE: also save the image there, for scripts/kubernetes.sh
+# from Debian's packages. Otherwise the script does nothing. The image has the architecture of the archive.
+# Usage: scripts/release/image.sh [--packages DIRECTORY] [ARCHIVE]      ARCHIVE: also save the image there, for scripts/kubernetes.sh
 # --packages: use the archive in DIRECTORY instead of running `./spike package`
 set -euo pipefail
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 packages=
 if [ "${1-}" = --packages ]; then
   packages=$(realpath -e "${2:?--packages needs a directory}")
@@ -15,7 +15,7 @@ if [ "${1-}" = --packages ]; then
 fi
 archive=${1-}
 image=localhost/spike:test
-base=debian:12-slim
+base=$(sed -n 's/^ARG BASE=//p' "$root/deploy/Dockerfile")
 memlock=67108864
 engine=
 fail() { echo "image: $*" >&2; exit 1; }
@@ -24,19 +24,18 @@ fail() { echo "image: $*" >&2; exit 1; }
 start_engine() {
   local deb tools=$work/tools
   apt-get update -qq
-  (cd "$work" && apt-get download -qq -o APT::Sandbox::User=root docker.io containerd runc tini debootstrap libdevmapper1.02.1)
+  (cd "$work" && apt-get download -qq -o APT::Sandbox::User=root docker.io containerd runc tini libdevmapper1.02.1)
   for deb in "$work"/*.deb; do dpkg-deb -x "$deb" "$tools"; done
   export PATH=$tools/usr/bin:$tools/usr/sbin:$PATH DOCKER_HOST=unix://$work/docker.sock
   echo '{}' > "$work/daemon.json"
-  LD_LIBRARY_PATH=$tools/lib/x86_64-linux-gnu dockerd --host="$DOCKER_HOST" --config-file="$work/daemon.json" --data-root="$work/data" \
+  LD_LIBRARY_PATH=$tools/lib/$(uname -m)-linux-gnu dockerd --host="$DOCKER_HOST" --config-file="$work/daemon.json" --data-root="$work/data" \
     --exec-root="$work/exec" --pidfile="$work/pid" --bridge=none --iptables=false --ip6tables=false --ip-forward=false --ip-masq=false \
     > "$work/engine.log" 2>&1 &
   engine=$!
-  DEBOOTSTRAP_DIR=$tools/usr/share/debootstrap debootstrap --variant=minbase --include=ca-certificates bookworm "$work/base" > "$work/base.log" ||
-    fail "debootstrap failed: $(tail -3 "$work/base.log")"
+  "$root/scripts/release/debian-root.sh" "$architecture" "$work/base"
   docker version > /dev/null || fail "the Docker engine did not start: $(tail -3 "$work/engine.log")"
-  base=localhost/debian:12
-  tar -C "$work/base" -c --exclude='./var/cache/apt/archives/*.deb' --exclude='./var/lib/apt/lists/*' . | docker import - $base
+  base=localhost/debian:13
+  tar -C "$work/base" -c . | docker import --platform "linux/$architecture" - $base
   # The engine may lack the privilege to raise the limit that it inherits.
   [ "$(ulimit -Hl)" = unlimited ] || memlock=$(($(ulimit -Hl) * 1024))
 }
@@ -59,16 +58,19 @@ else
 fi
 work=$(mktemp -d)
 trap clean_up EXIT
-[ -z "$own_engine" ] || start_engine >&2
 if [ -n "$packages" ]; then
   mkdir "$work/package"
   cp "$packages"/spike-*-linux-*.tar.gz "$work/package"
 else
   "$root/spike" package "$work/package" >&2
 fi
-docker build -f "$root/deploy/Dockerfile" --build-arg BASE=$base -t $image "$work/package" >&2
+set -- "$work"/package/spike-*-linux-*.tar.gz
+[ $# = 1 ] || fail "$packages has archives of several architectures; use a directory with one"
+architecture=$(sed 's/.*-linux-//; s/.tar.gz$//; s/x64/amd64/' <<< "$1")
+[ -z "$own_engine" ] || start_engine >&2
+docker build --platform "linux/$architecture" -f "$root/deploy/Dockerfile" --build-arg "BASE=$base" -t $image "$work/package" >&2
 start() {
-  docker run --rm --network none --read-only --tmpfs /tmp:exec --ulimit "memlock=$memlock" --cap-drop ALL --security-opt no-new-privileges \
+  docker run --platform "linux/$architecture" --rm --network none --read-only --tmpfs /tmp:exec --ulimit "memlock=$memlock" --cap-drop ALL --security-opt no-new-privileges \
     -e SPIKE_SPIFFE_SOURCE_TIMEOUT=1s "$@"
 }
 start --entrypoint spike $image version

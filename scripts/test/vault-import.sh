@@ -2,7 +2,7 @@
 # Imports 1000 secrets with several versions from Vault (VAULT_BIN, a vault or bao binary; downloaded if possible) into a development cluster,
 # twice; the second import must change nothing. Everything runs on loopback. Exits with 1 when a check fails.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 work=$(mktemp -d "${TMPDIR:-/tmp}/vault-import.XXXXXX")
 started=()
@@ -30,7 +30,7 @@ for _ in $(seq 180); do
 done
 grep -q '^ready' "$work/dev.txt" || { echo "the cluster did not become ready" >&2; exit 1; }
 
-python3 scripts/vault-import.py fill "$there"
+python3 scripts/test/clients/vault-import.py fill "$there"
 eval "$(./spike dev env --data "$work/data")"
 
 # import NAME FLAG...: exit code 5 means that some items cannot be imported; the report lists them.
@@ -47,4 +47,4 @@ import first
 took=$((($(date +%s%N) - begun) / 1000000))
 import second
 echo "$("$vault" version | head -1): the first import took $took ms"
-python3 scripts/vault-import.py compare "$there" "$work"/{rehearsal,first,second}.json
+python3 scripts/test/clients/vault-import.py compare "$there" "$work"/{rehearsal,first,second}.json

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Populates a Vault for scripts/vault-import.sh, and compares it with the imported data in the cluster at VAULT_ADDR."""
+"""Populates a Vault for scripts/test/vault-import.sh, and compares it with the imported data in the cluster at VAULT_ADDR."""
 import http.client, json, os, ssl, sys
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import quote, urlsplit
