@@ -10,13 +10,13 @@
   <name>spike-sync</name>
   <description>The controller that copies secrets into Kubernetes Secrets</description>
   <properties>
-    <fabric8.version>7.8.0</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
   </properties>
 
   <!-- fabric8 uses Jackson 2, whose packages differ from those of Jackson 3. -->
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.22.4</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
