@@ -40,24 +40,28 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <awssdk.version>2.59.7</awssdk.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <javaspiffe.version>0.8.17</javaspiffe.version>
-    <jetty.version>12.1.14</jetty.version>
+    <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <!-- Without a classifier, the jar has the native libraries of all architectures; see the profile linux-x64. -->
+    <!-- A node that is rolled back must open the files, so a newer RocksDB needs its formats pinned first. -->
+    <rocksdb.version>10.10.1</rocksdb.version>
+    <!-- Without a classifier, the jar has the native libraries of all architectures; see the profile linux. -->
     <rocksdb.classifier></rocksdb.classifier>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.8</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
-    <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
-    <tier.default>!slow &amp; !faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly</tier.default>
+    <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined.
+         The tag core moves one test of a tagged class into the default tier. -->
+    <tier.default>core | (!slow &amp; !faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly)</tier.default>
     <tier.slow>off</tier.slow>
     <tier.faults>off</tier.faults>
     <tier.packaging>off</tier.packaging>
@@ -123,9 +127,9 @@
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>1.4.3</version></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.4.3</version></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>1.4.3</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
@@ -134,7 +138,7 @@
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>io.github.jopenlibs</groupId><artifactId>vault-java-driver</artifactId><version>6.2.1</version></dependency>
       <dependency><groupId>org.springframework.vault</groupId><artifactId>spring-vault-core</artifactId><version>4.0.0</version></dependency>
-      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>10.10.1</version><classifier>${rocksdb.classifier}</classifier></dependency>
+      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version><classifier>${rocksdb.classifier}</classifier></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
@@ -292,7 +296,7 @@
         <configuration>
           <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
           <forkCount>${test.forks}</forkCount>
-          <groups>(${tier.default}) | (!nightly &amp; (${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
+          <groups>(${tier.default}) | (!core &amp; !nightly &amp; (${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -363,10 +367,10 @@
       <id>nightly</id>
       <properties><tier.nightly>nightly</tier.nightly><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
-    <!-- RocksDB publishes a smaller jar for this architecture. -->
+    <!-- RocksDB publishes a smaller jar for 64-bit Linux, which includes ARM. -->
     <profile>
-      <id>linux-x64</id>
-      <activation><os><name>linux</name><arch>amd64</arch></os></activation>
+      <id>linux</id>
+      <activation><os><name>linux</name></os></activation>
       <properties><rocksdb.classifier>linux64</rocksdb.classifier></properties>
     </profile>
     <!-- One compiler for all modules, warm after the first; it needs what .mvn/jvm.config opens to it. -->

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code spike bench} does to a cluster that the environment names. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class BenchmarkSafetyIT {
 
   private static final String WRITE = "bench write --concurrency 2 --rate 50 --warm-up 0 --seconds 1";

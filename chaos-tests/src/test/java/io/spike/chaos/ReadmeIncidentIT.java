@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's quick start and incident. The cluster is not shared, because the incident must be its first. */
-@Tag("nightly")
+@Tag("packaging")
 class ReadmeIncidentIT {
 
   /** They differ in every run. */

@@ -21,11 +21,13 @@ import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(RealNexus.Shared.class)
+@Tag("slow")
 class ConfigCommandsIT {
 
   private static final String PILOT = "spike/pilot/scope/tenants/";

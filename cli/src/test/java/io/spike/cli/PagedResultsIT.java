@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every paged result has each item exactly once, at sizes around the limits of a page. */
+@Tag("slow")
 class PagedResultsIT {
 
   private static final String FOLDER = "tenants/paged/";

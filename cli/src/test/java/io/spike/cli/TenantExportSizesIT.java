@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tenant arrives complete wherever the limits of a chunk fall. */
 @ExtendWith(RealNexus.Shared.class)
+@Tag("slow")
 class TenantExportSizesIT {
 
   private static final int CHUNK_BYTES = 384 * 1024;

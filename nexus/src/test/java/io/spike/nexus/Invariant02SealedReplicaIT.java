@@ -28,6 +28,7 @@ class Invariant02SealedReplicaIT {
   private Path directory = Path.of("");
 
   @Test
+  @Tag("core")
   void sealedNodeReplicatesLogAndBuildsIndexesAfterUnseal() throws Exception {
     try (TestCluster cluster = TestCluster.withSealed(directory, 3, SEALED)) {
       for (int i = 0; i < 50; i++) {

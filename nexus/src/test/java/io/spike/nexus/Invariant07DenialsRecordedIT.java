@@ -48,6 +48,7 @@ class Invariant07DenialsRecordedIT {
   }
 
   @Test
+  @Tag("core")
   void denialIsRecordedBeforeResponding401(TestCluster cluster)
       throws Exception {
     RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/one");
@@ -72,6 +73,7 @@ class Invariant07DenialsRecordedIT {
   }
 
   @Test
+  @Tag("core")
   void everyProtectedRouteDeniesAndAuditsUnauthorizedCaller(TestCluster cluster) throws Exception {
     EventStore store = cluster.leaderStore();
     List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spikeApi().routes().stream()

@@ -46,12 +46,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes one tenant with every kind of stored thing through every lifecycle operation, in order. */
+@Tag("slow")
 class RecordLifecycleIT {
 
   private static final List<Case> CASES = LifecycleCases.all();

@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,8 +49,14 @@ class Invariant05LinearizableReadsIT {
     RESET
   }
 
+  @Test
+  @Tag("core")
+  void partitionedLeaderServesNoStaleRead(@TempDir Path directory) throws Exception {
+    linearizableReadsAreNeverStale(Loss.PARTITIONED, directory);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PARTITIONED")
   void linearizableReadsAreNeverStale(Loss loss, @TempDir Path directory) throws Exception {
     // Tests of early elections need a timeout that does not fire first on a busy machine.
     Duration timeout = Duration.ofMillis(loss == Loss.REJECTED || loss == Loss.RESET ? 3000 : 500);

@@ -113,6 +113,7 @@ class Invariant12LostDisksIT {
   }
 
   @Test
+  @Tag("core")
   void wipedNodeDoesNotElectLaggingMember() throws Exception {
     cluster.kill("node-3");
     cluster.write(cluster.leader(), "without node-3");

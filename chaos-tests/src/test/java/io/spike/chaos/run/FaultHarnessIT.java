@@ -37,11 +37,6 @@ class FaultHarnessIT {
   }
 
   @Test
-  void harnessDetectsUnconfirmedReads() throws Exception {
-    assertThat(chaos("--broken", Defect.UNCONFIRMED_READS.toString())).contains("1 passed, 0 failed");
-  }
-
-  @Test
   @Tag("nightly")
   void harnessDetectsEveryDeliberatelyInjectedBug() throws Exception {
     assertThat(chaos("--broken", "all")).contains(Defect.values().length + " passed, 0 failed");

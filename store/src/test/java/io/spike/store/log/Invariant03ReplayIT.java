@@ -40,6 +40,7 @@ class Invariant03ReplayIT {
   /** A sealed replica that gets the same proposals and timestamps in any batching reaches the same state root. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("core")
   void sameProposalsInAnyBatchingProduceSameStateHash(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
