@@ -31,6 +31,8 @@ final class LeakedSecrets implements AutoCloseable {
   /** A retry on another node would be measured too. */
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
   private final Cluster cluster;
   private final SpikeClient client;
   private final int secrets;
@@ -68,6 +70,18 @@ final class LeakedSecrets implements AutoCloseable {
       throw new BenchException("cannot get an identity from 'spike dev': " + e.getMessage(), e);
     }
     client.deletePolicy("leaver", OptionalLong.empty());
+    awaitRecordedReads();
+  }
+
+  /** Reads reach the log a moment later. Before that, a report has nothing to search for, and is much faster. */
+  private void awaitRecordedReads() throws BenchException, InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (client.audit().uses(new SecretUsesRequest("", "", null, null, "").withCopies(false)).size() < exposed) {
+      if (System.nanoTime() > deadline) {
+        throw new BenchException("the report does not list all " + exposed + " exposed secrets");
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
   }
 
   /** A new tenant discards what the nodes have cached about all values. Destroying a value would also start an erasure. */

@@ -11,6 +11,7 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.Routes;
+import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
@@ -208,6 +209,22 @@ class IncidentGapsIT {
   }
 
   @Test
+  void reportsIncludeReadThatWasJustServed() throws Exception {
+    try (TestCluster cluster = start(1)) {
+      cluster.reuseConnections();
+      IncidentTenant t = new IncidentTenant(cluster, "acme");
+      AuditCaller sam = new AuditCaller(cluster, SAM);
+      // A periodic flush could fall between one read and its report, but not between all.
+      for (int reads = 1; reads <= 5; reads++) {
+        t.put("key-" + reads);
+        assertThat(t.read(sam, "key-" + reads)).isEqualTo(200);
+        assertThat(new Responder(t.admin).uses("'actor':'" + SAM + "',")).flatMap(SecretUsesAnswer::uses)
+            .hasSize(reads);
+      }
+    }
+  }
+
+  @Test
   void unreachableNodeIsGapUntilItReturns() throws Exception {
     try (TestCluster cluster = start(3)) {
       IncidentTenant t = new IncidentTenant(cluster, "acme");
@@ -216,6 +233,7 @@ class IncidentGapsIT {
       cluster.leader();
       String id = t.block("ann");
       assertThat(t.responder.unresolved(id)).containsExactly("unknown gap node_unreachable");
+      assertThat(t.responder.debtGaps()).extracting(AuditGap::reason).containsExactly("node_unreachable");
       assertThat(t.responder.close(id)).isEqualTo(409);
 
       cluster.restart(2);

@@ -73,9 +73,12 @@ final class GapSearch {
       add(AuditGap.RECORDS_TRIMMED, "", "the audit size limit may have removed its uses of transit keys, the cipher and"
           + " backups from before feature level " + FeatureLevel.INCIDENTS);
     }
-    for (String node : unreachableNodes) {
-      add(NODE_UNREACHABLE, "", "node " + node + " may hold audit records that are not in the log; bring it back");
-    }
+    unreachableNodes.forEach(node -> add(unreachable(node)));
+  }
+
+  static AuditGap unreachable(String node) {
+    return new AuditGap(NODE_UNREACHABLE, "",
+        "node " + node + " may hold audit records that are not in the log; bring it back");
   }
 
   private void findInIdentity(ActivitySearch activity) {

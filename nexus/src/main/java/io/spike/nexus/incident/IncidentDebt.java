@@ -1,6 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.AuditGap;
+import io.spike.api.Consistency;
 import io.spike.api.IncidentEvent;
 import io.spike.api.LoginPattern;
 import io.spike.api.SecretUse;
@@ -10,6 +11,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import java.time.temporal.ChronoUnit;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,15 +43,19 @@ public final class IncidentDebt {
   private final IncidentScanner scanner;
   private final ScanJobs jobs;
   private final GapAcknowledgments acknowledgments;
+  private final Supplier<List<String>> flushJournals;
+  private final LogReader reader;
 
   IncidentDebt(ScanContext.Services services, IncidentScanner scanner, ScanJobs jobs,
-      GapAcknowledgments acknowledgments) {
+      GapAcknowledgments acknowledgments, Supplier<List<String>> flushJournals, LogReader reader) {
     this.services = services;
     this.records = new IncidentRecords(services.store());
     this.names = new EntryNames(services.store());
     this.scanner = scanner;
     this.jobs = jobs;
     this.acknowledgments = acknowledgments;
+    this.flushJournals = flushJournals;
+    this.reader = reader;
   }
 
   /** Returns a page as {@link ExposureReports#find} does. */
@@ -56,6 +63,18 @@ public final class IncidentDebt {
     if (!request.path().isEmpty()) {
       return services.exposure().find(call, request);
     }
+    if (!request.after().isEmpty() || !(call.mode().consistency() instanceof Consistency.Linearizable)) {
+      return findInLog(call, request);
+    }
+    // The last reads before a revocation are still in the nodes' journals.
+    List<String> unreachable = flushJournals.get();
+    reader.catchUpNow(call.deadline());
+    return findInLog(call, request).map(found -> found.with(found.uses(), found.next(),
+        Stream.concat(found.gaps().stream(), unreachable.stream().map(GapSearch::unreachable)).toList(),
+        found.openIncidents(), found.notes()));
+  }
+
+  private Result<SecretUsesAnswer> findInLog(Call call, SecretUsesRequest request) throws Exception {
     boolean hasJob = request.after().startsWith(WITH_JOB) && request.after().length() >= JOB_END;
     String job = ScanJobs.idOf(hasJob ? request.after().substring(WITH_JOB.length(), JOB_END) : "");
     SecretUsesRequest page = request.after(hasJob ? request.after().substring(JOB_END) : request.after());
