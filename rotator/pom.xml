@@ -26,7 +26,8 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
-      <version>4.0.0</version>
+      <!-- Version 4 verifies TLS by default, which changes what the URLs of existing targets mean. -->
+      <version>3.5.11</version>
     </dependency>
     <!-- Only for the build order: tests run the distribution. -->
     <dependency>

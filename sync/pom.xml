@@ -13,10 +13,9 @@
     <fabric8.version>8.0.0</fabric8.version>
   </properties>
 
-  <!-- fabric8 uses Jackson 2, whose packages differ from those of Jackson 3. -->
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -55,7 +54,7 @@
       <scope>runtime</scope>
       <exclusions>
         <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></exclusion>
-        <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
+        <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx-5</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -120,7 +119,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeGroupIds>io.fabric8,com.fasterxml.jackson,org.yaml</includeGroupIds>
+              <includeGroupIds>io.fabric8,com.fasterxml.jackson,tools.jackson</includeGroupIds>
+              <excludeArtifactIds>jackson-core</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
             </configuration>
           </execution>

@@ -2,6 +2,7 @@ package io.spike.rotator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +21,12 @@ class DatabaseUrlTest {
   void cleartextDefaultsToLoopbackOnly(String rest, boolean expected) {
     assertThat(new DatabaseUrl("jdbc:mariadb://" + rest, DatabaseUrl.Cleartext.ON_LOOPBACK).isCleartextAllowed())
         .isEqualTo(expected);
+  }
+
+  /** Fails if a driver update changes the default, on which the fallbacks of {@link MySql} depend. */
+  @Test
+  void urlWithoutSslModeIsNotVerified() throws Exception {
+    assertThat(new MySql().isVerified(new DatabaseUrl("jdbc:mariadb://db/", DatabaseUrl.Cleartext.ON_LOOPBACK)))
+        .isFalse();
   }
 }
