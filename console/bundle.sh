@@ -23,8 +23,8 @@ find_esbuild() {
   case $platform in
     'Linux amd64' | 'Linux x86_64') esbuild=target/webjars/esbuild && chmod +x "$esbuild" ;;
     'Linux aarch64') download linux-arm64 a96dbfa41d3ef5dbd1ef22b1c10d5187be9267e86093a870f06402a7ec931596 ;;
-    'Mac OS X aarch64') download darwin-arm64 1980cde09749094452b20d36ff267585ccb3f72749c7bc97291cd9996ccf5a2a ;;
-    'Mac OS X x86_64') download darwin-x64 abb6a7a895aaf2cc0df36fecc3bf0042479ffec51a643a056d54e9109f27db55 ;;
+    'Mac OS X aarch64' | 'Darwin arm64') download darwin-arm64 1980cde09749094452b20d36ff267585ccb3f72749c7bc97291cd9996ccf5a2a ;;
+    'Mac OS X x86_64' | 'Darwin x86_64') download darwin-x64 abb6a7a895aaf2cc0df36fecc3bf0042479ffec51a643a056d54e9109f27db55 ;;
     *) false ;;
   esac
 }

@@ -139,8 +139,8 @@ list_class_paths() {
 }
 
 add_javadoc() { # jar, module, source directories...
-  local sources
-  mapfile -t sources < <(find "${@:3}" -name '*.java' | LC_ALL=C sort)
+  local source sources=()
+  while IFS= read -r source; do sources+=("$source"); done < <(find "${@:3}" -name '*.java' | LC_ALL=C sort)
   quietly "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -locale en_US -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \
     -windowtitle "spike-$2 $maven_version" -cp "$(cat "$root/$2/target/javadoc.classpath")" -d "$work/javadoc-$2" "${sources[@]}"
   reproducible_jar "$1" "$work/javadoc-$2"

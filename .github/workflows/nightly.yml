@@ -17,8 +17,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # The runners have neither cgroup v1 nor SPIRE, and the release uses the output of two other steps.
       - id: list
-        run: echo "names=$(scripts/nightly.sh --help | sed -n 's/^Steps. //p' | jq -cR 'split(" ")')" >> "$GITHUB_OUTPUT"
+        run: |
+          names=$(scripts/nightly.sh --help | sed -n 's/^Steps. //p' |
+            jq -cR 'split(" ") - ["kubernetes", "spire", "java21", "arm64", "release"] + ["java21 arm64 release"]')
+          echo "names=$names" >> "$GITHUB_OUTPUT"
 
   # One job for each step, because together they can exceed a job's six hours.
   nightly:

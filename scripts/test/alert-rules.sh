@@ -3,7 +3,7 @@
 # distribution's package with apt-get and uses it without installing it.
 set -euo pipefail
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 promtool=$(command -v promtool || true)
 if [ -z "$promtool" ]; then
   kept=$root/target/prometheus

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's quick start and incident. The cluster is not shared, because the incident must be its first. */
 @Tag("packaging")
+@Tag("readme")
 class ReadmeIncidentIT {
 
   /** They differ in every run. */

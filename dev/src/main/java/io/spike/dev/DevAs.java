@@ -1,12 +1,13 @@
 package io.spike.dev;
 
-import io.spike.cli.process.CallersEnvironment;
-import io.spike.cli.line.CommandException;
-import io.spike.cli.context.DevFile;
-import io.spike.cli.process.SignalForwarder;
+import io.spike.api.platform.Platform;
 import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.process.CallersEnvironment;
+import io.spike.cli.process.SignalForwarder;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,6 +45,9 @@ final class DevAs implements DevSubcommand {
     builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
     builder.environment().remove(ActiveContext.TOKEN);
     builder.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
+    // Controllers such as the rotator start outside Linux only in development mode.
+    if (!Platform.CURRENT.isLinux())
+      builder.environment().put("SPIKE_DEVELOPMENT", "true");
     // Replace the superuser token from 'spike dev env', but leave a token for another Vault alone.
     if (!cluster.vault().isEmpty() && cluster.vault().equals(builder.environment().get("VAULT_ADDR"))
         && builder.environment().remove("VAULT_TOKEN") != null) {

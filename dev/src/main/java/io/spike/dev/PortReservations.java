@@ -1,5 +1,6 @@
 package io.spike.dev;
 
+import io.spike.api.platform.Platform;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -37,6 +38,9 @@ final class PortReservations implements AutoCloseable {
 
   /** Reserves this port; false if it is in use. */
   boolean tryReserve(int port) throws DevException {
+    // macOS would let the bind succeed beside a listener on all interfaces.
+    if (!Platform.CURRENT.isLinux() && isListening(port))
+      return false;
     try {
       DatagramSocket reservation = RESERVATIONS.containsKey(port)
           ? null
