@@ -2,7 +2,8 @@
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
 # Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
 # Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
-# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog
+# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog;
+#   and included packages without AOT caches
 # --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
 set -euo pipefail
 umask 022
@@ -77,7 +78,8 @@ jar_checksums() {
 }
 if [ -n "$other" ]; then
   diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has other jars; build it from this commit, with the same JDK version"
-  tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/spike.aot' > /dev/null || fail "the archive in $other lacks an AOT cache"
+  [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/spike.aot' > /dev/null ||
+    fail "the archive in $other lacks an AOT cache"
   cp "$other"/{spike-*-linux-*.tar.gz,spike_*.deb} "$files"
 else
   note "the release has only this machine's architecture; --include adds the other"

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Builds the ARM64 packages and image from this checkout's jars, and tests them under QEMU. Requires root on Debian for x86-64.
 # While it runs, it registers QEMU with the kernel for ARM64 programs, unless an emulator is already registered.
-# Usage: scripts/test/arm64.sh DIRECTORY [STEP...]      the directory is for `scripts/release.sh --include`
+# Usage: scripts/test/arm64.sh DIRECTORY [STEP...]      the directory is for `scripts/release.sh --trial --include`
 # The steps, by default all: maven package quick-start image
+# SPIKE_PACKAGE_CACHES=yes: also build the AOT caches, whose training cluster can be too slow to start under emulation
 set -euo pipefail
 
 to=$(realpath -m "${1:?usage: scripts/test/arm64.sh DIRECTORY [STEP...]}")
@@ -43,7 +44,7 @@ for step in ${steps:-maven package quick-start image}; do
         mvn -B -q -T1 -pl console,store -am -Dmaven.main.skip -Denforcer.skip compile)
       for output in console/target/main.js store/target/generated-sources/protobuf; do diff -rq $output "$work/source/$output"; done
       ;;
-    package) SPIKE_PACKAGE_JDK=$jdk ./spike package "$to" ;;
+    package) SPIKE_PACKAGE_CACHES=${SPIKE_PACKAGE_CACHES-no} SPIKE_PACKAGE_JDK=$jdk ./spike package "$to" ;;
     quick-start)
       tar -C "$work" -xzf "$to"/spike-*-linux-arm64.tar.gz
       SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 scripts/test/quick-start.sh "$work"/spike-*/bin/spike --nodes 1 --keepers 1
