@@ -63,7 +63,23 @@ class BackupCommandsTest {
   }
 
   @Test
-  void saveRefusesStandardOutput() {
+  void saveReplacesTargetOfSymbolicLink() throws Exception {
+    byte[] backup = backup();
+    Path file = Files.writeString(directory.resolve("spike.backup"), "older");
+    Path link = Files.createSymbolicLink(directory.resolve("latest"), Path.of("spike.backup"));
+    nexus.respond(Routes.BACKUP_SAVE, backup);
+
+    assertThat(nexus.shell().run("operator backup save " + link).exitCode()).isZero();
+    assertThat(file).hasBinaryContent(backup);
+    assertThat(link).isSymbolicLink();
+
+    Files.delete(file);
+    nexus.respond(Routes.BACKUP_SAVE, backup);
+    assertThat(nexus.shell().run("operator backup save " + link).err()).contains("link to a missing file");
+  }
+
+  @Test
+  void saveRefusesDevicesAndStandardOutput() {
     assertThat(nexus.shell().run("operator backup save /dev/null").err()).contains("is not a regular file");
     assertThat(nexus.shell().run("operator backup save /dev/stdout").err())
         .contains("cannot be saved to standard output");

@@ -1,5 +1,6 @@
 package io.spike.cli.io;
 
+import io.spike.api.platform.Platform;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
@@ -8,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class OutputTarget extends OutputStream {
 
   private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
+
+  private static final List<String> DESCRIPTORS = List.of("/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd");
 
   private final String name;
   private final Console console;
@@ -103,15 +108,29 @@ public final class OutputTarget extends OutputStream {
   private FileChannel open() throws IOException {
     if (channel == null) {
       file = console.directory().resolve(name);
-      // Write directly to a device or pipe.
-      boolean direct = Files.exists(file) && !Files.isRegularFile(file);
+      // Write directly to a device, a pipe or an inherited descriptor.
+      boolean isDescriptor = DESCRIPTORS.stream().anyMatch(file::startsWith);
+      boolean direct = isDescriptor || (Files.exists(file) && !Files.isRegularFile(file));
       if (direct) {
-        channel = FileChannel.open(file, Set.of(StandardOpenOption.WRITE));
+        channel = FileChannel.open(file, isDescriptor ? StandardOpenOption.APPEND : StandardOpenOption.WRITE);
       } else {
+        file = followLinks(file);
         channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
       }
     }
     return channel;
+  }
+
+  /** The rename would replace the link and leave its file outdated. Another user's link must not choose what is replaced. */
+  private static Path followLinks(Path path) throws IOException {
+    if (!Files.isSymbolicLink(path))
+      return path;
+    int owner = (int) Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+    if (owner != 0 && owner != Platform.CURRENT.userId())
+      throw new IOException(path + " is another user's symbolic link; name the file itself");
+    if (!Files.exists(path))
+      throw new IOException(path + " is a symbolic link to a missing file; name the file itself");
+    return followLinks(path.resolveSibling(Files.readSymbolicLink(path)));
   }
 
   /** Synchronized with the shutdown hook, which must not run between its registration and the file's creation. */
