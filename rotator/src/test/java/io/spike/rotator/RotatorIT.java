@@ -53,6 +53,16 @@ class RotatorIT extends DatabaseRotationCases {
   }
 
   @Test
+  void requestDuringUnfinishedRotationWarnsOfSecondOne() throws Exception {
+    String path = create("twice", "twice");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
+
+    assertThat(spike.cli("secret", "rotate", path, "--wait", "0").err()).contains("rotates again");
+  }
+
+  @Test
   void ruleCannotReachAnotherSecretsUser() throws Exception {
     Values other = spike.read(create("other", "other"));
     String own = create("own", "own");
