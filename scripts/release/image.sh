@@ -68,7 +68,8 @@ set -- "$work"/package/spike-*-linux-*.tar.gz
 [ $# = 1 ] || fail "$packages has archives of several architectures; use a directory with one"
 architecture=$(sed 's/.*-linux-//; s/.tar.gz$//; s/x64/amd64/' <<< "$1")
 [ -z "$own_engine" ] || start_engine >&2
-docker build --platform "linux/$architecture" -f "$root/deploy/Dockerfile" --build-arg "BASE=$base" -t $image "$work/package" >&2
+# The legacy builder cannot build for another architecture.
+DOCKER_BUILDKIT=1 docker build ${own_engine:+--network none} --platform "linux/$architecture" -f "$root/deploy/Dockerfile" --build-arg "BASE=$base" -t $image "$work/package" >&2
 start() {
   docker run --platform "linux/$architecture" --rm --network none --read-only --tmpfs /tmp:exec --ulimit "memlock=$memlock" --cap-drop ALL --security-opt no-new-privileges \
     -e SPIKE_SPIFFE_SOURCE_TIMEOUT=1s "$@"
