@@ -401,7 +401,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations/outage.md#full-disk"
               summary: "The disk of a is nearly full, or will be within four days"
-              description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+              description: "Add disk space, or follow the runbook to find what fills it."
   - name: refused writes alert before reads are refused
     interval: 1m
     input_series:
@@ -415,7 +415,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations/outage.md#full-disk"
               summary: "The disks are filling up, and the writes of these tenants are refused: fastest_growing"
-              description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
+              description: "Add disk space, or follow the runbook to find what fills it."
   - name: the disk reserve and storage problems alert
     interval: 1m
     input_series:
@@ -430,7 +430,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations/outage.md#full-disk"
               summary: "Reads and writes are refused because the disks are nearly full"
-              description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+              description: "Add disk space, or follow the runbook to find what fills it."
       - eval_time: 20m
         alertname: SpikeAuditStorage
         exp_alerts:

@@ -137,7 +137,7 @@ groups:
         annotations:
           runbook_url: "docs/operations/outage.md#full-disk"
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be within four days"
-          description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+          description: "Add disk space, or follow the runbook to find what fills it."
       - alert: SpikeDiskRefusesWrites
         expr: max by (cluster, namespace, tenants) (spike_disk_refusing_writes) == 1
         for: 5m
@@ -145,7 +145,7 @@ groups:
         annotations:
           runbook_url: "docs/operations/outage.md#full-disk"
           summary: "The disks are filling up, and the writes of these tenants are refused: {{ $labels.tenants }}"
-          description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
+          description: "Add disk space, or follow the runbook to find what fills it."
       - alert: SpikeDiskReserveReached
         expr: max by (cluster, namespace) (spike_disk_refusing_requests) == 1
         for: 1m
@@ -153,7 +153,7 @@ groups:
         annotations:
           runbook_url: "docs/operations/outage.md#full-disk"
           summary: "Reads and writes are refused because the disks are nearly full"
-          description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+          description: "Add disk space, or follow the runbook to find what fills it."
       - alert: SpikeAuditStorage
         expr: max by (cluster, namespace, problem) (spike_audit_storage_problem) == 1
         for: 15m

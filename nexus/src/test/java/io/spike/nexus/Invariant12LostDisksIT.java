@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static io.spike.testkit.InProcessCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
@@ -78,6 +79,10 @@ class Invariant12LostDisksIT {
       SurvivorBackup.write(directory.resolve("nexus-3"), export);
       assertThat(BackupFile.read(new ByteArrayInputStream(export.toByteArray()), (_, _) -> {}).position().sequence())
           .isGreaterThanOrEqualTo(written);
+
+      FileTrees.delete(directory.resolve("nexus-3/store"));
+      assertThatThrownBy(() -> SurvivorBackup.write(directory.resolve("nexus-3"), export))
+          .hasMessageContaining("has no store");
     }
   }
 

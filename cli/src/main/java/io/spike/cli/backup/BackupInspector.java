@@ -78,7 +78,7 @@ final class BackupInspector {
     lines.put("Shards", describeRequiredShards(backup.cluster()));
     lines.put("Log key", backup.key());
     lines.put("Signed", backup.signed() ? "all entries" : "only entries up to " + backup.signedUpTo());
-    lines.put("SHA-256", HexFormat.of().formatHex(backup.hash()));
+    lines.put("SHA-256", HexFormat.of().formatHex(backup.hash()) + " (without the last 32 bytes)");
     if (!backup.archivedSegments().isEmpty())
       lines.put("Archive", backup.archivedSegments().size()
           + " audit segments are only in the archive; 'spike operator backup inspect -f json' names them");

@@ -68,7 +68,7 @@ final class BackupUpload {
     console.out()
         .print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
-            + ".\nRun 'spike operator shards submit' once for each shard.\n");
+            + ".\nIf 'spike status' shows it as sealed, run 'spike operator shards submit' once for each shard.\n");
     return restored;
   }
 

@@ -33,6 +33,9 @@ public final class SurvivorBackup {
   public static SurvivingLog write(Path dataDirectory, OutputStream file) throws IOException {
     Path scratch = dataDirectory.resolve("survivor-" + UUID.randomUUID());
     try (SurvivingNodeLog survivor = SurvivingNodeLog.open(dataDirectory.resolve("raft"))) {
+      if (!Files.isDirectory(dataDirectory.resolve("store"))) {
+        throw new IOException("data directory " + dataDirectory + " has no store; export a node that kept its disk");
+      }
       FileTrees.copy(dataDirectory.resolve("store"), scratch, path -> path.toString().endsWith(".sst"));
       try (LogStore log = LogStore.open(scratch)) {
         long found = survivor.replayInto(log);

@@ -13,9 +13,10 @@ public final class DiskReserve {
   /** What a node needs to start. Far below the reserve, in which it must be able to restart. */
   public static final long START_BYTES = 16L << 20;
   /** The next step in every message about a full disk. */
-  public static final String ADVICE = "limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space";
+  public static final String ADVICE = "add disk space, remove other programs' files or, if 'spike audit storage' shows "
+      + "many records, delete the oldest with 'spike audit storage set --size-limit SIZE'";
   /** The next step when writes are refused, for which a tenant's data may be the cause. */
-  public static final String WRITE_ADVICE = "free the space of the largest tenants in 'spike tenant usage', " + ADVICE;
+  public static final String WRITE_ADVICE = ADVICE + "; 'spike tenant usage' shows whether a tenant is the cause";
   private static final long MAX_BYTES = 1L << 30;
 
   private final LongSupplier freeBytes;

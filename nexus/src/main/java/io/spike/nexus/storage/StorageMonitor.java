@@ -81,7 +81,7 @@ public final class StorageMonitor implements AutoCloseable {
     if (storage.sizeLimit() > maxLimit) {
       found.put(Problem.LIMIT_TOO_LARGE, "the audit size limit of " + ByteSize.format(storage.sizeLimit())
           + " does not fit this node's disk, which now has room for " + ByteSize.format(maxLimit)
-          + ": unless packing frees more, lower it with " + COMMAND + ", or add disk space");
+          + ": add disk space" + (maxLimit > 0 ? " or, unless packing frees more, lower it with " + COMMAND : ""));
     }
     if (!hasArchive && (storage.archives() || storage.archivedBytes() > 0)) {
       found.put(Problem.ARCHIVE_UNREADABLE, NO_ARCHIVE);
