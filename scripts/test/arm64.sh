@@ -47,7 +47,8 @@ for step in ${steps:-maven package quick-start image}; do
     package) SPIKE_PACKAGE_CACHES=${SPIKE_PACKAGE_CACHES-no} SPIKE_PACKAGE_JDK=$jdk ./spike package "$to" ;;
     quick-start)
       tar -C "$work" -xzf "$to"/spike-*-linux-arm64.tar.gz
-      SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 scripts/test/quick-start.sh "$work"/spike-*/bin/spike --nodes 1 --keepers 1
+      SPIKE_HTTP_CLIENT_TIMEOUT=2m SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 \
+        scripts/test/quick-start.sh "$work"/spike-*/bin/spike --nodes 1 --keepers 1
       ;;
     image) scripts/release/image.sh --packages "$to" "$to/image.tar" ;;
     *) echo "arm64: unknown step '$step'; use maven, package, quick-start or image" >&2 && exit 2 ;;
