@@ -137,7 +137,13 @@ public final class Router extends Handler.Abstract {
 
     private RouteMatch<?> findRoute() throws Failure {
       Optional<Failure> notReady = node.notReadyFailure();
-      RouteMatch<?> match = api.find(in, notReady);
+      RouteMatch<?> match;
+      try {
+        match = api.find(in, notReady);
+      } catch (RuntimeException e) {
+        // Finding a mount reads the store.
+        throw Failures.of(e);
+      }
       if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
         throw notReady.get();
       }
