@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +78,21 @@ class BackupCommandsTest {
     Files.delete(file);
     nexus.respond(Routes.BACKUP_SAVE, backup);
     assertThat(nexus.shell().run("operator backup save " + link).err()).contains("link to a missing file");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void saveKeepsFileBehindDescriptor() throws Exception {
+    Path log = Files.writeString(directory.resolve("log"), "earlier");
+    nexus.respond(Routes.BACKUP_SAVE, backup());
+    Process writer = new ProcessBuilder("cat").redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+    try {
+      assertThat(nexus.shell().run("operator backup save /proc/" + writer.pid() + "/fd/1").err())
+          .contains("is an open descriptor");
+      assertThat(log).hasContent("earlier");
+    } finally {
+      writer.destroy();
+    }
   }
 
   @Test

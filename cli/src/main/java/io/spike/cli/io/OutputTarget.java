@@ -15,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class OutputTarget extends OutputStream {
 
   private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-
-  private static final List<String> DESCRIPTORS = List.of("/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd");
 
   private final String name;
   private final Console console;
@@ -108,11 +105,10 @@ public final class OutputTarget extends OutputStream {
   private FileChannel open() throws IOException {
     if (channel == null) {
       file = console.directory().resolve(name);
-      // Write directly to a device, a pipe or an inherited descriptor.
-      boolean isDescriptor = DESCRIPTORS.stream().anyMatch(file::startsWith);
-      boolean direct = isDescriptor || (Files.exists(file) && !Files.isRegularFile(file));
-      if (direct) {
-        channel = FileChannel.open(file, isDescriptor ? StandardOpenOption.APPEND : StandardOpenOption.WRITE);
+      requireTrustedLink(file);
+      // Write directly to a device or pipe.
+      if (Files.exists(file) && !Files.isRegularFile(file)) {
+        channel = FileChannel.open(file, Set.of(StandardOpenOption.WRITE));
       } else {
         file = followLinks(file);
         channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
@@ -121,16 +117,25 @@ public final class OutputTarget extends OutputStream {
     return channel;
   }
 
-  /** The rename would replace the link and leave its file outdated. Another user's link must not choose what is replaced. */
+  /** The rename would replace the link and leave its file outdated. */
   private static Path followLinks(Path path) throws IOException {
     if (!Files.isSymbolicLink(path))
       return path;
+    requireTrustedLink(path);
+    if (!Files.exists(path))
+      throw new IOException(path + " is a symbolic link to a missing file; name the file itself");
+    // Such as /dev/stdout, when the shell appends it to a log.
+    if (path.resolveSibling(".").toRealPath().startsWith("/proc"))
+      throw new IOException(path + " is an open descriptor, whose file would be replaced; name the file itself");
+    return followLinks(path.resolveSibling(Files.readSymbolicLink(path)));
+  }
+
+  private static void requireTrustedLink(Path path) throws IOException {
+    if (!Files.isSymbolicLink(path))
+      return;
     int owner = (int) Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     if (owner != 0 && owner != Platform.CURRENT.userId())
       throw new IOException(path + " is another user's symbolic link; name the file itself");
-    if (!Files.exists(path))
-      throw new IOException(path + " is a symbolic link to a missing file; name the file itself");
-    return followLinks(path.resolveSibling(Files.readSymbolicLink(path)));
   }
 
   /** Synchronized with the shutdown hook, which must not run between its registration and the file's creation. */

@@ -23,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,18 +42,18 @@ public final class IncidentDebt {
   private final IncidentScanner scanner;
   private final ScanJobs jobs;
   private final GapAcknowledgments acknowledgments;
-  private final Supplier<List<String>> flushJournals;
+  private final SharedFlush journalFlush;
   private final LogReader reader;
 
   IncidentDebt(ScanContext.Services services, IncidentScanner scanner, ScanJobs jobs,
-      GapAcknowledgments acknowledgments, Supplier<List<String>> flushJournals, LogReader reader) {
+      GapAcknowledgments acknowledgments, SharedFlush journalFlush, LogReader reader) {
     this.services = services;
     this.records = new IncidentRecords(services.store());
     this.names = new EntryNames(services.store());
     this.scanner = scanner;
     this.jobs = jobs;
     this.acknowledgments = acknowledgments;
-    this.flushJournals = flushJournals;
+    this.journalFlush = journalFlush;
     this.reader = reader;
   }
 
@@ -67,7 +66,7 @@ public final class IncidentDebt {
       return findInLog(call, request);
     }
     // The last reads before a revocation are still in the nodes' journals.
-    List<String> unreachable = flushJournals.get();
+    List<String> unreachable = journalFlush.await();
     reader.catchUpNow(call.deadline());
     return findInLog(call, request).map(found -> found.with(found.uses(), found.next(),
         Stream.concat(found.gaps().stream(), unreachable.stream().map(GapSearch::unreachable)).toList(),

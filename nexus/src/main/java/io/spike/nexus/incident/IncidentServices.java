@@ -54,7 +54,7 @@ public final class IncidentServices implements AutoCloseable {
     incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
-    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, flushJournals, node.reader());
+    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, new SharedFlush(flushJournals), node.reader());
     monitor = new IncidentMonitor(services, scanner, debt,
         authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
   }
