@@ -17,6 +17,8 @@ archive=${1-}
 image=localhost/spike:test
 base=$(sed -n 's/^ARG BASE=//p' "$root/deploy/Dockerfile")
 memlock=67108864
+# The legacy builder cannot build for another architecture.
+export DOCKER_BUILDKIT=1
 engine=
 fail() { echo "image: $*" >&2; exit 1; }
 
@@ -35,7 +37,9 @@ start_engine() {
   "$root/scripts/release/debian-root.sh" "$architecture" "$work/base"
   docker version > /dev/null || fail "the Docker engine did not start: $(tail -3 "$work/engine.log")"
   base=localhost/debian:13
-  tar -C "$work/base" -c . | docker import --platform "linux/$architecture" - $base
+  # Before version 23, 'docker import' ignores the platform's architecture.
+  printf 'FROM scratch\nCOPY . /\n' > "$work/Dockerfile"
+  docker build --platform "linux/$architecture" -f "$work/Dockerfile" -t $base "$work/base"
   # The engine may lack the privilege to raise the limit that it inherits.
   [ "$(ulimit -Hl)" = unlimited ] || memlock=$(($(ulimit -Hl) * 1024))
 }
@@ -68,8 +72,7 @@ set -- "$work"/package/spike-*-linux-*.tar.gz
 [ $# = 1 ] || fail "$packages has archives of several architectures; use a directory with one"
 architecture=$(sed 's/.*-linux-//; s/.tar.gz$//; s/x64/amd64/' <<< "$1")
 [ -z "$own_engine" ] || start_engine >&2
-# The legacy builder cannot build for another architecture.
-DOCKER_BUILDKIT=1 docker build ${own_engine:+--network none} --platform "linux/$architecture" -f "$root/deploy/Dockerfile" --build-arg "BASE=$base" -t $image "$work/package" >&2
+docker build ${own_engine:+--network none} --platform "linux/$architecture" -f "$root/deploy/Dockerfile" --build-arg "BASE=$base" -t $image "$work/package" >&2
 start() {
   docker run --platform "linux/$architecture" --rm --network none --read-only --tmpfs /tmp:exec --ulimit "memlock=$memlock" --cap-drop ALL --security-opt no-new-privileges \
     -e SPIKE_SPIFFE_SOURCE_TIMEOUT=1s "$@"
