@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,35 @@ class MembershipIT {
       assertThatThrownBy(() -> cluster.startHealing(removed)).hasMessageContaining("delete its data directory");
       cluster.awaitEqual(written);
       assertThat(cluster.halts()).hasSize(1);
+    }
+  }
+
+  /** As when the leader purges the entries that it is sending. */
+  @Test
+  void nodeJoinsAlthoughItsAppenderFails(@TempDir Path directory) throws Exception {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1),
+        settings -> settings.withElection(Duration.ofSeconds(2), Duration.ofSeconds(3)))) {
+      cluster.setFounders("node-1");
+      cluster.startHealing("node-1");
+      cluster.write("node-1", "alone");
+      long term = cluster.node("node-1").status().term();
+      CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (_, _, _) -> {
+        if (Thread.currentThread().getName().contains("LogAppenderDaemon") && !hasFailed.getAndSet(true)) {
+          throw new IllegalStateException("injected failure");
+        }
+        return false;
+      });
+
+      join(cluster, "node-1", "node-2");
+
+      awaitMembers(cluster, "node-1", "node-2");
+      assertThat(hasFailed).isTrue();
+      cluster.write("node-1", "together");
+      cluster.awaitEqual(2);
+      assertThat(cluster.node("node-1").status().term()).as("an election would replace the appender").isEqualTo(term);
+    } finally {
+      CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
     }
   }
 

@@ -5,8 +5,10 @@ import io.spike.raft.history.LocalHistory;
 import io.spike.raft.history.LogEntries;
 import io.spike.raft.peer.PeerName;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -14,15 +16,19 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.DataQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replicates the leader's log to one follower, with the ID of the leader's Raft log (its history) in every request and
- * two workarounds for Ratis 3.3.0.
+ * three workarounds for Ratis 3.3.0.
  *
  * <p>Ratis sends the commit index only with the next entry or heartbeat, so a follower applies the last write of a burst up to a
  * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately if a
@@ -30,9 +36,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A follower whose snapshot ends where the leader's log begins needs no other snapshot, and says so. Ratis keeps asking it to
  * install one, and sends it no entries until that part of the log is purged.
+ *
+ * <p>An appender fails if the entries that it reads are being purged. Ratis replaces it only for a member. A node that is being
+ * added would become a voter that gets no entries, so its appender continues instead.
  */
 final class FollowerAppender extends GrpcLogAppender {
 
+  private static final Logger LOG = LoggerFactory.getLogger(FollowerAppender.class);
+  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long NOTICE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final CommitDemand commitDemand;
@@ -59,9 +70,36 @@ final class FollowerAppender extends GrpcLogAppender {
     String name = PeerName.of(getFollowerId()).name();
     commitDemand.add(name, demand);
     try {
-      super.run();
+      runUntilReplaceable();
     } finally {
       commitDemand.remove(name, demand);
+    }
+  }
+
+  private void runUntilReplaceable() throws IOException {
+    do {
+      try {
+        super.run();
+        return;
+      } catch (IOException | RuntimeException e) {
+        if (!isRunning() || getServer().getRaftConf().getPeer(getFollowerId()) != null) {
+          throw e;
+        }
+        LOG.warn("cannot replicate to the joining node {}, will retry: {}", getFollowerId(), e.toString());
+        discardUnsentEntries();
+        LockSupport.parkNanos(RETRY_DELAY_NANOS);
+      }
+    } while (isRunning());
+  }
+
+  /** Ratis builds no request while its private buffer has the entries of one that failed. */
+  private void discardUnsentEntries() {
+    try {
+      Field buffer = LogAppenderBase.class.getDeclaredField("buffer");
+      buffer.setAccessible(true);
+      ((DataQueue<?>) buffer.get(this)).clear();
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of Ratis has no appender buffer", e);
     }
   }
 
