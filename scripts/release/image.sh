@@ -37,7 +37,7 @@ start_engine() {
   "$root/scripts/release/debian-root.sh" "$architecture" "$work/base"
   docker version > /dev/null || fail "the Docker engine did not start: $(tail -3 "$work/engine.log")"
   base=localhost/debian:13
-  # Before version 23, 'docker import' ignores the platform's architecture.
+  # With Debian 12's engine, a build does not find an imported image of another architecture.
   printf 'FROM scratch\nCOPY . /\n' > "$work/Dockerfile"
   docker build --platform "linux/$architecture" -f "$work/Dockerfile" -t $base "$work/base"
   # The engine may lack the privilege to raise the limit that it inherits.
