@@ -77,7 +77,7 @@ jar_checksums() {
   tar -xzf "$1"/spike-*-linux-*.tar.gz --exclude='*/runtime/*' --wildcards '*.jar' --to-command='echo "$TAR_FILENAME $(sha256sum)"' | sort
 }
 if [ -n "$other" ]; then
-  diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has other jars; build it from this commit, with the same JDK version"
+  diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has different jars; build it from this commit, with the same JDK version"
   [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/spike.aot' > /dev/null ||
     fail "the archive in $other lacks an AOT cache"
   cp "$other"/{spike-*-linux-*.tar.gz,spike_*.deb} "$files"

@@ -4,7 +4,7 @@
 #   - Its backup restores into an empty cluster.
 #   - Three nodes are upgraded, rolled back and upgraded again under load, without a failed write. From 0.2.0, also with the hold.
 # Usage: scripts/test-upgrade.sh [--quick] [RELEASE...]      default: all in config/releases.txt, each of which is built once
-# --quick: only the first two
+# --quick: skip the rolling upgrade and the rollback
 set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/release/releases.sh

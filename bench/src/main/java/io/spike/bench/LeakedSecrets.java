@@ -73,7 +73,7 @@ final class LeakedSecrets implements AutoCloseable {
     awaitRecordedReads();
   }
 
-  /** Reads reach the log a moment later. Before that, a report has nothing to search for, and is much faster. */
+  /** The reports of 0.2.0 omit the last second of reads, and one without rows is much faster. */
   private void awaitRecordedReads() throws BenchException, InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (client.audit().uses(new SecretUsesRequest("", "", null, null, "").withCopies(false)).size() < exposed) {
