@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 
 /** One injection of a fault: its random choices and duration, and what the history records about it. */
 final class FaultInjection {
@@ -19,6 +20,7 @@ final class FaultInjection {
   private final Duration duration;
   private final Random random;
   private final List<String> details = new ArrayList<>();
+  private final CountDownLatch inForce = new CountDownLatch(1);
   private boolean outage;
 
   /** @param overlapped whether another fault is in force at the same time, which counts as an outage */
@@ -36,6 +38,7 @@ final class FaultInjection {
     } catch (IOException e) {
       throw new IOException(fault + ": " + e.getMessage(), e);
     } finally {
+      markInForce();
       environment.recorder().add(new Event.FaultWindow(start, now(), fault.toString(), List.copyOf(details), outage));
     }
   }
@@ -99,8 +102,18 @@ final class FaultInjection {
     environment.recorder().add(new Event.JournalLoss(now() - period.toNanos(), now(), node.name()));
   }
 
+  void markInForce() {
+    inForce.countDown();
+  }
+
+  /** Waits until the fault is set up, or has ended. */
+  void awaitInForce() throws InterruptedException {
+    inForce.await();
+  }
+
   /** Keeps the fault in force. Unless it is an outage, also waits for a write, so that healing cannot hide a stall. */
   void holdFault() throws IOException, InterruptedException {
+    markInForce();
     Thread.sleep(duration);
     long end = now();
     if (!outage) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Injects the faults of a schedule, and waits for the cluster to recover after each. */
 public final class Nemesis {
@@ -26,10 +27,17 @@ public final class Nemesis {
     for (Schedule.Entry entry : schedule.entries()) {
       Thread.sleep(entry.pause());
       List<Fault> faults = entry.faults();
+      List<FaultInjection> injections = IntStream.range(0, faults.size())
+          .mapToObj(order -> new FaultInjection(environment, entry.duration(), entry.seed() + order, faults.size() > 1))
+          .toList();
       Parallel.forEach(faults, fault -> {
         int order = faults.indexOf(fault);
-        Thread.sleep(OVERLAP_DELAY.multipliedBy(order));
-        new FaultInjection(environment, entry.duration(), entry.seed() + order, faults.size() > 1).run(fault);
+        if (order > 0) {
+          // Otherwise, on a busy machine, a kill could remove a network device that the first fault is configuring.
+          injections.get(order - 1).awaitInForce();
+          Thread.sleep(OVERLAP_DELAY);
+        }
+        injections.get(order).run(fault);
       });
       awaitRecovery();
     }

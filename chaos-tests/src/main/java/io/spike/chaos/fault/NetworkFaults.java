@@ -46,6 +46,7 @@ final class NetworkFaults {
     long dropped = 0;
     for (int flap = 0; flap < FLAPS; flap++) {
       network.partition(node, injection.cluster().nodesOtherThan(node));
+      injection.markInForce();
       Thread.sleep(injection.random().nextInt(500, 3500));
       dropped += network.heal();
       Thread.sleep(injection.random().nextInt(200, 1000));
