@@ -234,6 +234,9 @@ class IncidentGapsIT {
       String id = t.block("ann");
       assertThat(t.responder.unresolved(id)).containsExactly("unknown gap node_unreachable");
       assertThat(t.responder.debtGaps()).extracting(AuditGap::reason).containsExactly("node_unreachable");
+      assertThat(
+          t.admin.client().post("/v1/audit/uses", "{\"actor\":\"" + SAM + "\"}", "X-Spike-Consistency: local").body())
+          .contains("node_unreachable");
       assertThat(t.responder.close(id)).isEqualTo(409);
 
       cluster.restart(2);

@@ -62,12 +62,14 @@ public final class IncidentDebt {
     if (!request.path().isEmpty()) {
       return services.exposure().find(call, request);
     }
-    if (!request.after().isEmpty() || !(call.mode().consistency() instanceof Consistency.Linearizable)) {
+    if (!request.after().isEmpty()) {
       return findInLog(call, request);
     }
     // The last reads before a revocation are still in the nodes' journals.
     List<String> unreachable = journalFlush.await();
-    reader.catchUpNow(call.deadline());
+    if (call.mode().consistency() instanceof Consistency.Linearizable) {
+      reader.catchUpNow(call.deadline());
+    }
     return findInLog(call, request).map(found -> found.with(found.uses(), found.next(),
         Stream.concat(found.gaps().stream(), unreachable.stream().map(GapSearch::unreachable)).toList(),
         found.openIncidents(), found.notes()));

@@ -21,23 +21,22 @@ final class IncidentScanner {
   private final ScanContext.Services services;
   private final IncidentRecords records;
   private final FindingsWriter writer;
-  private final Supplier<List<String>> flushJournals;
+  private final SharedFlush journalFlush;
 
   /** @param problem why the findings are not stored; empty if they are */
   record Outcome(IncidentScan.Result scan, Optional<String> problem) {}
 
-  /** @param flushJournals makes all nodes commit their pending audit records, and returns those that could not */
-  IncidentScanner(ScanContext.Services services, FindingsWriter writer, Supplier<List<String>> flushJournals) {
+  IncidentScanner(ScanContext.Services services, FindingsWriter writer, SharedFlush journalFlush) {
     this.services = services;
     this.records = new IncidentRecords(services.store());
     this.writer = writer;
-    this.flushJournals = flushJournals;
+    this.journalFlush = journalFlush;
   }
 
   /** Stores nothing. */
   IncidentScan.Result view(Supplier<StoredIncident> incident, Principal viewer, IncidentScan.Depth depth)
       throws Exception {
-    List<String> unreachable = depth == IncidentScan.Depth.COMPLETE ? flushJournals.get() : List.of();
+    List<String> unreachable = depth == IncidentScan.Depth.COMPLETE ? journalFlush.await() : List.of();
     return run(incident, new IncidentScan.Request(viewer, depth, unreachable, _ -> true));
   }
 
@@ -62,7 +61,7 @@ final class IncidentScanner {
       Function<Stream<IncidentScan.Result>, T> reduce) throws Exception {
     // One that was just opened has no items yet, and its subject's last requests may still be in a journal.
     if (records.list(scope).stream().anyMatch(records::isUnscanned)) {
-      var _ = flushJournals.get();
+      var _ = journalFlush.await();
     }
     return services.trail()
         .runAsNode((indexReader, view) -> reduce.apply(records.list(scope).stream().map(records::load)

@@ -48,13 +48,14 @@ public final class IncidentServices implements AutoCloseable {
     EventStore store = node.store();
     ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.metadata(), issuers,
         tokens, authorizer, node.clock());
+    SharedFlush journalFlush = new SharedFlush(flushJournals);
     IncidentScanner scanner = new IncidentScanner(services,
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
-        flushJournals);
+        journalFlush);
     incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
-    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, new SharedFlush(flushJournals), node.reader());
+    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader());
     monitor = new IncidentMonitor(services, scanner, debt,
         authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
   }
