@@ -127,6 +127,24 @@ class TypedSecretsIT {
   }
 
   @Test
+  void changedBindingWarnsAboutEarlierVersionsUntilTheyAreDestroyed() throws Exception {
+    String boundToCart = "{'type':'workload','spiffeId':'" + workload("cart") + "'}";
+    create("db", RAW);
+    assertThat(create("db", boundToShop).body()).doesNotContain("warning");
+    assertThat(create("db", boundToShop).body()).doesNotContain("warning");
+    ok(vault(admin, "POST", "destroy", "{'versions':[1]}"));
+    ok(vault(admin, "POST", "delete", "{'versions':[2]}"));
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(ok(write(admin, path, boundToCart, ",'data':" + VALUE, "X-Spike-Request-Id: " + tenant)).body())
+          .contains("also applies to 2 earlier versions", "spike secret destroy");
+    }
+    ok(vault(admin, "POST", "destroy", "{'versions':[2,3]}"));
+    assertThat(ok(write(admin, path, boundToShop, "")).body()).doesNotContain("warning");
+    assertThat(create("db", RAW).body()).contains("also applies to 1 earlier version,");
+  }
+
+  @Test
   void secretBoundToWorkloadIsReadableOnlyByItAndAdmins() throws Exception {
     String unbound = create("db", RAW).header(POSITION);
     ok(write(admin, path, boundToShop, ""));

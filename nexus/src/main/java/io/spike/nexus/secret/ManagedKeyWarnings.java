@@ -27,8 +27,8 @@ public record ManagedKeyWarnings(EventStore store, MetadataReader metadata, KeyN
     if (request.write() instanceof SecretRemoval && planned.metadata().rotation().isPresent()) {
       return "the secret's rotation rule was deleted with its metadata";
     }
-    SecretState before = stateAt(request, accepted.sequence() - 1);
-    SecretState after = stateAt(request, committed.position().sequence());
+    SecretState before = metadata.secretAt(request.tenant(), request.path(), accepted.sequence() - 1);
+    SecretState after = metadata.secretAt(request.tenant(), request.path(), committed.position().sequence());
     Call call = request.call();
     // A comparison would confirm a guess to anyone else.
     boolean canCompare = ValueAccess.mayRead(call, before, store.state())
@@ -60,10 +60,6 @@ public record ManagedKeyWarnings(EventStore store, MetadataReader metadata, KeyN
     return RotationSteps.rulePaths(request.path(), secret)
         .map(path -> metadata.latest().secretWithoutVersions(request.tenant(), PendingPaths.FOLDER + path))
         .anyMatch(pending -> pending.attributes().spiffeId().equals(request.call().principal().toString()));
-  }
-
-  private SecretState stateAt(WriteExecutor.Request request, long sequence) {
-    return metadata.asOf(store.history().asOf(sequence), null).secret(request.tenant(), request.path());
   }
 
   private static Optional<Secret.Version> readable(SecretState secret, VersionSelection selection) {

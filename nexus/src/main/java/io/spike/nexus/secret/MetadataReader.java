@@ -70,6 +70,10 @@ public final class MetadataReader {
         moment instanceof AsOf.When(Instant time) ? Clocks.nanos(time) : logTime(past.sequence()));
   }
 
+  SecretState secretAt(int tenant, String path, long sequence) {
+    return asOf(store.history().asOf(sequence), null).secret(tenant, path);
+  }
+
   /** The time of the entry at {@code sequence}; 0 before the first entry. */
   public long logTime(long sequence) {
     return sequence == 0 ? 0 : store.auditLog().newReader().timeOf(sequence);

@@ -119,7 +119,7 @@ public final class SecretService {
   /**
    * A secret after a change.
    *
-   * @param warning empty unless the change affects keys that a rotation rule manages
+   * @param warning empty unless the change affects keys that a rotation rule manages, or exposes earlier versions
    */
   public record Changed<T>(T state, String warning) {}
 
@@ -316,11 +316,16 @@ public final class SecretService {
     CommittedWrite committed = execute(request);
     LogPosition position = awaitApplied(request, committed);
     awaitBackupIfPending(call, path, position.sequence());
-    return new Result<>(new Changed<>(committed.accepted() == null
-        ? committed.stateBefore()
-        : metadata.asOf(store.history().asOf(position.sequence()), null).secret(request.tenant(), path.path()),
-        managedKeyWarnings.ofWrite(request, committed)),
-        position);
+    Outcome.Accepted accepted = committed.accepted();
+    if (accepted == null) {
+      return new Result<>(new Changed<>(committed.stateBefore(), ""), position);
+    }
+    SecretState after = metadata.secretAt(request.tenant(), request.path(), position.sequence());
+    // A retry is examined on the state that its first attempt left.
+    SecretState before = metadata.secretAt(request.tenant(), request.path(), accepted.sequence() - 1);
+    String warning = Stream.of(BindingWarning.of(before, after), managedKeyWarnings.ofWrite(request, committed))
+        .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+    return new Result<>(new Changed<>(after, warning), position);
   }
 
   /** The controller sets a pending password at its target once it has written or read it. A revocation cannot wait. */
