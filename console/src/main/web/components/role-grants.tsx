@@ -3,9 +3,10 @@ import { Table } from "./tables";
 
 type Grant = Schema["RoleGrant"];
 
-function conditions({ boundClaims = {}, group }: Grant): string {
+function conditions({ boundClaims = {}, group, secretIdsPath }: Grant): string {
   const claims = Object.entries(boundClaims).map(([claim, values]) => `${claim}=${values.join("|")}`);
-  return [...claims, ...(group ? [`in group ${group}`] : [])].join(", ");
+  const secretId = secretIdsPath && `has a secret ID, or the permission put on ${secretIdsPath}`;
+  return [...claims, group && `in group ${group}`, secretId].filter(Boolean).join(", ");
 }
 
 /** The login roles that lead to access; nothing if there are none. */

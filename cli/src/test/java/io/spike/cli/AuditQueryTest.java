@@ -32,6 +32,13 @@ class AuditQueryTest {
   }
 
   @Test
+  void whoCanSaysHowToListCreatorsOfSecretIds() {
+    nexus.respond("/v1/audit/who-can", 200,
+        "{'roles':[{'issuer':'approle','role':'web','policy':'p','secretIdsPath':'secret-id:approle/web'}]}");
+    assertThat(shell.run("audit who-can a").err()).contains("spike audit who-can secret-id:approle/web --action put");
+  }
+
+  @Test
   void queryStopsPagingWhenStdoutCloses() {
     nexus.respond(QUERY, 200,
         "{'records':[" + String.join(",", Collections.nCopies(100, record(9))) + "],'next':'n'}");

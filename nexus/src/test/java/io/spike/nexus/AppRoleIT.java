@@ -203,6 +203,12 @@ class AppRoleIT {
     vault(ci, 403, "POST", ROLE + "/secret-id", "");
     pilot.ok(Routes.POLICIES, PeopleFixture.policy("ci", "^" + id + "$", "^secret-id:approle/(web|pilot)$", "put"));
     vault(ci, 200, "POST", ROLE + "/secret-id", "");
+    String secretIds = "tenants/approle-grant/secret-id:approle/web";
+    assertThat(pilot.ok(AuditEndpoints.AUDIT_WHO_CAN.target(), "{'path':'tenants/approle-grant/db'}").body())
+        .contains("\"secretIdsPath\":\"" + secretIds + "\"");
+    assertThat(PeopleFixture.call(pilot, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + secretIds + "','action':'put'}")
+        .patterns()).extracting(WhoCanAnswer.Admitting::policy).contains("ci version 1")
+        .doesNotContain("all version 1");
     vault(ci, 403, "LIST", ROLE + "/secret-id", "");
     vault(ci, 403, "POST", ROLE, "");
     vault(ci, 403, "POST", "auth/approle/role/other/secret-id", "");

@@ -1,5 +1,7 @@
 package io.spike.cli.audit;
 
+import io.spike.api.RoleGrant;
+import io.spike.api.ShellWord;
 import io.spike.api.WhoCanAnswer;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -61,6 +63,9 @@ public final class AuditWhoCan extends ClusterVerb {
           null));
       response.roles()
           .forEach(role -> rows.printRow("role", RoleGrants.describe(role), role.policy(), null, null));
+      response.roles().stream().map(RoleGrant::secretIdsPath).filter(each -> !each.isEmpty()).distinct()
+          .forEach(each -> console.notice("whoever can create a role's secret IDs has its access too; list them with: "
+              + "spike audit who-can " + ShellWord.of(each) + " --action put"));
       if (!response.unavailable().isEmpty())
         console.notice(response.unavailable() + ", so even these requests fail");
       return rows.finish(console, "no identity has this permission", gaps);

@@ -9,6 +9,7 @@ import io.spike.nexus.inspect.access.AccessEvaluator.Verdict;
 import io.spike.nexus.issuer.CredentialFinder;
 import io.spike.nexus.issuer.CredentialFinder.LoginRole;
 import io.spike.nexus.issuer.CredentialFinder.RoleIds;
+import io.spike.nexus.issuer.IssuerNames;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.IdShape;
 import io.spike.store.tenant.TenantPath;
@@ -81,6 +82,9 @@ final class RoleGrantFinder {
     }
     Map<String, List<String>> claims = new TreeMap<>(role.issuer().boundClaims());
     claims.putAll(role.role().boundClaims());
-    return new RoleGrant(role.qualifiedIssuer(), role.role().name(), role.role().spiffeId(), claims, group, rule);
+    return new RoleGrant(role.qualifiedIssuer(), role.role().name(), role.role().spiffeId(), claims, group, rule,
+        role.issuer().isAppRole()
+            ? IssuerNames.secretIdsResource(role.issuer().tenant(), role.issuer().name(), role.role().name())
+            : "");
   }
 }

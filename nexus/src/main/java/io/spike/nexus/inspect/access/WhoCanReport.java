@@ -112,7 +112,7 @@ public final class WhoCanReport {
 
   private static RoleGrant withLimitation(RoleGrant grant, String limitation) {
     return new RoleGrant(grant.issuer(), grant.role(), grant.spiffeId(), grant.boundClaims(), grant.group(),
-        grant.policy() + limitation);
+        grant.policy() + limitation, grant.secretIdsPath());
   }
 
   private static Optional<WhoCanAnswer.Admitting> pattern(PolicySet set, ActivePolicy policy, String limitation,
