@@ -30,6 +30,7 @@ fi
   sed "s|^:qemu-aarch64:|:spike-aarch64-$$:|; s|:/usr/.*|:$system/qemu-aarch64-static:F|" "$system/qemu-aarch64.conf" > $formats/register
 # QEMU's default processor has pointer authentication and SVE, which are slow to emulate.
 export QEMU_LD_PREFIX=$system QEMU_CPU=cortex-a72
+export SPIKE_HTTP_CLIENT_TIMEOUT=2m
 
 ./spike version
 IFS= read -r java < cli/target/dist/java
@@ -47,8 +48,7 @@ for step in ${steps:-maven package quick-start image}; do
     package) SPIKE_PACKAGE_CACHES=${SPIKE_PACKAGE_CACHES-no} SPIKE_PACKAGE_JDK=$jdk ./spike package "$to" ;;
     quick-start)
       tar -C "$work" -xzf "$to"/spike-*-linux-arm64.tar.gz
-      SPIKE_HTTP_CLIENT_TIMEOUT=2m SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 \
-        scripts/test/quick-start.sh "$work"/spike-*/bin/spike --nodes 1 --keepers 1
+      SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 scripts/test/quick-start.sh "$work"/spike-*/bin/spike --nodes 1 --keepers 1
       ;;
     image) scripts/release/image.sh --packages "$to" "$to/image.tar" ;;
     *) echo "arm64: unknown step '$step'; use maven, package, quick-start or image" >&2 && exit 2 ;;
