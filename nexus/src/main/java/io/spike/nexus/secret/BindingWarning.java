@@ -1,13 +1,15 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.SecretAttributes;
+
 /** Warns when a write lifts or moves a workload binding, which also covers the secret's history. */
 final class BindingWarning {
 
   private BindingWarning() {}
 
   /** Empty if no earlier value gets new readers. Deleted and expired versions count, because they can be undeleted. */
-  static String of(SecretState before, SecretState after) {
-    String boundId = before.attributes().spiffeId();
+  static String of(SecretAttributes before, SecretState after) {
+    String boundId = before.spiffeId();
     if (boundId.isEmpty() || boundId.equals(after.attributes().spiffeId())) {
       return "";
     }

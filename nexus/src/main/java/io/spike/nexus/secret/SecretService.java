@@ -6,6 +6,7 @@ import static io.spike.nexus.secret.VersionSelection.NEWEST;
 import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.PendingPaths;
+import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.nexus.access.Operation;
@@ -322,7 +323,8 @@ public final class SecretService {
     }
     SecretState after = metadata.secretAt(request.tenant(), request.path(), position.sequence());
     // A retry is examined on the state that its first attempt left.
-    SecretState before = metadata.secretAt(request.tenant(), request.path(), accepted.sequence() - 1);
+    SecretAttributes before = metadata.asOf(store.history().asOf(accepted.sequence() - 1), null)
+        .secretWithoutVersions(request.tenant(), request.path()).attributes();
     String warning = Stream.of(BindingWarning.of(before, after), managedKeyWarnings.ofWrite(request, committed))
         .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
     return new Result<>(new Changed<>(after, warning), position);
