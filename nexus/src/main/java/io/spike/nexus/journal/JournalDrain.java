@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +73,8 @@ public final class JournalDrain {
     raft.members().stream().filter(node -> !node.equals(self))
         .forEach(node -> peers.put(node, raft.runTask(node, FLUSH_REQUEST.clone(), TIMEOUT)));
     List<String> failed = new ArrayList<>();
-    for (String node : raft.members()) {
+    // This node first, because a silent peer uses up the time.
+    for (String node : Stream.concat(Stream.of(self), peers.keySet().stream()).toList()) {
       try {
         CompletableFuture<byte[]> peer = peers.get(node);
         if (peer == null) {

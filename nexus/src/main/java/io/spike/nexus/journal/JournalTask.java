@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -131,8 +133,16 @@ public final class JournalTask implements AutoCloseable {
     if (!store.sealManager().isUnsealed()) {
       throw new SealedException("this node is sealed");
     }
-    if (flush(() -> deadline).stream().anyMatch(tenant -> stateOf(tenant) != Tenant.State.SEALED)) {
-      throw new SealedException("this node lacks the keys of a tenant that has pending records");
+    // Without a quorum, the periodic flush holds the lock until its own, later deadline.
+    if (!submitLock.tryLock(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new TimeoutException("an earlier flush of the journal has not finished");
+    }
+    try {
+      if (flush(() -> deadline).stream().anyMatch(tenant -> stateOf(tenant) != Tenant.State.SEALED)) {
+        throw new SealedException("this node lacks the keys of a tenant that has pending records");
+      }
+    } finally {
+      submitLock.unlock();
     }
   }
 
