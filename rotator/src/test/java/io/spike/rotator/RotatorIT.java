@@ -63,6 +63,25 @@ class RotatorIT extends DatabaseRotationCases {
   }
 
   @Test
+  void settingRuleAgainRetriesAtOnceAndKeepsHeldCredential() throws Exception {
+    String path = create("retry", "retry_a", "retry_b");
+    Values held = spike.read(path);
+    database.execute("alter user retry_b nologin");
+    Rotation failed = spike.rotate(path, false);
+    assertThat(failed.id()).as("the unfinished rotation").isNotEmpty();
+    database.execute("alter user retry_b login");
+
+    spike.cli("secret", "rotation", "set", path).orFail();
+
+    assertThat(spike.status(path).nextAttempt()).isBefore(failed.nextAttempt());
+    spike.resume(path);
+    assertThat(spike.status(path).rule()).isEqualTo(failed.rule());
+    assertThat(spike.read(path).get("username")).isEqualTo("retry_b");
+    assertThat(database.accepts(spike.read(path))).isTrue();
+    assertThat(database.accepts(held)).isTrue();
+  }
+
+  @Test
   void ruleCannotReachAnotherSecretsUser() throws Exception {
     Values other = spike.read(create("other", "other"));
     String own = create("own", "own");
