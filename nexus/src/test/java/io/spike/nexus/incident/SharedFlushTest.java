@@ -32,6 +32,7 @@ class SharedFlushTest {
   @Test
   void callersShareFlushesThatStartAfterTheirCalls() throws Exception {
     AtomicInteger flushes = new AtomicInteger();
+    long start = System.nanoTime();
     SharedFlush shared = new SharedFlush(() -> List.of(Integer.toString(flushes.incrementAndGet())));
     List<FutureTask<Boolean>> calls = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -40,6 +41,9 @@ class SharedFlushTest {
 
     assertThat(calls).map(call -> call.get()).containsOnly(true);
     assertThat(flushes).hasValueLessThan(calls.size());
+    // A slower machine only raises this bound.
+    long intervals = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / 100;
+    assertThat(flushes.longValue()).as("at most ten flushes per second").isLessThanOrEqualTo(1 + intervals);
   }
 
   private static <T> FutureTask<T> start(Callable<T> call) {
