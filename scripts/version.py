@@ -16,6 +16,7 @@ COORDINATES = r"<groupId>io\.spike</groupId>\s*<artifactId>[\w-]+</artifactId>\s
 # The files, the text before the version, and whether the version there keeps its -SNAPSHOT suffix.
 OCCURRENCES = [
     (["*pom.xml", "*.md"], COORDINATES, True),
+    (["README.md"], r"^\*\*Status: ", True),
     (["deploy/example/pom.xml"], r"<spike\.version>", True),
     (["deploy/helm/spike/Chart.yaml"], r'^(?:version: |appVersion: ")', True),
     (["api/src/main/java/io/spike/api/BuildVersion.java"], r'CURRENT = "', False),
