@@ -21,7 +21,7 @@ type Policies = Load<Schema["PolicyDetails"][]>;
 export function IssuersPage({ route }: { route: Route }) {
   const caller = useCaller();
   const tenant = caller.tenant || route.params.tenant || "";
-  const load = useLoad(tenant, (signal) => api.issuers({ tenant }, { signal }));
+  const load = useLoad(tenant, (signal) => api.issuers({ tenant, extendedSettings: true }, { signal }));
   const policies = useLoad(tenant, async (signal) => {
     if (!caller.may("policy list")) return [];
     const owners = tenant && caller.isSuperuser ? ["", tenant] : [""];
@@ -108,6 +108,9 @@ function IssuerPanel(props: {
             ? { Type: "AppRole" }
             : {
                 Issuer: code(issuer.issuer),
+                "JWTs without iss": issuer.allowMissingIss ? "Accepted" : undefined,
+                "Expiry claim": code(issuer.expireAtWarnAfter ? "warnafter" : "exp"),
+                "Default role": issuer.defaultRole,
                 Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
                 Audiences: issuer.audiences?.join(", "),
                 "Client ID": code(issuer.clientId),
@@ -126,6 +129,7 @@ function IssuerPanel(props: {
           ...(issuer.type === "approle" ? APP_ROLE_COLUMNS : JWT_COLUMNS),
           TTL: (role) => (role.ttlSeconds ? duration(role.ttlSeconds) : "Default"),
           "Maximum TTL": (role) => (role.maxTtlSeconds ? duration(role.maxTtlSeconds) : "Default"),
+          "Creates tokens": (role) => (role.tokenCreation === "deny" ? "No" : "Yes"),
         }}
       />
       {may("policy list") && issuer.roles?.some((role) => role.groupsClaim) && <Groups {...props} />}

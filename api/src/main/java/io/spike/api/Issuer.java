@@ -2,6 +2,7 @@ package io.spike.api;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A trusted issuer, whose JWTs can be exchanged for tokens. Set exactly one of {@code discoveryUrl}, {@code jwksUrl} and {@code keys}.
@@ -9,7 +10,7 @@ import java.util.Map;
  *
  * @param name the name that logins use; also the Vault auth path, as in {@code auth/NAME/login}
  * @param tenant the tenant that owns the issuer and to which its tokens are restricted; empty for a system issuer
- * @param issuer the required {@code iss} claim
+ * @param issuer the required {@code iss} claim; may be empty with {@code allowMissingIss}
  * @param audiences the accepted {@code aud} claims; at least one
  * @param discoveryUrl the URL under which {@code /.well-known/openid-configuration} is served
  * @param jwksUrl the URL of the signing keys
@@ -26,6 +27,10 @@ import java.util.Map;
  * @param clientSecretPublic whether anyone may get the secret, so that {@code spike login} can send it to the provider itself
  * @param blocks the blocked logins. A write can add subjects, but keeps every stored entry as it is
  * @param type {@code approle} for an AppRole issuer; empty for an issuer of JWTs
+ * @param defaultRole the role of a login that names none; empty for the role {@code default}. If it does not exist, such logins fail
+ * @param expireAtWarnAfter whether a JWT expires at its claim {@code /kubernetes.io/warnafter}, if it has one. Kubernetes extends the
+ *     {@code exp} of a pod's default token to up to a year
+ * @param allowMissingIss whether a JWT without an {@code iss} claim is accepted, as Nomad issues them by default
  */
 @Json(strict = "an issuer")
 public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String issuer,
@@ -34,7 +39,8 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
     @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String subjectClaim, @OmitEmpty String clientId,
     @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version,
     @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic, @OmitEmpty List<LoginBlock> blocks,
-    @OmitEmpty @JsonField(oneOf = "approle") String type) {
+    @OmitEmpty @JsonField(oneOf = "approle") String type, @OmitEmpty String defaultRole,
+    @OmitEmpty boolean expireAtWarnAfter, @OmitEmpty boolean allowMissingIss) {
 
   /** The type of an AppRole issuer. */
   public static final String APP_ROLE = "approle";
@@ -50,6 +56,15 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
         scopes, roles, version, "", false, List.of(), "");
   }
 
+  /** An issuer without {@linkplain #hasExtendedSettings extended settings} of its own. */
+  public Issuer(String name, String tenant, String issuer, List<String> audiences, String discoveryUrl, String jwksUrl,
+      String keys, String caBundle, Map<String, List<String>> boundClaims, String subjectClaim, String clientId,
+      List<String> scopes, List<IssuerRole> roles, long version, String clientSecret, boolean clientSecretPublic,
+      List<LoginBlock> blocks, String type) {
+    this(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim, clientId,
+        scopes, roles, version, clientSecret, clientSecretPublic, blocks, type, "", false, false);
+  }
+
   /** An AppRole issuer without roles. */
   public static Issuer appRole(String name, String tenant) {
     return builder(name).tenant(tenant).type(APP_ROLE).build();
@@ -57,6 +72,28 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
 
   public boolean isAppRole() {
     return type.equals(APP_ROLE);
+  }
+
+  public Optional<IssuerRole> findRole(String roleName) {
+    return roles.stream().filter(role -> role.name().equals(roleName)).findFirst();
+  }
+
+  /** The name of the role that a login gets if it names none. */
+  public String effectiveDefaultRole() {
+    return defaultRole.isEmpty() ? IssuerRole.DEFAULT : defaultRole;
+  }
+
+  /**
+   * Whether it has a setting that releases up to 0.3.0 cannot parse: {@code defaultRole}, {@code expireAtWarnAfter},
+   * {@code allowMissingIss}, or a role's {@code tokenCreation}.
+   */
+  public boolean hasExtendedSettings() {
+    return !equals(withoutExtendedSettings());
+  }
+
+  public Issuer withoutExtendedSettings() {
+    return toBuilder().defaultRole("").expireAtWarnAfter(false).allowMissingIss(false)
+        .roles(roles.stream().map(role -> role.withTokenCreation("")).toList()).build();
   }
 
   /** Returns a copy with other roles and another version. */
@@ -118,6 +155,9 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
     private boolean clientSecretPublic;
     private List<LoginBlock> blocks;
     private String type;
+    private String defaultRole;
+    private boolean expireAtWarnAfter;
+    private boolean allowMissingIss;
 
     private Builder(Issuer base) {
       name = base.name;
@@ -138,6 +178,9 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
       clientSecretPublic = base.clientSecretPublic;
       blocks = base.blocks;
       type = base.type;
+      defaultRole = base.defaultRole;
+      expireAtWarnAfter = base.expireAtWarnAfter;
+      allowMissingIss = base.allowMissingIss;
     }
 
     public Builder name(String name) {
@@ -230,9 +273,25 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
       return this;
     }
 
+    public Builder defaultRole(String defaultRole) {
+      this.defaultRole = defaultRole;
+      return this;
+    }
+
+    public Builder expireAtWarnAfter(boolean expireAtWarnAfter) {
+      this.expireAtWarnAfter = expireAtWarnAfter;
+      return this;
+    }
+
+    public Builder allowMissingIss(boolean allowMissingIss) {
+      this.allowMissingIss = allowMissingIss;
+      return this;
+    }
+
     public Issuer build() {
       return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
-          subjectClaim, clientId, scopes, roles, version, clientSecret, clientSecretPublic, blocks, type);
+          subjectClaim, clientId, scopes, roles, version, clientSecret, clientSecretPublic, blocks, type, defaultRole,
+          expireAtWarnAfter, allowMissingIss);
     }
   }
 }

@@ -7,11 +7,23 @@ package io.spike.api;
  *     for the system issuers
  * @param name its name; empty in a list request
  * @param mixUpDefense only for login options: whether the client obeys {@code untrusted} in the response
+ * @param extendedSettings whether the response includes {@code defaultRole}, {@code expireAtWarnAfter}, {@code allowMissingIss} and
+ *     {@code tokenCreation}, which clients up to 0.3.0 cannot parse
  */
 @Json
-public record IssuerRequest(@OmitEmpty String tenant, @OmitEmpty String name, @OmitEmpty boolean mixUpDefense) {
+public record IssuerRequest(@OmitEmpty String tenant, @OmitEmpty String name, @OmitEmpty boolean mixUpDefense,
+    @OmitEmpty boolean extendedSettings) {
 
   public IssuerRequest(String tenant, String name) {
     this(tenant, name, false);
+  }
+
+  public IssuerRequest(String tenant, String name, boolean mixUpDefense) {
+    this(tenant, name, mixUpDefense, false);
+  }
+
+  /** Requests issuers with all their settings. */
+  public static IssuerRequest extended(String tenant, String name) {
+    return new IssuerRequest(tenant, name, false, true);
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps the JWTs or secret IDs of an issuer to a SPIFFE ID.
  *
- * @param name the name that a login requests; a login that names no role uses {@code default}
+ * @param name the name that a login requests; a login that names no role uses the issuer's default role
  * @param spiffeId a SPIFFE ID, or its path in the cluster's trust domain. A whole segment can be a claim in braces
  * @param boundClaims for each claim, given by name or as a JSON pointer, the accepted values; {@code *} matches any text
  * @param tokenType the type of its tokens; empty for batch tokens from Vault logins and service tokens from native logins
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param groupsClaim the claim that lists the caller's groups, by name or as a JSON pointer; empty for no groups
  * @param appRole only for a role of an AppRole issuer, where the server supplies defaults
  * @param groupsFilter the groups to keep from the claim; {@code *} matches any text. Empty for all
+ * @param tokenCreation whether its tokens may create further tokens at Vault's {@code auth/token/create}; empty allows it too
  */
 @Json(strict = "a role")
 public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
@@ -24,10 +25,14 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
         "batch", "service", "periodic"}) String tokenType,
     @OmitEmpty @JsonField(min = 0) long ttlSeconds, @OmitEmpty @JsonField(min = 0) long maxTtlSeconds,
     @OmitEmpty long id, @OmitEmpty String groupsClaim, @OmitEmpty @Nullable AppRoleSettings appRole,
-    @OmitEmpty List<String> groupsFilter) {
+    @OmitEmpty List<String> groupsFilter, @OmitEmpty @JsonField(oneOf = {"allow", "deny"}) String tokenCreation) {
 
-  /** The role of a login that names none. */
+  /** The role of a login that names none, unless the issuer has another default role. */
   public static final String DEFAULT = "default";
+  /** A value of {@code tokenCreation}. Unlike an empty one, it records that someone has decided. */
+  public static final String ALLOW = "allow";
+  /** A value of {@code tokenCreation}. */
+  public static final String DENY = "deny";
 
   /** A role without groups. */
   public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
@@ -47,6 +52,13 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
     this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, appRole, List.of());
   }
 
+  /** A role whose tokens may create tokens. */
+  public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
+      long ttlSeconds, long maxTtlSeconds, long id, String groupsClaim, @Nullable AppRoleSettings appRole,
+      List<String> groupsFilter) {
+    this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, appRole, groupsFilter, "");
+  }
+
   /** The path of the SPIFFE ID that a role of an AppRole issuer gets unless another is requested. */
   public static String defaultAppRoleId(String tenant, String issuer, String role) {
     return (tenant.isEmpty() ? "" : "/tenant/" + tenant) + "/workload/" + issuer + "/" + role;
@@ -58,11 +70,20 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
 
   public IssuerRole withAppRole(AppRoleSettings other) {
     return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, other,
-        groupsFilter);
+        groupsFilter, tokenCreation);
   }
 
   public IssuerRole withId(long other) {
     return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim,
-        appRole, groupsFilter);
+        appRole, groupsFilter, tokenCreation);
+  }
+
+  public IssuerRole withTokenCreation(String other) {
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, appRole,
+        groupsFilter, other);
+  }
+
+  public boolean canCreateTokens() {
+    return !tokenCreation.equals(DENY);
   }
 }

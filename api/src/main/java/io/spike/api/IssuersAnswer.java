@@ -8,12 +8,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param issuers the requested issuer, or all issuers sorted by name; empty after a deletion
  * @param warnings about those issuers; null after a deletion, and absent from a server that is too old to check them
+ * @param changes only from a dry run: what the write would remove, and how it may widen access. Absent from a server up to 0.3.0
  */
 @Json
 public record IssuersAnswer(List<Issuer> issuers, @Nullable List<IssuerWarning> warnings,
-    @Nullable ErrorCode err) {
+    @OmitEmpty @Nullable List<IssuerChange> changes, @Nullable ErrorCode err) {
+  public IssuersAnswer(List<Issuer> issuers, @Nullable List<IssuerWarning> warnings, @Nullable ErrorCode err) {
+    this(issuers, warnings, null, err);
+  }
+
 
   public IssuersAnswer(List<Issuer> issuers, @Nullable ErrorCode err) {
     this(issuers, null, err);
+  }
+
+  /** For a dry run: false only if the server has proved that the write gives nobody more access. */
+  public boolean mayWidenAccess() {
+    return changes == null || changes.stream().anyMatch(IssuerChange::mayWiden);
   }
 }

@@ -32,6 +32,7 @@ class AuthCommandsTest {
   @BeforeEach
   void setUp() {
     nexus.respond(GET, 200, "{'issuers':[" + SSO + "]}").respond(Routes.ISSUERS, 200, "{'issuers':[" + SSO + "]}")
+        .respond(AuthEndpoints.CHECK_ISSUER.target(), 200, "{'issuers':[" + SSO + "],'changes':[]}")
         .respond(Routes.WHOAMI, 200, "{'roles':['superuser']}");
   }
 
@@ -124,43 +125,13 @@ class AuthCommandsTest {
   }
 
   @Test
-  void nonInteractiveRoleOverwriteListsRemovedSettingsWithoutPrompting() {
-    nexus.respond(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
-
-    Result result = shell.run("auth role put sso admin --spiffe-id /a");
-
-    assertThat(result.err().lines()).containsExactly("spike: this change removes:",
-        "  role 'admin': bound claim id=42|true", "  role 'admin': token type batch", "  role 'admin': TTL 15m0s",
-        "  role 'admin': maximum TTL 1h0m0s");
-    assertThat(wrote()).isTrue();
-  }
-
-  @ParameterizedTest
-  @CsvSource(delimiter = ';', textBlock = """
-      put sso admin --spiffe-id /a --ttl 10m;       n; true;  false
-      put sso admin --spiffe-id /a --ttl 10m;       y; true;  true
-      put sso admin --spiffe-id /a --ttl 10m --yes; n; false; true
-      put sso other --spiffe-id /a;                 n; false; true
-      update sso admin --bound-claim id=*;          n; true;  false
-      update sso admin --bound-claim id=42;         n; false; true
-      """)
-  void removingLoginConditionFromRolePromptsOnTerminal(String command, String reply, boolean prompts, boolean writes) {
+  void changeThatOlderNodeCannotReviewPromptsOnTerminal() {
+    nexus.respond(AuthEndpoints.CHECK_ISSUER.target(), 200, "{'issuers':[" + SSO + "]}");
     shell.terminal = true;
-    shell.input = (reply + "\n").getBytes(UTF_8);
+    shell.input = "n\n".getBytes(UTF_8);
 
-    assertThat(shell.run("auth role " + command).out().contains("(y/N)")).isEqualTo(prompts);
-    assertThat(wrote()).isEqualTo(writes);
-  }
-
-  @Test
-  void issuerUpdateAndApplyPrintSettingsTheyRemove() {
-    String bound = SSO.replace("'roles'", "'boundClaims':{'org':['acme']},'clientId':'spike','roles'");
-    nexus.respond(GET, 200, "{'issuers':[" + bound + "]}");
-
-    assertThat(shell.run("auth issuer update sso --bound-claim team=a --client-id new").err())
-        .contains("issuer: bound claim org=acme\n", "issuer: client ID spike");
-    shell.input = bound.replace("'admin'", "'renamed'").replace("'acme'", "'*'").replace('\'', '"').getBytes(UTF_8);
-    assertThat(shell.run("auth issuer apply -f -").err()).contains("org=acme (becomes org=*)", "  role 'admin'\n");
+    assertThat(shell.run("auth role put sso admin --spiffe-id /a").err()).contains("may remove conditions");
+    assertThat(wrote()).isFalse();
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The {@code spike auth apply} command: sets up issuers and the policies for their users from one file. */
 final class AuthApply extends ClusterVerb {
@@ -34,7 +35,7 @@ final class AuthApply extends ClusterVerb {
     return IssuerWriter.addTo(Command
         .named("apply", "", "Create or replace issuers and policies from one file.",
             """
-                An item with the field 'issuer' or 'type' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
+                An item with the field 'issuer', 'audiences' or 'type' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
                 'spike policy apply'. Issuers are written first. Issuers and policies that the file omits are kept.
                 After a failure, correct the file and run the command again.
 
@@ -54,7 +55,7 @@ final class AuthApply extends ClusterVerb {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
     for (YamlFile.Mapping item : YamlFile.mappings(file, TextFile.read(file, console), "an issuer or a policy")) {
       boolean isRepeated;
-      if (item.fields().containsKey("issuer") || item.fields().containsKey("type")) {
+      if (Stream.of("issuer", "audiences", "type").anyMatch(item.fields()::containsKey)) {
         Issuer issuer = IssuerApply.parse(item);
         isRepeated = issuers.put(List.of(issuer.tenant(), issuer.name()), issuer) != null;
       } else {

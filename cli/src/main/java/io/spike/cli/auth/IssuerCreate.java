@@ -2,6 +2,7 @@ package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.api.Reason;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -9,6 +10,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -60,7 +62,7 @@ final class IssuerCreate extends ClusterVerb {
         return ExitCode.OK;
       };
     }
-    if (preset == null && !parsed.has("--issuer"))
+    if (preset == null && !parsed.has("--issuer") && !parsed.has(IssuerFlags.ALLOW_MISSING_ISS))
       throw CommandException.usage("--issuer or " + PRESET + " is required.");
     if (preset == null)
       parsed.rejectDependentsWithout(IssuerFlags.SPIFFE_ID, RoleFlags.GROUPS_CLAIM);
@@ -76,10 +78,31 @@ final class IssuerCreate extends ClusterVerb {
           .apply(Issuer.builder(name).tenant(tenant).issuer(url).discoveryUrl(url).roles(roles).build());
       if (preset != null)
         preset.requireBoundClaim(tenant, desired.boundClaims());
-      new IssuerWriter(client, parsed, console).create(desired, roles.isEmpty()
+      IssuerWriter writer = new IssuerWriter(client, parsed, console);
+      String nextStep = roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
-          : "Role 'default' logs callers in as " + spiffeId);
+          : "Role 'default' logs callers in as " + spiffeId;
+      if (preset == IssuerPreset.KUBERNETES && !parsed.has(IssuerFlags.EXPIRY_CLAIM))
+        createWithWarnAfterIfPossible(writer, desired, nextStep);
+      else
+        writer.create(desired, nextStep);
       return ExitCode.OK;
     };
+  }
+
+  /** The preset must also work during an upgrade, and when a script repeats the creation of an existing issuer. */
+  private static void createWithWarnAfterIfPossible(IssuerWriter writer, Issuer desired, String nextStep)
+      throws CommandException {
+    boolean isEnabled = IssuerLookup.find(writer.client(), desired.tenant(), desired.name())
+        .map(Issuer::expireAtWarnAfter).orElse(true);
+    try {
+      writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
+    } catch (SpikeException e) {
+      if (e.reason() != Reason.UPGRADE_PENDING && !String.valueOf(e.getMessage()).contains("unknown field 'expireAtWarnAfter'"))
+        throw e;
+      writer.create(desired, nextStep);
+      writer.console().notice("warning: this cluster cannot limit pods' default tokens to an hour yet; after its upgrade,"
+          + " run 'spike auth issuer update' with " + IssuerFlags.EXPIRY_CLAIM + " warnafter");
+    }
   }
 }

@@ -20,6 +20,9 @@ final class IssuerFlags {
 
   static final String SPIFFE_ID = "--spiffe-id";
   static final String BOUND_CLAIM = "--bound-claim";
+  static final String EXPIRY_CLAIM = "--expiry-claim";
+  static final String ALLOW_MISSING_ISS = "--allow-missing-iss";
+  private static final String DEFAULT_ROLE = "--default-role";
 
   private static final String TENANT = "--tenant";
   private static final String ISSUER = "--issuer";
@@ -59,6 +62,10 @@ final class IssuerFlags {
   static Command addTo(Command command) {
     return addBoundClaimTo(addTenantTo(command))
         .with(Flag.value("URL", "the 'iss' claim that JWTs must have", ISSUER))
+        .with(Flag.toggle("also accept JWTs without an 'iss' claim, such as Nomad's", ALLOW_MISSING_ISS))
+        .with(Flag.value("CLAIM", "exp, or warnafter to end a pod's default token after an hour instead of a year"
+            + " (default: exp; warnafter for the kubernetes preset)", EXPIRY_CLAIM).withChoices("exp", "warnafter"))
+        .with(Flag.value("ROLE", "the role of logins that name none (default: the role 'default')", DEFAULT_ROLE))
         .with(Flag.value("AUDIENCE", "an 'aud' claim to accept", AUDIENCE).repeatable())
         .with(Flag.value("URL", "find the signing keys by OpenID Connect discovery at this URL", DISCOVERY_URL))
         .with(Flag.value("URL", "fetch the signing keys from this URL", JWKS_URL))
@@ -98,6 +105,9 @@ final class IssuerFlags {
     String caCertificates = readNonSecretFile(parsed, CA_FILE, console);
     Map<String, List<String>> claims = boundClaims(parsed);
     String clientSecret = readClientSecret(parsed, console);
+    String expiryClaim = parsed.value(EXPIRY_CLAIM, "exp");
+    if (!expiryClaim.matches("exp|warnafter"))
+      throw CommandException.usage(EXPIRY_CLAIM + " must be exp or warnafter.");
     return old -> {
       String clientId = parsed.value(CLIENT_ID, old.clientId());
       List<String> audiences = new ArrayList<>(parsed.has(AUDIENCE) ? parsed.values(AUDIENCE) : old.audiences());
@@ -113,6 +123,9 @@ final class IssuerFlags {
           .scopes(parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes())
           .clientSecret(clientSecret.isEmpty() ? old.clientSecret() : clientSecret)
           .clientSecretPublic(clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC))
+          .defaultRole(parsed.value(DEFAULT_ROLE, old.defaultRole()))
+          .expireAtWarnAfter(parsed.has(EXPIRY_CLAIM) ? expiryClaim.equals("warnafter") : old.expireAtWarnAfter())
+          .allowMissingIss(parsed.has(ALLOW_MISSING_ISS) || old.allowMissingIss())
           .build();
     };
   }

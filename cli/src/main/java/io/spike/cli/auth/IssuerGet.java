@@ -90,7 +90,10 @@ final class IssuerGet extends ClusterVerb {
   private static void print(PrintStream out, Issuer issuer) {
     Table settings = new Table("Name:", issuer.name());
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
-        {"Issuer:", issuer.issuer()},
+        {"Issuer:", issuer.issuer()}, {"Missing iss:", issuer.allowMissingIss() ? "allowed" : ""},
+        {"Expiry claim:", issuer.expireAtWarnAfter() ? "warnafter" : ""}, {"Default role:", issuer.defaultRole()},
+        {"No token creation:", issuer.roles().stream().filter(role -> !role.canCreateTokens()).map(IssuerRole::name)
+            .collect(Collectors.joining(", "))},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
@@ -119,7 +122,7 @@ final class IssuerGet extends ClusterVerb {
       printAppRoles(out, issuer);
   }
 
-  static String formatClaims(Map<String, List<String>> claims) {
+  private static String formatClaims(Map<String, List<String>> claims) {
     return claims.entrySet().stream().map(claim -> claim.getKey() + "=" + String.join("|", claim.getValue()))
         .collect(Collectors.joining(", "));
   }

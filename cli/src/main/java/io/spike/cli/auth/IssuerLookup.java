@@ -38,7 +38,7 @@ final class IssuerLookup {
 
   private static Optional<IssuersAnswer> lookUp(SpikeClient client, String tenant, String name) {
     try {
-      return Optional.of(client.call(AuthEndpoints.GET_ISSUER, new IssuerRequest(tenant, name)));
+      return Optional.of(client.call(AuthEndpoints.GET_ISSUER, IssuerRequest.extended(tenant, name)));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return Optional.empty();
@@ -47,7 +47,7 @@ final class IssuerLookup {
   }
 
   static IssuerRole requireRole(Issuer issuer, String name) throws CommandException {
-    return issuer.roles().stream().filter(role -> role.name().equals(name)).findFirst()
+    return issuer.findRole(name)
         .orElseThrow(() -> new CommandException(ExitCode.NOT_FOUND,
             "issuer '" + issuer.name() + "' has no role '" + name + "'; see 'spike auth issuer get'."));
   }

@@ -1,6 +1,7 @@
 package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
+import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
 import io.spike.cli.command.Confirmation;
@@ -39,23 +40,43 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
 
   /** @param nextStep a sentence that follows the confirmation; may be empty */
   void create(Issuer desired, String nextStep) throws CommandException {
-    IssuersAnswer response = send(desired, 0);
+    IssuersAnswer response = send(new IssuerWrite(desired, 0, false), isDryRun());
     console.out().println("Issuer '" + desired.name()
         + (isDryRun() ? "' would be created (dry run)." : ("' created. " + nextStep).strip()));
     IssuerLookup.printWarnings(console, response);
   }
 
-  /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. False if declined. */
+  /** Prints the server's review of the change, and prompts on a terminal if it removes something. False if declined. */
   boolean replace(Issuer old, Issuer desired) throws CommandException {
-    List<String> removed = RemovedConditions.between(old, desired);
-    if (!removed.isEmpty()) {
-      console.notice("this change removes:");
-      removed.forEach(condition -> console.err().println("  " + condition));
-      if (!isDryRun() && console.isInteractive() && !Confirmation.confirm(parsed, console, "Continue?"))
-        return false;
-    }
-    replaceConfirmed(old, desired);
+    IssuersAnswer review = send(replacement(old, desired), true);
+    if (printChanges(review) && !isDryRun() && console.isInteractive() && !Confirmation.confirm(parsed, console, "Continue?"))
+      return false;
+    printOutcome(old, desired, isDryRun() ? review : send(replacement(old, desired), false));
     return true;
+  }
+
+  private static IssuerWrite replacement(Issuer old, Issuer desired) {
+    return new IssuerWrite(desired, old.version(), old.hasExtendedSettings());
+  }
+
+  /** Returns whether the change may remove a role or a condition. */
+  private boolean printChanges(IssuersAnswer review) {
+    List<IssuerChange> changes = review.changes();
+    if (changes == null) {
+      console.notice("this change may remove conditions or widen access; only nodes of 0.4.0 or later report that");
+      return true;
+    }
+    List<IssuerChange> removals = changes.stream().filter(IssuerChange::removal).toList();
+    if (!removals.isEmpty())
+      printList("this change removes", removals);
+    if (review.mayWidenAccess())
+      printList("this change may widen access", changes.stream().filter(change -> !change.removal()).toList());
+    return !removals.isEmpty();
+  }
+
+  private void printList(String title, List<IssuerChange> changes) {
+    console.notice(title + (changes.isEmpty() ? "" : ":"));
+    changes.forEach(change -> console.err().println("  " + change.text()));
   }
 
   /** Creates or replaces the issuer. Returns false if the user declined. */
@@ -69,7 +90,10 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
 
   /** Replaces {@code old}, and says which tokens that revoked. */
   void replaceConfirmed(Issuer old, Issuer desired) throws CommandException {
-    IssuersAnswer response = send(desired, old.version());
+    printOutcome(old, desired, send(replacement(old, desired), isDryRun()));
+  }
+
+  private void printOutcome(Issuer old, Issuer desired, IssuersAnswer response) {
     Issuer updated = response.issuers().getFirst();
     String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
     console.out().println("Issuer '" + updated.name() + "' "
@@ -83,17 +107,16 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     IssuerLookup.printWarnings(console, response);
   }
 
-  /** @param expectedVersion the version to replace, 0 to create the issuer */
-  private IssuersAnswer send(Issuer desired, long expectedVersion) throws CommandException {
+  private IssuersAnswer send(IssuerWrite write, boolean isDryRun) throws CommandException {
     try {
-      return new IssuerWrite(desired, expectedVersion).send(client, isDryRun());
+      return write.send(client, isDryRun);
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND,
             "the issuer's tenant does not exist; create it with 'spike tenant create'.");
       if (e.currentVersion().isEmpty())
         throw e;
-      throw new CommandException(ExitCode.CONFLICT, "issuer '" + desired.name() + "' " + (expectedVersion == 0
+      throw new CommandException(ExitCode.CONFLICT, "issuer '" + write.desired().name() + "' " + (write.expectedVersion() == 0
           ? "already exists; change it with 'spike auth issuer update'."
           : "was changed by someone else just now; run the command again."));
     }

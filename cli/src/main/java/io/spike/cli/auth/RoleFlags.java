@@ -20,6 +20,7 @@ final class RoleFlags {
   static final String GROUPS_CLAIM = "--groups-claim";
   private static final String GROUPS_FILTER = "--groups-filter";
   private static final String TOKEN_TYPE = "--token-type";
+  private static final String TOKEN_CREATION = "--token-creation";
   private static final String TTL = "--ttl";
   private static final String MAX_TTL = "--max-ttl";
 
@@ -45,6 +46,8 @@ final class RoleFlags {
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
             + "the server's SPIKE_NEXUS_TOKEN_TTL, 1h unless set)", TTL))
         .with(Flag.value("DURATION", "how long a token can be renewed (default: 24h; no limit if periodic)", MAX_TTL))
+        .with(Flag.value("RULE", "allow or deny that a token creates further tokens, which survive it (default: allow)",
+            TOKEN_CREATION).withChoices(IssuerRole.ALLOW, IssuerRole.DENY))
         .with(Flag.value("ID", "AppRole: the role ID (default: the current one, or a random one)", ROLE_ID))
         .with(Flag.value("DURATION", "AppRole: how long a new secret ID is valid (default: no limit)", SECRET_ID_TTL))
         .with(Flag.value("COUNT", "AppRole: how often a new secret ID can log in (default: no limit)", SECRET_ID_USES))
@@ -53,7 +56,7 @@ final class RoleFlags {
 
   static boolean hasAny(ParsedArguments parsed) {
     return Stream
-        .of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, GROUPS_FILTER, TOKEN_TYPE, TTL, MAX_TTL)
+        .of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, GROUPS_FILTER, TOKEN_TYPE, TTL, MAX_TTL, TOKEN_CREATION)
         .anyMatch(parsed::has) || hasAppRoleFlag(parsed);
   }
 
@@ -79,7 +82,8 @@ final class RoleFlags {
           parsed.value(TOKEN_TYPE, old.tokenType()), ttl == 0 ? old.ttlSeconds() : ttl,
           maxTtl == 0 ? old.maxTtlSeconds() : maxTtl, 0, parsed.value(GROUPS_CLAIM, old.groupsClaim()),
           hasAppRoleFlag(parsed) ? updated : old.appRole(),
-          parsed.has(GROUPS_FILTER) ? parsed.values(GROUPS_FILTER) : old.groupsFilter());
+          parsed.has(GROUPS_FILTER) ? parsed.values(GROUPS_FILTER) : old.groupsFilter(),
+          parsed.value(TOKEN_CREATION, old.tokenCreation()));
     };
   }
 

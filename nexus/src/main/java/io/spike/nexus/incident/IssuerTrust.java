@@ -15,9 +15,19 @@ import java.util.stream.Collectors;
 final class IssuerTrust {
 
   private static final Map<String, Function<Issuer, Object>> FIELDS = new TreeMap<>(
-      Map.of("issuer", Issuer::issuer, "audiences", Issuer::audiences, "discoveryUrl", Issuer::discoveryUrl, "jwksUrl",
-          Issuer::jwksUrl, "keys", Issuer::keys, "caBundle", Issuer::caBundle, "boundClaims", Issuer::boundClaims,
-          "subjectClaim", Issuer::subjectClaim, "clientId", Issuer::clientId, "clientSecret", Issuer::clientSecret));
+      Map.ofEntries(Map.entry("issuer", Issuer::issuer),
+          Map.entry("audiences", Issuer::audiences),
+          Map.entry("discoveryUrl", Issuer::discoveryUrl),
+          Map.entry("jwksUrl", Issuer::jwksUrl),
+          Map.entry("keys", Issuer::keys),
+          Map.entry("caBundle", Issuer::caBundle),
+          Map.entry("boundClaims", Issuer::boundClaims),
+          Map.entry("subjectClaim", Issuer::subjectClaim),
+          Map.entry("clientId", Issuer::clientId),
+          Map.entry("clientSecret", Issuer::clientSecret),
+          Map.entry("defaultRole", Issuer::defaultRole),
+          Map.entry("expireAtWarnAfter", Issuer::expireAtWarnAfter),
+          Map.entry("allowMissingIss", Issuer::allowMissingIss)));
 
   private IssuerTrust() {}
 

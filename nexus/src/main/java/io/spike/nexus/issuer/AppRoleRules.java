@@ -35,7 +35,7 @@ final class AppRoleRules {
 
   static void validate(Issuer issuer) throws Failure {
     require(issuer.with(List.of(), 0).withBlocks(List.of()).equals(Issuer.appRole(issuer.name(), issuer.tenant())),
-        "an AppRole issuer has no JWT settings, such as an issuer URL, audiences, keys or claims; omit them");
+        "an AppRole issuer has no JWT settings, such as an issuer URL, audiences, keys, claims or a default role; omit them");
     for (IssuerRole role : issuer.roles()) {
       // Vault's API ignores the case of a role's name, and auth/NAME/role/login is the login of the issuer NAME/role.
       require(

@@ -58,7 +58,12 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(issuer.type().isEmpty(), "type must be " + Issuer.APP_ROLE + ", or be omitted for an issuer of JWTs");
     require(issuer.roles().stream().allMatch(role -> role.appRole() == null),
         "only the roles of an AppRole issuer have a role ID and secret IDs");
-    require(!issuer.issuer().isBlank(), "issuer is required: it is the 'iss' claim that JWTs must have");
+    require(!issuer.issuer().isBlank()
+        || (issuer.issuer().isEmpty() && issuer.allowMissingIss() && issuer.discoveryUrl().isEmpty() && issuer.clientId().isEmpty()),
+ "issuer is required: it is the 'iss' claim that JWTs must have. If they have none, set allowMissingIss, with jwksUrl or keys");
+    // As in Vault, the role need not exist, so that deleting it sends its logins to no other role.
+    require(issuer.defaultRole().isEmpty() || IssuerNames.isValidClaimedName(issuer.defaultRole()),
+        "defaultRole must be the name of a role");
     require(!issuer.audiences().isEmpty() && issuer.audiences().stream().noneMatch(String::isBlank),
         "an audience is required, so that JWTs meant for other services are rejected");
     require(issuer.subjectClaim().isEmpty() || SELECTOR.matcher(issuer.subjectClaim()).matches(),
@@ -121,6 +126,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
       validateGroups(errorPrefix, issuer, role);
     }
     require(TOKEN_TYPES.contains(role.tokenType()), errorPrefix + "tokenType must be batch, service or periodic");
+    require(List.of("", IssuerRole.ALLOW, IssuerRole.DENY).contains(role.tokenCreation()),
+        errorPrefix + "tokenCreation must be allow or deny");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
         errorPrefix + "the TTL must be at most " + maxTtl.toSeconds()
             + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
@@ -163,6 +170,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** Empty if only the identities of its roles decide. */
   static OptionalInt minFeatureLevelOfOptions(Issuer issuer) {
+    if (issuer.hasExtendedSettings()) {
+      return OptionalInt.of(FeatureLevel.EXTENDED_ISSUER_SETTINGS);
+    }
     if (issuer.roles().stream().anyMatch(role -> !role.groupsFilter().isEmpty())) {
       return OptionalInt.of(FeatureLevel.GROUP_FILTERS);
     }

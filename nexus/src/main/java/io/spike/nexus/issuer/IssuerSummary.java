@@ -32,13 +32,16 @@ public final class IssuerSummary {
         + labeled(", keys ", issuer.discoveryUrl() + issuer.jwksUrl() + fingerprint(issuer.keys()))
         + labeled(", CA ", fingerprint(issuer.caBundle()))
         + labeled(", client ", issuer.clientId()) + labeled(", subject from ", issuer.subjectClaim())
+        + labeled(", default role ", issuer.defaultRole()) + (issuer.expireAtWarnAfter() ? ", expiry at warnafter" : "")
+        + (issuer.allowMissingIss() ? ", also without iss" : "")
         + issuer.roles().stream().map(IssuerSummary::describe).collect(Collectors.joining())
         + labeled("; blocked: ", String.join(", ", issuer.blockedSubjects()));
   }
 
   private static String describe(IssuerRole role) {
     return "; role " + role.name() + " is " + role.spiffeId() + conditions(role.boundClaims())
-        + labeled(", groups from ", role.groupsClaim()) + describe(role.appRoleOrDefaults());
+        + labeled(", groups from ", role.groupsClaim()) + describe(role.appRoleOrDefaults())
+        + labeled(", token creation: ", role.tokenCreation());
   }
 
   private static String describe(AppRoleSettings role) {

@@ -40,6 +40,11 @@ final class IssuerWarnings {
         IssuerWarning.UNVERIFIED_EMAIL,
         "'email' is trusted even without 'email_verified', so whoever can set or inherit"
             + " an address logs in as its owner; use 'sub' instead, or add --bound-claim email_verified=true"));
+    if (!issuer.defaultRole().isEmpty() && issuer.findRole(issuer.defaultRole()).isEmpty()) {
+      warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.MISSING_DEFAULT_ROLE, "the default role '"
+          + issuer.defaultRole() + "' does not exist, so logins that name no role are rejected; to accept them, create"
+          + " it or change --default-role"));
+    }
     return warnings;
   }
 

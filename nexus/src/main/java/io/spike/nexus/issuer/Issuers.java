@@ -4,6 +4,7 @@ import io.spike.api.BlockLoginRequest;
 import io.spike.api.BlockLoginResponse;
 import io.spike.api.Headers;
 import io.spike.api.Issuer;
+import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import io.spike.api.LoginBlock;
@@ -80,13 +81,29 @@ public final class Issuers {
    * succeeds.
    *
    * @param cas the version that must be current, 0 for none
+   * @param isComplete false if the client may not know the {@link ExtendedSettings}, which are then kept
    */
-  public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas) throws Exception {
-    Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
-    rules.validate(draft);
+  public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
     reader.catchUp(call.deadline());
+    Issuer draft = validDraft(call, sent, findCurrent(call, sent), isComplete);
     return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(),
-        old -> old == null ? new StoredIssuer(draft, Map.of()) : old.with(draft));
+        old -> old == null
+            ? new StoredIssuer(validDraft(call, sent, null, isComplete), Map.of())
+            : old.with(validDraft(call, sent, old.definition(), isComplete)));
+  }
+
+  /** Null also without the tenant, so that an invalid definition is reported before a missing tenant. */
+  private @Nullable Issuer findCurrent(Call call, Issuer sent) {
+    return IssuerNames.isValidIssuerName(sent.name())
+        ? registry.findReadable(tenantOf(call, sent.tenant()), sent.name(), GroupDirectory.LATEST)
+            .map(TrustedIssuer::definition).orElse(null)
+        : null;
+  }
+
+  private Issuer validDraft(Call call, Issuer sent, @Nullable Issuer old, boolean isComplete) throws Failure {
+    Issuer draft = inTenant(isComplete ? sent : ExtendedSettings.keepStored(sent, old), tenantOf(call, sent.tenant()));
+    rules.validate(draft);
+    return draft;
   }
 
   /** Gives the valid definition to store, for the current one. */
@@ -223,17 +240,18 @@ public final class Issuers {
     return planWrite(Optional.empty(), call, tenant, head, old, withVaultFields(old).with(requested));
   }
 
-  /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
-  public Result<Issuer> dryRunPut(Call call, Issuer sent, OptionalLong cas) throws Exception {
+  /** @param issuer what {@link #put} would return, with the old version */
+  public record DryRun(Issuer issuer, List<IssuerChange> changes) {}
+
+  /** Fetches nothing, because an auditor may call it. */
+  public Result<DryRun> dryRunPut(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
     if (call.mode().asOf() != null) {
       throw Failure.badRequest("a dry run supports only the current state; run it without " + Headers.AS_OF);
     }
-    Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
-    rules.validate(draft);
     return reader.read(call, _ -> {
+      Issuer old = findCurrent(call, sent);
+      Issuer draft = validDraft(call, sent, old, isComplete);
       int tenant = requireTenantWithKeys(draft.tenant());
-      IssuerHead head = store.issuers().head(tenant, draft.name());
-      Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
       Issuer requested = complete(call, draft, old);
       requested = requested.with(requested.roles(), version);
@@ -246,7 +264,7 @@ public final class Issuers {
           requireOpenToCaller(call, store.state(), tenant);
         }
       }
-      return ClientSecrets.redact(requested);
+      return new DryRun(ClientSecrets.redact(requested), IssuerNarrowing.changes(old, requested));
     });
   }
 
@@ -263,6 +281,7 @@ public final class Issuers {
   /** The warnings about an issuer that the caller has just read or written. */
   public List<IssuerWarning> warnings(Issuer issuer) {
     return Stream.of(IssuerWarnings.ofRoles(issuer, rules.trustRoots()), IssuerWarnings.ofProvider(issuer, registry),
+        new ImportWarnings(issuer).find(),
         accounts.warningAbout(issuer, issuer.blockedSubjects()).stream()
             .map(text -> new IssuerWarning(issuer.name(), IssuerWarning.BLOCK_WITHOUT_ACCOUNT, text)).toList())
         .flatMap(List::stream).toList();
@@ -314,6 +333,7 @@ public final class Issuers {
   static Issuer withRoleIds(Issuer sent, @Nullable Issuer old) throws Failure {
     Issuer draft = sent.isAppRole() ? AppRoleRules.withRoleIds(sent, old) : sent;
     List<IssuerRole> reusableRoles = old != null && old.issuer().equals(draft.issuer())
+        && (draft.allowMissingIss() || !old.allowMissingIss())
         && IssuerNames.subjectClaimName(old).equals(IssuerNames.subjectClaimName(draft))
         && Set.copyOf(draft.audiences()).containsAll(old.audiences()) && old.boundClaims().equals(draft.boundClaims())
             ? old.roles()

@@ -23,6 +23,7 @@ final class JwtVerifier {
   static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
   private static final int MAX_LENGTH = 32 << 10;
+  private static final String WARN_AFTER = "/kubernetes.io/warnafter";
 
   private JwtVerifier() {}
 
@@ -79,7 +80,12 @@ final class JwtVerifier {
 
   /** Throws unless the JWT is from this issuer, for one of its audiences, and valid now. */
   static void requireValid(JWTClaimsSet claims, Issuer issuer, Instant now) throws InvalidJwtException {
-    if (!issuer.issuer().equals(claims.getIssuer())) {
+    if (claims.getClaim("iss") == null) {
+      if (!issuer.allowMissingIss()) {
+        throw new InvalidJwtException("claim 'iss' is missing; if the provider omits it, as Nomad does by default, run"
+            + " 'spike auth issuer update' with --allow-missing-iss");
+      }
+    } else if (issuer.issuer().isEmpty() || !issuer.issuer().equals(claims.getIssuer())) {
       throw new InvalidJwtException("claim 'iss' does not match the issuer");
     }
     List<String> matching = issuer.audiences().stream().filter(claims.getAudience()::contains).toList();
@@ -97,6 +103,24 @@ final class JwtVerifier {
     }
     if (claims.getNotBeforeTime() != null && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW))) {
       throw new InvalidJwtException("the JWT is not valid yet");
+    }
+    if (issuer.expireAtWarnAfter()) {
+      requireBeforeWarnAfter(new JwtClaims(claims.getClaims()), now);
+    }
+  }
+
+  /** The claim holds the expiry that the kubelet requested, before which it replaces the token file. */
+  private static void requireBeforeWarnAfter(JwtClaims claims, Instant now) throws InvalidJwtException {
+    Object warnAfter = claims.select(WARN_AFTER);
+    if (warnAfter == null) {
+      return;
+    }
+    if (!(warnAfter instanceof Number seconds)) {
+      throw new InvalidJwtException("claim '" + WARN_AFTER + "' is not a time");
+    }
+    if (seconds.longValue() <= now.minus(CLOCK_SKEW).getEpochSecond()) {
+      throw new InvalidJwtException(
+          "the JWT has expired, by claim '" + WARN_AFTER + "'; read the token file again before each login");
     }
   }
 

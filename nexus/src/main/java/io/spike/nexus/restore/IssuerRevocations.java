@@ -48,6 +48,8 @@ final class IssuerRevocations {
     compareField("keys", Issuer::keys, Issuer.Builder::keys);
     compareField("audiences", Issuer::audiences, Issuer.Builder::audiences);
     compareField("bound claims", Issuer::boundClaims, Issuer.Builder::boundClaims);
+    compareField("expiry claim", Issuer::expireAtWarnAfter, Issuer.Builder::expireAtWarnAfter);
+    compareField("acceptance of JWTs without iss", Issuer::allowMissingIss, Issuer.Builder::allowMissingIss);
     changes(issuer -> Map.of("provider or client settings", OfflineIssuers.fixedFields(issuer)))
         .forEach(change -> addManual(change.entry(), change.key()));
     return found;

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
  * The limits that a login role, as it is defined now, puts on the tokens that it issued earlier. Methods take and
  * return nanoseconds.
  */
-record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds) {
+record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds, boolean canCreateTokens) {
 
   /** For a token that is not from an issuer. */
-  static final RoleLimits NONE = new RoleLimits("", 0, 0);
+  static final RoleLimits NONE = new RoleLimits("", 0, 0, true);
 
   static RoleLimits of(IssuerRole role) {
-    return new RoleLimits(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds());
+    return new RoleLimits(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.canCreateTokens());
   }
 
   /** Limits a requested TTL, where 0 requests the default. */

@@ -170,6 +170,7 @@ public final class Tokens {
    *
    * @param parent the caller's token, if it sent one
    * @return empty if {@code parent} is no longer valid
+   * @throws CreationDeniedException if the role of {@code parent} denies token creation
    */
   public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested)
       throws Exception {
@@ -179,6 +180,9 @@ public final class Tokens {
     Optional<ValidToken> valid = findValid(parent.get());
     if (valid.isEmpty()) {
       return Optional.empty();
+    }
+    if (!valid.get().limits.canCreateTokens()) {
+      throw new CreationDeniedException();
     }
     issuers.requireNewTokenAllowed(caller);
     // The parent's cutoffs, so that a revocation since the check above ends the child too.

@@ -7,6 +7,7 @@ import io.spike.api.UpgradeFinding;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyText;
@@ -14,6 +15,7 @@ import io.spike.store.policy.ReservedPaths;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -26,6 +28,9 @@ import java.util.regex.Pattern;
 record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
 
   private static final int LEVEL_OF_0_2 = 5;
+  /** The warnings whose repair needs an issuer's extended settings. */
+  private static final Set<String> IMPORT_WARNINGS = Set.of(IssuerWarning.COPIED_DEFAULT_ROLE,
+      IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
   /** What the scope check before 0.2.0 read differently from RE2: a count such as {00}, or a range that ends in '['. */
   private static final Pattern MISREAD_SYNTAX = Pattern.compile("\\{(\\d+,)?0\\d|\\[\\^?]?[^]]*-\\[");
 
@@ -64,6 +69,10 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
       if (warning.rule().equals(IssuerWarning.OPEN_TO_OUTSIDERS)
           || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
         add("issuer-" + warning.rule(), issuer.name(), warning.text());
+      } else if (IMPORT_WARNINGS.contains(warning.rule())) {
+        add("issuer-" + warning.rule(), issuer.name(), warning.text() + (level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
+            ? ". New settings need the new feature level, so first finalize the upgrade with --force"
+            : ""));
       }
     }
     for (IssuerRole role : issuer.roles()) {

@@ -30,6 +30,11 @@ class IssuerNarrowingTest {
       "teams";   "teams","groupsFilter":["a"]; true
       "10.1.1.1/16","::1"; '';                        false
       /16;       /24;                       true
+      "url";     "url","expireAtWarnAfter":true; true
+      "url";     "url","allowMissingIss":true;   false
+      "url";     "url","defaultRole":"web";      false
+      "/id";     "/id","tokenCreation":"deny";   true
+      60;        61;                        false
       60;        0;                         false
       "iss";     "other";                   false
       "url";     "other";                   false

@@ -48,6 +48,8 @@ public final class FeatureLevel {
   public static final int TOKEN_CUTOFFS = 6;
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
+  /** From this level on, an issuer can name its default role, honor warnafter, do without iss, and deny token creation. */
+  public static final int EXTENDED_ISSUER_SETTINGS = 7;
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
 

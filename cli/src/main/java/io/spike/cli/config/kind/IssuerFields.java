@@ -1,6 +1,7 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
 import io.spike.cli.config.model.FieldType;
 import io.spike.cli.config.model.ObjectType;
 import io.spike.cli.config.model.SecretSource;
@@ -23,6 +24,7 @@ public final class IssuerFields {
       .optional(CLAIMS, "boundClaims")
       .optional(FieldType.oneOf("batch", "service", "periodic"), "tokenType")
       .optional(FieldType.COUNT, "ttlSeconds", "maxTtlSeconds")
+      .optional(FieldType.oneOf(IssuerRole.ALLOW, IssuerRole.DENY), "tokenCreation")
       .optional(FieldType.TEXT, "groupsClaim").optional(FieldType.TEXT_LIST, "groupsFilter")
       .optional(APP_ROLE, "appRole");
   static final ObjectType TYPE = ObjectType.IN_TENANT.required(FieldType.TEXT, "name")
@@ -30,7 +32,8 @@ public final class IssuerFields {
       .optional(FieldType.TEXT, "issuer").optional(FieldType.TEXT_LIST, "audiences")
       .optional(FieldType.TEXT, "discoveryUrl", "jwksUrl", "keys", "caBundle").optional(CLAIMS, "boundClaims")
       .optional(FieldType.TEXT, "subjectClaim", "clientId", SECRET, SECRET_FILE, SECRET_VARIABLE)
-      .optional(FieldType.TOGGLE, "clientSecretPublic")
+      .optional(FieldType.TOGGLE, "clientSecretPublic", "expireAtWarnAfter", "allowMissingIss")
+      .optional(FieldType.TEXT, "defaultRole")
       .optional(FieldType.TEXT_LIST, "scopes").optional(new FieldType.ListOf(ROLE, true), "roles");
 
   private IssuerFields() {}

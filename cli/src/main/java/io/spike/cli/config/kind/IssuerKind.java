@@ -16,6 +16,7 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +55,7 @@ final class IssuerKind implements ObjectKind {
 
   @Override
   public List<StoredObject> read(Cluster cluster, String tenant) {
-    return cluster.client().call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, "")).issuers().stream()
+    return cluster.client().call(AuthEndpoints.LIST_ISSUERS, IssuerRequest.extended(tenant, "")).issuers().stream()
         .map(issuer -> new StoredObject(IssuerFields.of(issuer), issuer.version(), keepReason(cluster, issuer),
             issuer.blockedSubjects().isEmpty() ? "" : "its login blocks are not exported"))
         .toList();
@@ -90,12 +91,8 @@ final class IssuerKind implements ObjectKind {
 
   private static IssuerRole withStoredRoleId(IssuerRole role, Issuer old) {
     AppRoleSettings settings = role.appRoleOrDefaults();
-    return findRole(old, role.name()).filter(_ -> settings.roleId().isEmpty())
+    return old.findRole( role.name()).filter(_ -> settings.roleId().isEmpty())
         .map(stored -> role.withAppRole(settings.withRoleId(stored.appRoleOrDefaults().roleId()))).orElse(role);
-  }
-
-  private static Optional<IssuerRole> findRole(Issuer issuer, String name) {
-    return issuer.roles().stream().filter(role -> role.name().equals(name)).findFirst();
   }
 
   @Override
@@ -109,19 +106,33 @@ final class IssuerKind implements ObjectKind {
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     Issuer old = IssuerFields.toIssuer(change.before());
     Issuer desired = withSecret(cluster, change);
-    List<IssuerRole> removed = old.roles().stream().filter(role -> findRole(desired, role.name()).isEmpty()).toList();
+    List<IssuerRole> removed = old.roles().stream().filter(role -> desired.findRole( role.name()).isEmpty()).toList();
     if (isCallersIssuer(cluster.caller(), old)
         && removed.stream().anyMatch(role -> mayBeCallersRole(cluster.caller(), role)))
       throw new CommandException(ExitCode.CONFLICT,
           "you may have logged in with a role that the files omit; keep it, or use 'spike auth role delete'.");
-    boolean onlyRemoves = change.before().without("roles").equals(change.after().without("roles"))
-        && old.roles().containsAll(desired.roles());
-    if (!onlyRemoves)
+    IssuerWrite write = new IssuerWrite(desired, change.version(), old.hasExtendedSettings());
+    Optional<IssuersAnswer> review = dryRun(cluster, change.tenant(), write);
+    boolean mayWiden = review.map(IssuersAnswer::mayWidenAccess).orElse(true);
+    // The server has checked a tenant that is closed now, but does not know those that this plan closes.
+    if (mayWiden && cluster.closing().contains(change.tenant()))
       cluster.requireOpenToCaller(change.tenant());
-    IssuerWrite write = new IssuerWrite(desired, change.version());
-    List<Step.Effect> effects = new ArrayList<>();
-    cluster.check(change.tenant(), () -> effects.addAll(dryRun(cluster, change, write)));
-    return new Step(change, () -> write.send(cluster.client(), false), !onlyRemoves, effects);
+    return new Step(change, () -> write.send(cluster.client(), false), mayWiden,
+        review.map(response -> effects(cluster, change, response)).orElse(List.of()));
+  }
+
+  /** Empty if the plan has yet to create the tenant. */
+  private static Optional<IssuersAnswer> dryRun(Cluster cluster, String tenant, IssuerWrite write) throws CommandException {
+    List<IssuersAnswer> responses = new ArrayList<>();
+    try {
+      cluster.check(tenant, () -> responses.add(write.send(cluster.client(), true)));
+    } catch (SpikeException e) {
+      // The server rejects a widening in a closed tenant as invalid, but a plan reports it as a denial.
+      if (e.kind() == SpikeException.Kind.INVALID && String.valueOf(e.getMessage()).contains("closed"))
+        cluster.requireOpenToCaller(tenant);
+      throw e;
+    }
+    return responses.stream().findFirst();
   }
 
   private static Issuer withSecret(Cluster cluster, ObjectChange change) throws CommandException {
@@ -133,8 +144,7 @@ final class IssuerKind implements ObjectKind {
     return desired;
   }
 
-  private static List<Step.Effect> dryRun(Cluster cluster, ObjectChange change, IssuerWrite write) {
-    IssuersAnswer response = write.send(cluster.client(), true);
+  private static List<Step.Effect> effects(Cluster cluster, ObjectChange change, IssuersAnswer response) {
     List<Step.Effect> effects = new ArrayList<>();
     if (response.warnings() != null)
       response.warnings().forEach(warning -> effects.add(new Step.Effect(Step.Impact.NOTE, warning.text())));
@@ -142,7 +152,7 @@ final class IssuerKind implements ObjectKind {
       return effects;
     Issuer old = fetch(cluster, change);
     for (IssuerRole role : IssuerWrite.revokedRoles(old, response)) {
-      Optional<IssuerRole> next = findRole(response.issuers().getFirst(), role.name());
+      Optional<IssuerRole> next = response.issuers().getFirst().findRole( role.name());
       boolean mayLogOut = isCallersIssuer(cluster.caller(), old) && mayBeCallersRole(cluster.caller(), role);
       effects
           .add(new Step.Effect(next.isEmpty() || old.isAppRole() || mayLogOut ? Step.Impact.REMOVAL : Step.Impact.NOTE,

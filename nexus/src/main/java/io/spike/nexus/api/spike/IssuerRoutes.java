@@ -5,17 +5,21 @@ import static io.spike.nexus.api.spike.SpikeRoute.route;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.BlockLoginResponse;
 import io.spike.api.Issuer;
+import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRequest;
+import io.spike.api.IssuerWarning;
 import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.incident.LoginBlocks;
+import io.spike.nexus.issuer.ExtendedSettings;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes for managing the external JWT and OIDC issuers that are trusted for login. */
@@ -28,15 +32,16 @@ public final class IssuerRoutes {
         blockRoute(AuthEndpoints.BLOCK, blocks::block),
         blockRoute(AuthEndpoints.UNBLOCK, blocks::unblock),
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
-            (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
+            (call, request) -> issuers.put(call, request.issuer(), request.cas(), request.extendedSettings())
+                .map(issuer -> response(issuers, List.of(issuer), null, canParseExtended(request))))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
-            (call, request) -> response(issuers, issuers.dryRunPut(call, request.issuer(), request.cas())))),
+            (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
+                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), canParseExtended(request))))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
-            (call, request) -> response(issuers, issuers.get(call, request.tenant(), request.name())))),
-        withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
-          Result<List<Issuer>> all = issuers.list(call, request.tenant());
-          return new Result<>(withWarnings(issuers, all.value()), all.position());
-        })).validatedBy(
+            (call, request) -> issuers.get(call, request.tenant(), request.name())
+                .map(issuer -> response(issuers, List.of(issuer), null, request.extendedSettings())))),
+        withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
+            .map(all -> response(issuers, all, null, request.extendedSettings())))).validatedBy(
             request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
@@ -73,11 +78,15 @@ public final class IssuerRoutes {
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static Result<IssuersAnswer> response(Issuers issuers, Result<Issuer> issuer) {
-    return new Result<>(withWarnings(issuers, List.of(issuer.value())), issuer.position());
+  private static boolean canParseExtended(PutIssuerRequest request) {
+    return request.extendedSettings() || request.issuer().hasExtendedSettings();
   }
 
-  private static IssuersAnswer withWarnings(Issuers issuers, List<Issuer> found) {
-    return new IssuersAnswer(found, found.stream().flatMap(issuer -> issuers.warnings(issuer).stream()).toList(), null);
+  private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes,
+      boolean isExtended) {
+    List<IssuerWarning> warnings = found.stream().flatMap(issuer -> Stream.concat(issuers.warnings(issuer).stream(),
+        isExtended ? Stream.empty() : ExtendedSettings.warningIfHidden(issuer).stream())).toList();
+    return new IssuersAnswer(isExtended ? found : found.stream().map(Issuer::withoutExtendedSettings).toList(), warnings,
+        changes, null);
   }
 }

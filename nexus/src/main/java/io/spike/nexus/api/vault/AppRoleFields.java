@@ -73,7 +73,7 @@ final class AppRoleFields {
             request.number("secret_id_num_uses").orElse(settings.secretIdUses()),
             list(request, "secret_id_bound_cidrs").or(() -> list(request, "bound_cidr_list"))
                 .orElse(settings.boundCidrs())));
-    return issuer.withRole(role, keepsFields ? fields : VaultRoleFields.NONE);
+    return issuer.withRole(role.withTokenCreation(old.tokenCreation()), keepsFields ? fields : VaultRoleFields.NONE);
   }
 
   /** Only one limit is stored, so either field replaces it. */

@@ -15,6 +15,7 @@ import io.spike.nexus.http.Authenticator;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.token.CreationDeniedException;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
 import java.util.Map;
@@ -63,7 +64,8 @@ final class LoginRoutes {
         (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
     Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.revoke(call, request, ownToken(request)));
-    Route<?> create = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::create);
+    Route<?> createOrphan = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::create);
+    Route<?> create = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::createInsteadOfChild);
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
@@ -77,7 +79,7 @@ final class LoginRoutes {
         Map.entry("auth/token/revoke", Map.of("POST", revoke)),
         // All tokens are orphans: revoking a parent never revokes its children.
         Map.entry("auth/token/revoke-orphan", Map.of("POST", revoke)),
-        Map.entry("auth/token/create-orphan", Map.of("POST", create)),
+        Map.entry("auth/token/create-orphan", Map.of("POST", createOrphan)),
         Map.entry("auth/token/create", Map.of("POST", create)));
   }
 
@@ -235,12 +237,25 @@ final class LoginRoutes {
     return VaultEnvelope.emptySuccess(call, request, null);
   }
 
+  /** The client of a login expects the token to end with its parent, as in Vault. */
+  private HttpResponse createInsteadOfChild(Call call, VaultRequest request) throws Exception {
+    if (call.principal().credential().login() != null) {
+      request.warn("the token survives the revocation of its parent; 'spike auth revoke-tokens' ends both");
+    }
+    return create(call, request);
+  }
+
   /** Creates another token for the same identity, with the same limits. */
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
     Tokens.Lifetime requested = TokenParameters.createdTokenLifetime(request, tokens);
     Credential caller = call.principal().credential();
     Optional<String> parent = ownToken(request).filter(_ -> caller.method() == Credential.Method.TOKEN);
-    Optional<Tokens.IssuedToken> issued = tokens.createChild(caller, parent, requested);
+    Optional<Tokens.IssuedToken> issued;
+    try {
+      issued = tokens.createChild(caller, parent, requested);
+    } catch (CreationDeniedException e) {
+      throw call.permissions().explainedDenial(String.valueOf(e.getMessage()));
+    }
     if (issued.isEmpty()) {
       throw call.permissions().invalidTokenDenial(tokens.invalidReason(parent.orElseThrow()));
     }

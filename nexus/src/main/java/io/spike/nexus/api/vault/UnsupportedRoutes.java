@@ -25,7 +25,8 @@ enum UnsupportedRoutes {
   METHODS("sys/auth",
       "certificate and JWT-SVID login are built in, and 'spike auth issuer' configures Kubernetes, JWT and AppRole login"),
   /** Token accessors and roles. */
-  TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself"),
+  TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself. Tokens have no"
+      + " accessors: to end a leaked token and those created from it, run 'spike auth revoke-tokens'"),
   /** Other auth methods, and the configuration of all. */
   LOGINS("auth", UnsupportedRoutes.LOGIN_HELP),
   /** Cluster management. */

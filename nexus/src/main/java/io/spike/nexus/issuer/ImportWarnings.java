@@ -1,0 +1,89 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the access that outlives its revocation in an issuer that was imported from Vault below feature level 7. Imported
+ * roles are recognized by the form of their SPIFFE IDs, which also survives an export or a tenant move.
+ */
+record ImportWarnings(Issuer issuer) {
+  private static final Pattern IMPORTED_ID = Pattern
+      .compile("spiffe://[^/]+(/tenant/[^/]+)?/vault/[^/]+/(?<role>[^/{]+)/\\{.*");
+  private static final String KUBERNETES_CLAIMS = "/kubernetes.io/";
+
+  List<IssuerWarning> find() {
+    return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens(), findUnreviewedTokenCreation())
+        .flatMap(Optional::stream).toList();
+  }
+
+  /** The name that the role had in Vault; empty unless it is an imported role for JWTs. */
+  private static Optional<String> nameInVault(IssuerRole role) {
+    Matcher id = IMPORTED_ID.matcher(role.spiffeId());
+    return id.matches() ? Optional.of(id.group("role")) : Optional.empty();
+  }
+
+  /** A role that is created through Vault's API has the same path, but no trust domain. */
+  private boolean isImported(IssuerRole role) {
+    return issuer.isAppRole()
+        ? role.spiffeId().startsWith("spiffe://")
+            && role.spiffeId().endsWith(IssuerRole.defaultAppRoleId(issuer.tenant(), issuer.name(), role.name()))
+        : nameInVault(role).isPresent();
+  }
+
+  private Optional<IssuerWarning> findCopiedDefaultRole() {
+    return issuer.findRole(IssuerRole.DEFAULT).flatMap(ImportWarnings::nameInVault)
+        .filter(original -> !original.equals(IssuerRole.DEFAULT))
+        .map(original -> new IssuerWarning(issuer.name(), IssuerWarning.COPIED_DEFAULT_ROLE, describeCopyOf(original)));
+  }
+
+  private String describeCopyOf(String original) {
+    String delete = command("role delete", " default", "");
+    if (issuer.findRole(original).isEmpty()) {
+      return "role '" + original + "' is deleted, but its logins and tokens continue through its copy 'default'; to end"
+          + " them, run " + delete;
+    }
+    return "role 'default' is a copy of role '" + original + "', so logins and tokens continue through it when '"
+        + original + "' is changed or deleted; run "
+        + (issuer.defaultRole().isEmpty() ? command("issuer update", "", " --default-role " + original) + " and " : "")
+        + delete;
+  }
+
+  /** Kubernetes extends only the tokens for the API server's own audience, which an import accepts by default. */
+  private Optional<IssuerWarning> findLongLivedPodTokens() {
+    boolean hasApiServerAudience = issuer.audiences().stream()
+        .anyMatch(audience -> audience.equals(issuer.issuer()) || audience.contains("kubernetes.default"));
+    return issuer.roles().stream()
+        .filter(role -> !issuer.expireAtWarnAfter() && isForPods(role) && (hasApiServerAudience || isImported(role)))
+        .findFirst()
+        .map(_ -> new IssuerWarning(issuer.name(), IssuerWarning.LONG_LIVED_POD_TOKENS,
+            "a deleted pod's default token can log in for up to a year; check that clients read their token file at each"
+                + " login, and run " + command("issuer update", "", " --expiry-claim warnafter")));
+  }
+
+  private boolean isForPods(IssuerRole role) {
+    return role.spiffeId().contains(KUBERNETES_CLAIMS) || Stream.of(issuer.boundClaims(), role.boundClaims())
+        .flatMap(claims -> claims.entrySet().stream()).anyMatch(claim -> claim.getKey().startsWith(KUBERNETES_CLAIMS)
+            || claim.getValue().stream().anyMatch(value -> value.startsWith("system:serviceaccount:")));
+  }
+
+  private Optional<IssuerWarning> findUnreviewedTokenCreation() {
+    List<String> roles = issuer.roles().stream().filter(role -> role.tokenCreation().isEmpty() && isImported(role))
+        .map(IssuerRole::name).toList();
+    return roles.stream().findFirst().map(first -> new IssuerWarning(issuer.name(), IssuerWarning.UNREVIEWED_TOKEN_CREATION,
+        "these imported roles can create tokens that survive their parent, even if Vault did not allow that: "
+            + String.join(", ", roles) + "; choose deny or allow for each, as in "
+            + command("role update", " " + first, " --token-creation deny")));
+  }
+
+  private String command(String verb, String argument, String flags) {
+    return "'spike auth " + verb + " " + issuer.name() + argument
+        + (issuer.tenant().isEmpty() ? "" : " --tenant " + issuer.tenant()) + flags + "'";
+  }
+}
