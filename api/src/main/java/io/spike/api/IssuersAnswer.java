@@ -17,7 +17,6 @@ public record IssuersAnswer(List<Issuer> issuers, @Nullable List<IssuerWarning> 
     this(issuers, warnings, null, err);
   }
 
-
   public IssuersAnswer(List<Issuer> issuers, @Nullable ErrorCode err) {
     this(issuers, null, err);
   }

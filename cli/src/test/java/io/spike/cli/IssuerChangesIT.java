@@ -30,7 +30,6 @@ class IssuerChangesIT {
   private final RealNexus nexus;
   private final Shell shell;
   private final String tenant = "issuers-" + UUID.randomUUID();
-  
 
   IssuerChangesIT(RealNexus nexus) {
     this.nexus = nexus;
@@ -52,7 +51,8 @@ class IssuerChangesIT {
   /** {@code ID} stands for the SPIFFE ID that an import gives the role {@code deploy}. */
   private Shell.Result run(String command) {
     Shell.Result result = shell.run(
-        command.replace("ID", "spiffe://spike.ist/tenant/" + tenant + "/vault/ci/deploy/{sub|escape}") + " --tenant " + tenant);
+        command.replace("ID", "spiffe://spike.ist/tenant/" + tenant + "/vault/ci/deploy/{sub|escape}") + " --tenant "
+            + tenant);
     assertThat(result.exitCode()).as(result.toString()).isZero();
     return result;
   }
@@ -97,7 +97,8 @@ class IssuerChangesIT {
     run("auth role update ci deploy --max-ttl 2h --token-type batch --token-creation deny");
 
     assertThat(run("auth role put ci deploy --spiffe-id ID").err().lines()).startsWith("spike: this change removes:",
-        "  role 'deploy': bound claim ref=main|next", "  role 'deploy': token type batch", "  role 'deploy': TTL 1h0m0s",
+        "  role 'deploy': bound claim ref=main|next", "  role 'deploy': token type batch",
+        "  role 'deploy': TTL 1h0m0s",
         "  role 'deploy': maximum TTL 2h0m0s", "  role 'deploy': denial of token creation",
         "spike: this change may widen access");
     assertThat(run("auth issuer get ci -f json").out()).doesNotContain("tokenCreation");
@@ -116,7 +117,8 @@ class IssuerChangesIT {
 
     assertThat(List.of(run("auth role update ci deploy --bound-claim ref=main").err(),
         applyEdited("ttlSeconds: 3600", "ttlSeconds: 600").out(), run("auth role delete ci deploy --yes").err()))
-        .allSatisfy(text -> assertThat(text).contains("continue", "spike auth role delete ci default --tenant " + tenant));
+        .allSatisfy(
+            text -> assertThat(text).contains("continue", "spike auth role delete ci default --tenant " + tenant));
   }
 
   @Test
@@ -144,7 +146,8 @@ class IssuerChangesIT {
 
   @Test
   void kubernetesPresetHonorsWarnAfterOnlyForNewIssuer() {
-    String create = "auth issuer create pods --preset kubernetes --audience a --bound-claim a=b --issuer " + provider.url();
+    String create = "auth issuer create pods --preset kubernetes --audience a --bound-claim a=b --issuer "
+        + provider.url();
 
     run(create);
     assertThat(run("auth issuer get pods").out()).contains("warnafter");

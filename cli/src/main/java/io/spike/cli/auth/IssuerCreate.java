@@ -98,11 +98,13 @@ final class IssuerCreate extends ClusterVerb {
     try {
       writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
     } catch (SpikeException e) {
-      if (e.reason() != Reason.UPGRADE_PENDING && !String.valueOf(e.getMessage()).contains("unknown field 'expireAtWarnAfter'"))
+      if (e.reason() != Reason.UPGRADE_PENDING
+          && !String.valueOf(e.getMessage()).contains("unknown field 'expireAtWarnAfter'"))
         throw e;
       writer.create(desired, nextStep);
-      writer.console().notice("warning: this cluster cannot limit pods' default tokens to an hour yet; after its upgrade,"
-          + " run 'spike auth issuer update' with " + IssuerFlags.EXPIRY_CLAIM + " warnafter");
+      writer.console()
+          .notice("warning: this cluster cannot limit pods' default tokens to an hour yet; after its upgrade,"
+              + " run 'spike auth issuer update' with " + IssuerFlags.EXPIRY_CLAIM + " warnafter");
     }
   }
 }

@@ -35,7 +35,8 @@ final class IssuerList extends ClusterVerb {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     return client -> {
-      List<Issuer> issuers = client.call(AuthEndpoints.LIST_ISSUERS, IssuerRequest.extended(IssuerFlags.tenant(parsed), ""))
+      List<Issuer> issuers = client
+          .call(AuthEndpoints.LIST_ISSUERS, IssuerRequest.extended(IssuerFlags.tenant(parsed), ""))
           .issuers();
       new Renderer(console.out(), format).print(issuers.stream().map(IssuerGet::document).toList(), () -> {
         Table table = new Table("NAME", "ISSUER", "KEYS", "ROLES");

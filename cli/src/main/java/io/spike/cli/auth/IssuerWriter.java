@@ -49,7 +49,8 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   /** Prints the server's review of the change, and prompts on a terminal if it removes something. False if declined. */
   boolean replace(Issuer old, Issuer desired) throws CommandException {
     IssuersAnswer review = send(replacement(old, desired), true);
-    if (printChanges(review) && !isDryRun() && console.isInteractive() && !Confirmation.confirm(parsed, console, "Continue?"))
+    if (printChanges(review) && !isDryRun() && console.isInteractive()
+        && !Confirmation.confirm(parsed, console, "Continue?"))
       return false;
     printOutcome(old, desired, isDryRun() ? review : send(replacement(old, desired), false));
     return true;
@@ -116,9 +117,10 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
             "the issuer's tenant does not exist; create it with 'spike tenant create'.");
       if (e.currentVersion().isEmpty())
         throw e;
-      throw new CommandException(ExitCode.CONFLICT, "issuer '" + write.desired().name() + "' " + (write.expectedVersion() == 0
-          ? "already exists; change it with 'spike auth issuer update'."
-          : "was changed by someone else just now; run the command again."));
+      throw new CommandException(ExitCode.CONFLICT,
+          "issuer '" + write.desired().name() + "' " + (write.expectedVersion() == 0
+              ? "already exists; change it with 'spike auth issuer update'."
+              : "was changed by someone else just now; run the command again."));
     }
   }
 }

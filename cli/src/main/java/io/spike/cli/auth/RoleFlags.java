@@ -56,7 +56,8 @@ final class RoleFlags {
 
   static boolean hasAny(ParsedArguments parsed) {
     return Stream
-        .of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, GROUPS_FILTER, TOKEN_TYPE, TTL, MAX_TTL, TOKEN_CREATION)
+        .of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, GROUPS_FILTER, TOKEN_TYPE, TTL, MAX_TTL,
+            TOKEN_CREATION)
         .anyMatch(parsed::has) || hasAppRoleFlag(parsed);
   }
 

@@ -46,12 +46,13 @@ record AppRoleConverter(VaultListing source, VaultIdentities identities, ImportT
               + target.tenantFlag() + "'");
     String spiffeId = target.spiffeId(IssuerRole.defaultAppRoleId(target.tenant(), method.name(), name));
     TokenSettings tokens = TokenSettings.of(method, fields);
-    return Optional.of(new VaultRole(method, name, VaultPolicies.ofRole(fields), RoleIds.of(spiffeId, List.of()),
-        Map.of("name", roleId, "metadata.role_name", name),
-        new IssuerRole(name, spiffeId, Map.of(), tokens.type(), tokens.ttl(), tokens.maxTtl(), 0, "",
-            new AppRoleSettings(roleId,
-                fields.number("secret_id_ttl"), fields.number("secret_id_num_uses"),
-                fields.texts("secret_id_bound_cidrs")))));
+    return Optional
+        .of(new VaultRole(method, name, fields, VaultPolicies.ofRole(fields), RoleIds.of(spiffeId, List.of()),
+            Map.of("name", roleId, "metadata.role_name", name),
+            new IssuerRole(name, spiffeId, Map.of(), tokens.type(), tokens.ttl(), tokens.maxTtl(), 0, "",
+                new AppRoleSettings(roleId,
+                    fields.number("secret_id_ttl"), fields.number("secret_id_num_uses"),
+                    fields.texts("secret_id_bound_cidrs")))));
   }
 
   private Optional<String> findObstacle(VaultAuthMethod method, VaultFields fields, String roleId) {

@@ -26,7 +26,8 @@ record ClaimRole(SequencedMap<String, String> claims, Map<String, String> aliasF
     TokenSettings tokens = TokenSettings.of(method, fields);
     // A token with groups must end some time.
     boolean needsLimit = !groupsClaim.isEmpty() && tokens.type().equals("periodic") && tokens.maxTtl() == 0;
-    return new VaultRole(method, name, VaultPolicies.ofRole(fields), RoleIds.of(start, claims.keySet()), aliasFields,
+    return new VaultRole(method, name, fields, VaultPolicies.ofRole(fields), RoleIds.of(start, claims.keySet()),
+        aliasFields,
         new IssuerRole(name,
             claims.values().stream().map(claim -> "/{" + claim + "|escape}").collect(Collectors.joining("", start, "")),
             new TreeMap<>(boundClaims), tokens.type(), tokens.ttl(),

@@ -17,13 +17,23 @@ import org.jspecify.annotations.Nullable;
 record ConvertedMethod(VaultAuthMethod source, @Nullable Issuer issuer, List<VaultRole> roles, String defaultRole,
     List<String> disabledSubjects) {
 
+  ConvertedMethod withRoles(List<VaultRole> others) {
+    return new ConvertedMethod(source, issuer, others, defaultRole, disabledSubjects);
+  }
+
   List<IssuerRole> logins() {
-    List<IssuerRole> logins = new ArrayList<>(roles.stream().flatMap(role -> Stream.ofNullable(role.login())).toList());
+    return roles.stream().flatMap(role -> Stream.ofNullable(role.login())).toList();
+  }
+
+  /** For an issuer that does not name its default role, and so needs a copy of it under the name {@code default}. */
+  List<IssuerRole> loginsWithCopyOfDefault() {
+    List<IssuerRole> logins = new ArrayList<>(logins());
     logins.stream().filter(role -> role.name().equals(defaultRole)).findFirst()
         .filter(_ -> logins.stream().noneMatch(role -> role.name().equals(IssuerRole.DEFAULT)))
         .ifPresent(
             role -> logins.add(new IssuerRole(IssuerRole.DEFAULT, role.spiffeId(), role.boundClaims(), role.tokenType(),
-                role.ttlSeconds(), role.maxTtlSeconds(), 0, role.groupsClaim())));
+                role.ttlSeconds(), role.maxTtlSeconds(), 0, role.groupsClaim())
+                .withTokenCreation(role.tokenCreation())));
     return logins;
   }
 }

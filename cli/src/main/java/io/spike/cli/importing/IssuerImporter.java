@@ -24,6 +24,7 @@ final class IssuerImporter {
   private final ImportRun run;
   private final ImportReport report;
   private final TargetIssuers issuers;
+  private final IssuerSettingsImporter settings;
 
   /** By a role's full name. Its new callers would get those policies, which the source may have given only to the old ones. */
   private final Predicate<String> hasUncomparedPolicies;
@@ -40,12 +41,13 @@ final class IssuerImporter {
     this.run = run;
     this.report = run.report();
     this.issuers = new TargetIssuers(run);
+    this.settings = new IssuerSettingsImporter(run, issuers, converted);
     for (ConvertedMethod method : converted) {
       methods.put(method.source().name(), method);
-      Issuer issuer = method.issuer();
+      Issuer issuer = method.issuer() == null ? null : settings.settingsToWrite(method.issuer());
       if (issuer != null)
         wanted.put(issuer.name(), IssuerParts.withRoles(issuer,
-            method.logins().stream().flatMap(role -> fit(issuer, role).stream()).toList()));
+            settings.rolesToWrite(method).stream().flatMap(role -> fit(issuer, role).stream()).toList()));
     }
   }
 
@@ -59,7 +61,7 @@ final class IssuerImporter {
       skip(issuer, role, rejection.get());
       return Optional.empty();
     }
-    boolean isNew = issuers.find(issuer.name()).flatMap(stored -> IssuerParts.findRole(stored, role.name())).isEmpty();
+    boolean isNew = issuers.find(issuer.name()).flatMap(stored -> stored.findRole(role.name())).isEmpty();
     BiConsumer<String, String> note = isNew ? report::skip : report::warn;
     note.accept("token TTL of role " + fullName(issuer, role),
         role.ttlSeconds() + " seconds is more than SPIKE_NEXUS_TOKEN_TTL, which applies instead");
@@ -73,13 +75,16 @@ final class IssuerImporter {
       Origin origin = run.provenance().originOf(item(stored), IssuerParts.trust(stored));
       if (method == null && !run.scope().isWhole() && !stored.isAppRole())
         continue;
-      Set<String> inSource = (next != null ? next.roles() : method != null ? method.logins() : List.<IssuerRole>of())
+      Set<String> inSource = (next != null
+          ? next.roles()
+          : method != null ? settings.rolesToWrite(method) : List.<IssuerRole>of())
           .stream()
           .map(IssuerRole::name).collect(Collectors.toSet());
       stored.roles().stream().filter(role -> !inSource.contains(role.name()))
           .forEach(role -> findRemoved(stored, role, next != null));
       if (next != null) {
         findChanged(stored, next, origin);
+        settings.findDifferences(stored, methodOf(next));
       } else if (method == null && origin == Origin.UNCHANGED && stored.blocks().isEmpty()
           && stored.roles().stream().allMatch(role -> originOf(stored, role) == Origin.UNCHANGED)) {
         run.pruning().add(item(stored), "the source no longer has this auth method", origin,
@@ -112,7 +117,7 @@ final class IssuerImporter {
               stored.roles()),
           new Pruning.Change(Pruning.Kind.ACCESS, "update it and its roles", () -> {
             List<IssuerRole> kept = next.roles().stream()
-                .filter(role -> IssuerParts.findRole(stored, role.name()).isPresent()).toList();
+                .filter(role -> stored.findRole(role.name()).isPresent()).toList();
             issuers.put(IssuerParts.withRoles(IssuerParts.withTrust(issuers.get(stored.name()), next), kept));
             run.provenance().remove(item(stored), IssuerParts.trust(stored));
             run.provenance().add(Provenance.LOGINS, item(next), IssuerParts.trust(next));
@@ -121,7 +126,7 @@ final class IssuerImporter {
       return;
     }
     next.roles()
-        .forEach(role -> IssuerParts.findRole(stored, role.name()).ifPresent(old -> findChanged(stored, old, role)));
+        .forEach(role -> stored.findRole(role.name()).ifPresent(old -> findChanged(stored, old, role)));
   }
 
   private void findChanged(Issuer stored, IssuerRole old, IssuerRole role) {
@@ -189,19 +194,26 @@ final class IssuerImporter {
           .orElse(next.isAppRole() || !next.roles().isEmpty()))
         create(stored.orElse(next.with(List.of(), 0)), next, stored.isEmpty());
     }
+    settings.reportSurvivingTokens(
+        methods.values().stream().flatMap(method -> method.roles().stream()).filter(this::isImported).toList());
+  }
+
+  private ConvertedMethod methodOf(Issuer issuer) {
+    return Objects.requireNonNull(methods.get(issuer.name()));
   }
 
   private void create(Issuer base, Issuer next, boolean isNew) throws CommandException {
     List<IssuerRole> roles = unblockedSubjects(next.name()).isEmpty() ? next.roles() : List.of();
     List<IssuerRole> missing = new ArrayList<>();
-    roles.stream().filter(role -> IssuerParts.findRole(base, role.name()).isEmpty()).forEach(role -> {
+    roles.stream().filter(role -> base.findRole(role.name()).isEmpty()).forEach(role -> {
       if (hasUncomparedPolicies.test(fullName(next, role)))
         skip(next, role, "it would get policies from an import of other mounts; select all mounts");
       else
         missing.add(role);
     });
-    if (isNew || !missing.isEmpty() || !base.scopes().containsAll(next.scopes())) {
-      Issuer extended = IssuerParts.withRoles(base, missing).toBuilder()
+    Issuer withDefault = settings.withMissingDefaultRole(base, methodOf(next));
+    if (isNew || !missing.isEmpty() || !withDefault.equals(base) || !base.scopes().containsAll(next.scopes())) {
+      Issuer extended = IssuerParts.withRoles(withDefault, missing).toBuilder()
           .scopes(Stream.concat(base.scopes().stream(), next.scopes().stream()).distinct().toList()).build();
       ImportTarget.attempt(() -> issuers.put(extended)).ifPresent(rejection -> {
         report.skip(item(next), rejection);
@@ -211,10 +223,11 @@ final class IssuerImporter {
     Issuer issuer = issuers.find(next.name()).orElse(null);
     if (issuer == null)
       return;
+    settings.finish(issuer, methodOf(next));
     run.writes().keep(Kinds.ISSUER, IssuerFields.of(issuer));
     run.provenance().add(Provenance.LOGINS, item(next), IssuerParts.trust(next));
     for (IssuerRole role : roles) {
-      if (IssuerParts.findRole(issuer, role.name())
+      if (issuer.findRole(role.name())
           .filter(here -> IssuerParts.identity(here).equals(IssuerParts.identity(role))).isPresent()) {
         importedRoles.add(fullName(next, role));
         run.provenance().add(Provenance.LOGINS, item(next, role), IssuerParts.content(role));
@@ -248,7 +261,7 @@ final class IssuerImporter {
   }
 
   private void record(Issuer before, IssuerRole role) {
-    IssuerParts.findRole(before, role.name())
+    before.findRole(role.name())
         .ifPresent(old -> run.provenance().remove(item(before, old), IssuerParts.content(old)));
     run.provenance().add(Provenance.LOGINS, item(before, role), IssuerParts.content(role));
   }

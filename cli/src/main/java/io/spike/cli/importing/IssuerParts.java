@@ -10,7 +10,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Renderer;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -22,7 +21,8 @@ final class IssuerParts {
   static String trust(Issuer issuer) {
     return String.join("\n", issuer.type(), issuer.issuer(), issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys(),
         issuer.caBundle(),
-        issuer.subjectClaim(), issuer.clientId(), json(new TreeMap<>(issuer.boundClaims())));
+        issuer.subjectClaim(), issuer.clientId(), json(new TreeMap<>(issuer.boundClaims())))
+        + (issuer.allowMissingIss() ? "\nallowMissingIss" : "");
   }
 
   /** Whom a role admits, and as what. */
@@ -35,10 +35,6 @@ final class IssuerParts {
   static String content(IssuerRole role) {
     return identity(role)
         + json(List.of(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.groupsFilter()));
-  }
-
-  static Optional<IssuerRole> findRole(Issuer issuer, String name) {
-    return issuer.roles().stream().filter(role -> role.name().equals(name)).findFirst();
   }
 
   static Issuer withoutRole(Issuer issuer, String name) {

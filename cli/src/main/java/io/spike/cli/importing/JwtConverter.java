@@ -54,12 +54,26 @@ record JwtConverter(IssuerOverrides overrides, VaultIdentities identities, Vault
         obstacle -> report.skipRole(method.name() + "/" + name, obstacle),
         () -> converted.add(claims(method, config, name, role, shared).toRole(method, name, role, target))));
     String defaultRole = config.text("default_role");
-    if (roles.containsKey(IssuerRole.DEFAULT) && !List.of("", IssuerRole.DEFAULT).contains(defaultRole))
-      report.skip("default role of auth method " + method.name() + "/",
-          "logins without a role get the one named default, not " + defaultRole);
+    reportEmailRoles(method, converted);
     return new ConvertedMethod(method,
         roles.isEmpty() ? null : issuer(method, config, roles.values(), shared).orElse(null), converted, defaultRole,
         identities.disabledAliasesAt(method.accessor()).stream().map(alias -> alias.text("name")).toList());
+  }
+
+  private void reportEmailRoles(VaultAuthMethod method, List<VaultRole> roles) {
+    List<String> names = roles.stream().filter(role -> role.login() != null && needsVerifiedEmail(role.login()))
+        .map(VaultRole::fullName).toList();
+    if (!names.isEmpty())
+      report.warn("auth method " + method.name() + "/",
+          "unlike Vault, SPIKE rejects a JWT with email_verified=false if its"
+              + " role uses the claim email; check that the provider verifies the addresses for "
+              + String.join(", ", names));
+  }
+
+  /** False if the role binds {@code email_verified}, so that Vault checks it too. */
+  private static boolean needsVerifiedEmail(IssuerRole role) {
+    return !role.boundClaims().containsKey("email_verified") && Stream.of("email", "/email")
+        .anyMatch(claim -> role.boundClaims().containsKey(claim) || role.spiffeId().contains("{" + claim + "|"));
   }
 
   private Optional<Issuer> issuer(VaultAuthMethod method, VaultFields config, Collection<VaultFields> roles,
@@ -107,7 +121,10 @@ record JwtConverter(IssuerOverrides overrides, VaultIdentities identities, Vault
         .build());
     if (issuer.isEmpty())
       report.addStep(what,
-          "Vault accepts any 'iss' claim, and SPIKE needs one; import again with --issuer " + method.name() + "=ISS");
+          "Vault accepts any 'iss' claim, and SPIKE needs one; import again with --issuer " + method.name()
+              + "=ISS, or with "
+              + IssuerOverrides.ALLOW_MISSING_ISS + " " + method.name()
+              + " if its JWTs have none, as with Nomad's defaults");
     return issuer;
   }
 

@@ -27,12 +27,12 @@ record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities
       report.addStep(what,
           "Vault does not know the issuer and keys of " + config.text("kubernetes_host")
               + "; import again with --issuer "
-              + method.name() + "=$(kubectl get --raw /.well-known/openid-configuration | jq -r .issuer) --keys "
-              + method.name()
-              + "=<(kubectl get --raw /openid/v1/jwks)");
+              + method.name() + "=$(kubectl get --raw /.well-known/openid-configuration | jq -r .issuer) "
+              + audienceFlag(method)
+              + ". Nexus then fetches the keys from the issuer's URL, as EKS requires. Only if that URL is unreachable or"
+              + " needs credentials, add --keys " + method.name() + "=<(kubectl get --raw /openid/v1/jwks)");
     else
-      report.warn(what,
-          "SPIKE does not call TokenReview: a deleted pod's token logs in until it expires, and a token that never expires is rejected");
+      reportDifferences(method, issuer.get(), roles);
     String audience = overrides.audiences().getOrDefault(method.name(), issuer.map(Issuer::issuer).orElse(""));
     List<String> disabled = identities.disabledAliasesAt(method.accessor()).stream().map(KubernetesConverter::subjectOf)
         .toList();
@@ -56,16 +56,40 @@ record KubernetesConverter(IssuerOverrides overrides, VaultIdentities identities
     return new ConvertedMethod(method, issuer.orElse(null), converted, "", disabled);
   }
 
+  /** The API server fills in its own audience when a token request names none. */
+  private static String audienceFlag(VaultAuthMethod method) {
+    return "--audience " + method.name() + "=$(kubectl create token default -o jsonpath='{.spec.audiences[0]}')";
+  }
+
+  private void reportDifferences(VaultAuthMethod method, Issuer issuer, Map<String, VaultFields> roles) {
+    String what = "auth method " + method.name() + "/";
+    report.warn(what,
+        "SPIKE does not call TokenReview: a deleted pod's token logs in until it expires, and a token that"
+            + " never expires is rejected. With the expiry claim warnafter, a pod's default token expires after an hour, so"
+            + " clients must read its file at each login");
+    if (!issuer.keys().isEmpty())
+      report.warn(what,
+          "its keys are static, so logins stop when the cluster replaces them, as EKS does every week; for"
+              + " such a cluster, omit --keys or give it a URL");
+    if (!overrides.audiences().containsKey(method.name())
+        && roles.values().stream().anyMatch(role -> role.text("audience").isEmpty()))
+      report.warn(what,
+          "the audience " + issuer.issuer() + " is a guess for the roles that bind none, and is wrong on EKS;"
+              + " to be sure, import with --prune " + audienceFlag(method));
+  }
+
   private Optional<Issuer> issuer(VaultAuthMethod method, VaultFields config) {
     // Vault keeps an outdated issuer while it does not check it.
     String issuer = config.isTrue("disable_iss_validation") || config.text("issuer").equals("kubernetes/serviceaccount")
         ? ""
         : config.text("issuer");
-    boolean hasKeysAtApiServer = overrides.keys().getOrDefault(method.name(), "")
+    boolean hasKeysAtApiServer = overrides.keys()
+        .getOrDefault(method.name(), overrides.issuers().getOrDefault(method.name(), ""))
         .startsWith(config.text("kubernetes_host"));
-    return overrides.applyTo(Issuer.builder(method.name()).tenant(target.tenant()).issuer(issuer)
-        .keys(String.join("\n", config.texts("pem_keys")))
-        .caBundle(hasKeysAtApiServer ? config.text("kubernetes_ca_cert") : "").build());
+    return overrides
+        .applyTo(Issuer.builder(method.name()).tenant(target.tenant()).issuer(issuer).expireAtWarnAfter(true)
+            .keys(String.join("\n", config.texts("pem_keys")))
+            .caBundle(hasKeysAtApiServer ? config.text("kubernetes_ca_cert") : "").build());
   }
 
   private static ClaimRole claims(VaultFields role, String defaultAudience) {

@@ -49,7 +49,7 @@ final class SvidRoles {
   static VaultRole convert(VaultAuthMethod method, String name, VaultFields role) {
     List<String> patterns = ids(role).stream().map(PathGlob::escapeRegex)
         .map(id -> method.type().equals("cert") ? id.replace("\\*", ".*") : id).toList();
-    return new VaultRole(method, name, VaultPolicies.ofRole(role),
+    return new VaultRole(method, name, role, VaultPolicies.ofRole(role),
         new RoleIds(patterns.size() == 1 ? patterns.getFirst() : "(" + String.join("|", patterns) + ")",
             ids(role).stream().map(id -> id.replace("*", RoleIds.OTHER_VALUE)).toList(), List.of()),
         Map.of(), null);

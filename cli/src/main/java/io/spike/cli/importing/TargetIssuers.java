@@ -3,6 +3,8 @@ package io.spike.cli.importing;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
+import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.config.kind.IssuerFields;
@@ -10,6 +12,7 @@ import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +26,29 @@ final class TargetIssuers {
   private final ImportRun run;
   private final Map<String, Issuer> stored = new HashMap<>();
   private final Map<String, Issuer> current = new TreeMap<>();
+  private final List<IssuerWarning> warnings = new ArrayList<>();
 
   TargetIssuers(ImportRun run) {
     this.run = run;
     ImportTarget target = run.target();
     if (target.cluster().exists(target.tenant()))
-      target.client().call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(target.tenant(), "")).issuers().stream()
-          .filter(issuer -> issuer.tenant().equals(target.tenant()))
-          .forEach(issuer -> stored.put(issuer.name(), issuer));
-    current.putAll(stored);
+      remember(target.client().call(AuthEndpoints.LIST_ISSUERS, IssuerRequest.extended(target.tenant(), "")));
+  }
+
+  private void remember(IssuersAnswer response) {
+    response.issuers().stream().filter(issuer -> issuer.tenant().equals(run.target().tenant())).forEach(issuer -> {
+      stored.put(issuer.name(), issuer);
+      current.put(issuer.name(), issuer);
+      warnings.removeIf(warning -> warning.issuer().equals(issuer.name()));
+    });
+    if (response.warnings() != null)
+      warnings.addAll(response.warnings());
+  }
+
+  /** The server's warning about the issuer as it is stored. */
+  Optional<String> findWarning(String name, String rule) {
+    return warnings.stream().filter(warning -> warning.issuer().equals(name) && warning.rule().equals(rule))
+        .map(IssuerWarning::text).findFirst();
   }
 
   List<Issuer> all() {
@@ -63,13 +80,11 @@ final class TargetIssuers {
           "the issuer's other roles would accept further audiences too; to allow that, give it "
               + String.join(", ", issuer.audiences()) + " with 'spike auth issuer update'");
     run.writes().put(Kinds.ISSUER, old == null ? null : toStored(old), IssuerFields.of(issuer));
-    Issuer written = issuer;
-    if (run.writes().isEnabled()) {
-      written = run.target().client().call(AuthEndpoints.GET_ISSUER, new IssuerRequest(issuer.tenant(), issuer.name()))
-          .issuers().getFirst();
-      stored.put(issuer.name(), written);
-    }
-    current.put(issuer.name(), written);
+    if (run.writes().isEnabled())
+      remember(
+          run.target().client().call(AuthEndpoints.GET_ISSUER, IssuerRequest.extended(issuer.tenant(), issuer.name())));
+    else
+      current.put(issuer.name(), issuer);
   }
 
   void remove(String name) throws CommandException {

@@ -1,14 +1,17 @@
 package io.spike.cli.importing;
 
+import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The type and lifetimes of a role's tokens, with its method's tuning. 0 stands for this cluster's default. */
 record TokenSettings(String type, long ttl, long maxTtl) {
   static final long MAX_RENEWAL_SECONDS = Duration.ofHours(24).toSeconds();
+  private static final long VAULT_DEFAULT_SECONDS = Duration.ofDays(32).toSeconds();
 
   /** The fields of any role that are imported, or that restrict nothing. */
   static final Set<String> FIELDS = Set.of("policies", "token_policies", "token_no_default_policy", "ttl", "token_ttl",
@@ -37,6 +40,31 @@ record TokenSettings(String type, long ttl, long maxTtl) {
         maxTtl == 0 ? ttl : Math.min(ttl, maxTtl), maxTtl);
   }
 
+  /** Adds one warning about all roles whose tokens may end earlier here than in the source. */
+  static void reportShorterLifetimes(List<VaultRole> roles, ImportReport report) {
+    List<VaultRole> shortened = roles.stream().filter(TokenSettings::mayEndEarlier).toList();
+    shortened.stream().mapToLong(TokenSettings::maxTtlInVault).max().ifPresent(max -> report.warn("token lifetimes",
+        "in Vault, tokens last up to " + GoDuration.format(Duration.ofSeconds(max))
+            + "; here they need a renewal within"
+            + " SPIKE_NEXUS_TOKEN_TTL (1h unless set) and a new login within 24h. Check the clients of "
+            + String.join(", ", shortened.stream().map(VaultRole::fullName).toList())));
+  }
+
+  private static boolean mayEndEarlier(VaultRole role) {
+    IssuerRole login = role.login();
+    if (login != null && login.tokenType().equals("periodic"))
+      return login.maxTtlSeconds() != role.fields().number("token_explicit_max_ttl");
+    if (login == null || login.ttlSeconds() == 0)
+      return maxTtlInVault(role) > Duration.ofHours(1).toSeconds();
+    return !login.tokenType().equals("batch") && maxTtlInVault(role) > MAX_RENEWAL_SECONDS;
+  }
+
+  private static long maxTtlInVault(VaultRole role) {
+    return LongStream.of(role.fields().number("token_explicit_max_ttl"), role.fields().number("token_max_ttl"),
+        role.method().lifetime("max_lease_ttl", Long.MAX_VALUE)).filter(limit -> limit > 0).min()
+        .orElse(VAULT_DEFAULT_SECONDS);
+  }
+
   static TokenSettings of(IssuerRole role) {
     return new TokenSettings(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds());
   }
@@ -44,7 +72,7 @@ record TokenSettings(String type, long ttl, long maxTtl) {
   IssuerRole applyTo(IssuerRole role) {
     return new IssuerRole(role.name(), role.spiffeId(), role.boundClaims(), type, ttl, maxTtl, role.id(),
         role.groupsClaim(),
-        role.appRole(), role.groupsFilter());
+        role.appRole(), role.groupsFilter(), role.tokenCreation());
   }
 
   boolean mayOutlast(TokenSettings other) {

@@ -71,7 +71,7 @@ final class VaultImportCommand {
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
     parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER,
-        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, TransitMounts.RECREATE);
+        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);

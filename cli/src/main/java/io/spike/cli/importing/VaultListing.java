@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,8 +48,13 @@ final class VaultListing {
   }
 
   boolean mayHaveNames(String folder) throws IOException, InterruptedException {
+    return namesIfPermitted(folder).map(names -> !names.isEmpty()).orElse(true);
+  }
+
+  /** Empty, without a report, if the token may not list the folder. */
+  Optional<List<String>> namesIfPermitted(String folder) throws IOException, InterruptedException {
     VaultListing silent = new VaultListing(source, new ImportReport(true));
-    return !silent.names(folder).isEmpty() || !silent.isComplete("");
+    return Optional.of(silent.names(folder)).filter(_ -> silent.isComplete(""));
   }
 
   /** The objects in a folder, by name. */

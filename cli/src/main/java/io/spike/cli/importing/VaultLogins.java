@@ -40,21 +40,25 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
     if (!source.isComplete("identity/") && converted.stream().anyMatch(method -> !method.roles().isEmpty()))
       report.skip("restrictions of the imported roles",
           "in the source, their logins may need MFA or be disabled; let the token read identity/, and import with --prune");
-    return converted;
+    TokenSettings.reportShorterLifetimes(converted.stream().flatMap(method -> method.roles().stream()).toList(),
+        report);
+    return converted.stream().map(new TokenCreation(policies, identities, report)::applyTo).toList();
   }
 
   private Optional<ConvertedMethod> convert(VaultAuthMethod method, IssuerOverrides overrides)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, CommandException {
     if (method.type().equals("cert"))
       return Optional.of(convertCertificateRoles(method));
     if (!JWT_TYPES.contains(method.type())) {
       reportUnsupported(method);
       return Optional.empty();
     }
+    if (!method.type().equals("kubernetes"))
+      reportCelRoles(method);
     SortedMap<String, VaultFields> roles = readRoles(method);
     if (roles.values().stream().noneMatch(role -> counts(method, role))) {
       if (scope.isWhole())
-        report.skip("auth method " + method.name() + "/", "it has no roles");
+        report.skip("auth method " + method.name() + "/", "it has no roles that can be imported");
       return Optional.empty();
     }
     if (!identities.isComplete()) {
@@ -67,9 +71,20 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
           });
     }
     VaultFields config = source.fields(method.path("config"));
+    overrides.requireMissingIssAccepted(method, config);
     return Optional.of(method.type().equals("kubernetes")
         ? new KubernetesConverter(overrides, identities, target, report).convert(method, config, roles)
         : new JwtConverter(overrides, identities, policies, target, report).convert(method, config, roles));
+  }
+
+  /** Only OpenBao has this path, so a token that suffices for an import from Vault need not be allowed to list it. */
+  private void reportCelRoles(VaultAuthMethod method) throws IOException, InterruptedException {
+    String folder = method.path("cel/role");
+    source.namesIfPermitted(folder).ifPresentOrElse(
+        names -> names.forEach(name -> report.skip("CEL role " + method.name() + "/" + name,
+            "SPIKE cannot run its program; create a role with bound claims with 'spike auth role put'")),
+        () -> report.warn("contents of " + folder,
+            "the token cannot list it, so any CEL roles of OpenBao are missing here"));
   }
 
   /** Other types are reported anyway. */

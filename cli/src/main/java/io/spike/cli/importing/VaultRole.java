@@ -12,15 +12,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A role of the source, with the identities that it has here.
  *
+ * @param fields its definition in the source
  * @param aliasFields the values of templates such as {@code name} or {@code metadata.role}, which may contain the variables of {@code ids}
  * @param login null if its callers present an SVID here
  */
-record VaultRole(VaultAuthMethod method, String name, Set<String> policies, RoleIds ids,
+record VaultRole(VaultAuthMethod method, String name, VaultFields fields, Set<String> policies, RoleIds ids,
     Map<String, String> aliasFields,
     @Nullable IssuerRole login) {
 
   String fullName() {
     return method.name() + "/" + name;
+  }
+
+  VaultRole withLogin(IssuerRole other) {
+    return new VaultRole(method, name, fields, policies, ids, aliasFields, other);
   }
 
   boolean hasGroups() {

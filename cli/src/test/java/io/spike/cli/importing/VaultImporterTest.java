@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,12 +129,22 @@ class VaultImporterTest {
           ImportTarget.open(client,
               new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme",
               dryRun),
-          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of()), !dryRun, false),
+          new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of(), Set.of()),
+              !dryRun, false),
           report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report.print(new PrintStream(text, true, UTF_8), Format.HUMAN);
     return text.toString(UTF_8);
+  }
+
+  @Test
+  void celRolesOfOpenBaoAreListed() throws Exception {
+    source.put("sys/mounts", "{'secret/':{'type':'kv','options':{'version':'2'}}}");
+    source.put("sys/auth", "{'ci/':{'type':'jwt'}}");
+    source.put("auth/ci/cel/role?list=true", "{'keys':['deploy']}");
+
+    assertThat(run()).contains("CEL role ci/deploy");
   }
 
   @Test

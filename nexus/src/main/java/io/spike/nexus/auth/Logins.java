@@ -111,7 +111,8 @@ public final class Logins {
   public VerifiedLogin verify(HttpRequest request, TrustedIssuer issuer, String role, String jwt) throws Exception {
     Issuer definition = issuer.definition();
     try {
-      TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(), role.isEmpty() ? definition.effectiveDefaultRole() : role,
+      TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(),
+          role.isEmpty() ? definition.effectiveDefaultRole() : role,
           clock.instant());
       accounts.requireAdmitted(issuer, identity);
       roles.requireAdmitted(issuer, identity);

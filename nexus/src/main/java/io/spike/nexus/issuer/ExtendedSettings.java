@@ -21,7 +21,8 @@ public final class ExtendedSettings {
     return sent.toBuilder().defaultRole(sent.defaultRole().isEmpty() ? old.defaultRole() : sent.defaultRole())
         .expireAtWarnAfter(sent.expireAtWarnAfter() || old.expireAtWarnAfter())
         .allowMissingIss(sent.allowMissingIss() || old.allowMissingIss())
-        .roles(sent.roles().stream().map(role -> role.tokenCreation().isEmpty() ? keepStored(role, old) : role).toList())
+        .roles(
+            sent.roles().stream().map(role -> role.tokenCreation().isEmpty() ? keepStored(role, old) : role).toList())
         .build();
   }
 

@@ -76,10 +76,11 @@ record ImportWarnings(Issuer issuer) {
   private Optional<IssuerWarning> findUnreviewedTokenCreation() {
     List<String> roles = issuer.roles().stream().filter(role -> role.tokenCreation().isEmpty() && isImported(role))
         .map(IssuerRole::name).toList();
-    return roles.stream().findFirst().map(first -> new IssuerWarning(issuer.name(), IssuerWarning.UNREVIEWED_TOKEN_CREATION,
-        "these imported roles can create tokens that survive their parent, even if Vault did not allow that: "
-            + String.join(", ", roles) + "; choose deny or allow for each, as in "
-            + command("role update", " " + first, " --token-creation deny")));
+    return roles.stream().findFirst()
+        .map(first -> new IssuerWarning(issuer.name(), IssuerWarning.UNREVIEWED_TOKEN_CREATION,
+            "these imported roles can create tokens that survive their parent, even if Vault did not allow that: "
+                + String.join(", ", roles) + "; choose deny or allow for each, as in "
+                + command("role update", " " + first, " --token-creation deny")));
   }
 
   private String command(String verb, String argument, String flags) {

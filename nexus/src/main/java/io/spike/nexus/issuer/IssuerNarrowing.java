@@ -58,7 +58,8 @@ final class IssuerNarrowing {
   private void compareSettings(Issuer old, Issuer next) {
     compareClaims(old.boundClaims(), next.boundClaims());
     addRemovalIf(
-        !old.clientId().isEmpty() && !old.clientId().equals(next.clientId()) && next.audiences().contains(old.clientId()),
+        !old.clientId().isEmpty() && !old.clientId().equals(next.clientId())
+            && next.audiences().contains(old.clientId()),
         "client ID " + old.clientId() + " (it remains an audience, and then accepts other clients' JWTs)");
     addRemovalIf(!old.clientSecret().isEmpty() && next.clientSecret().isEmpty(), "client secret");
     addRemovalIf(old.expireAtWarnAfter() && !next.expireAtWarnAfter(), "expiry at warnafter");

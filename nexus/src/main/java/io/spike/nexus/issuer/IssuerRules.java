@@ -59,8 +59,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(issuer.roles().stream().allMatch(role -> role.appRole() == null),
         "only the roles of an AppRole issuer have a role ID and secret IDs");
     require(!issuer.issuer().isBlank()
-        || (issuer.issuer().isEmpty() && issuer.allowMissingIss() && issuer.discoveryUrl().isEmpty() && issuer.clientId().isEmpty()),
- "issuer is required: it is the 'iss' claim that JWTs must have. If they have none, set allowMissingIss, with jwksUrl or keys");
+        || (issuer.issuer().isEmpty() && issuer.allowMissingIss() && issuer.discoveryUrl().isEmpty()
+            && issuer.clientId().isEmpty()),
+        "issuer is required: it is the 'iss' claim that JWTs must have. If they have none, set allowMissingIss, with jwksUrl or keys");
     // As in Vault, the role need not exist, so that deleting it sends its logins to no other role.
     require(issuer.defaultRole().isEmpty() || IssuerNames.isValidClaimedName(issuer.defaultRole()),
         "defaultRole must be the name of a role");

@@ -91,7 +91,7 @@ final class IssuerKind implements ObjectKind {
 
   private static IssuerRole withStoredRoleId(IssuerRole role, Issuer old) {
     AppRoleSettings settings = role.appRoleOrDefaults();
-    return old.findRole( role.name()).filter(_ -> settings.roleId().isEmpty())
+    return old.findRole(role.name()).filter(_ -> settings.roleId().isEmpty())
         .map(stored -> role.withAppRole(settings.withRoleId(stored.appRoleOrDefaults().roleId()))).orElse(role);
   }
 
@@ -106,7 +106,7 @@ final class IssuerKind implements ObjectKind {
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
     Issuer old = IssuerFields.toIssuer(change.before());
     Issuer desired = withSecret(cluster, change);
-    List<IssuerRole> removed = old.roles().stream().filter(role -> desired.findRole( role.name()).isEmpty()).toList();
+    List<IssuerRole> removed = old.roles().stream().filter(role -> desired.findRole(role.name()).isEmpty()).toList();
     if (isCallersIssuer(cluster.caller(), old)
         && removed.stream().anyMatch(role -> mayBeCallersRole(cluster.caller(), role)))
       throw new CommandException(ExitCode.CONFLICT,
@@ -122,7 +122,8 @@ final class IssuerKind implements ObjectKind {
   }
 
   /** Empty if the plan has yet to create the tenant. */
-  private static Optional<IssuersAnswer> dryRun(Cluster cluster, String tenant, IssuerWrite write) throws CommandException {
+  private static Optional<IssuersAnswer> dryRun(Cluster cluster, String tenant, IssuerWrite write)
+      throws CommandException {
     List<IssuersAnswer> responses = new ArrayList<>();
     try {
       cluster.check(tenant, () -> responses.add(write.send(cluster.client(), true)));
@@ -152,7 +153,7 @@ final class IssuerKind implements ObjectKind {
       return effects;
     Issuer old = fetch(cluster, change);
     for (IssuerRole role : IssuerWrite.revokedRoles(old, response)) {
-      Optional<IssuerRole> next = response.issuers().getFirst().findRole( role.name());
+      Optional<IssuerRole> next = response.issuers().getFirst().findRole(role.name());
       boolean mayLogOut = isCallersIssuer(cluster.caller(), old) && mayBeCallersRole(cluster.caller(), role);
       effects
           .add(new Step.Effect(next.isEmpty() || old.isAppRole() || mayLogOut ? Step.Impact.REMOVAL : Step.Impact.NOTE,

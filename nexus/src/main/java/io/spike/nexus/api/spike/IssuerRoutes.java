@@ -42,7 +42,7 @@ public final class IssuerRoutes {
                 .map(issuer -> response(issuers, List.of(issuer), null, request.extendedSettings())))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
             .map(all -> response(issuers, all, null, request.extendedSettings())))).validatedBy(
-            request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
+                request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
                 issuers.delete(call, request.tenant(), request.name())))));
@@ -86,7 +86,8 @@ public final class IssuerRoutes {
       boolean isExtended) {
     List<IssuerWarning> warnings = found.stream().flatMap(issuer -> Stream.concat(issuers.warnings(issuer).stream(),
         isExtended ? Stream.empty() : ExtendedSettings.warningIfHidden(issuer).stream())).toList();
-    return new IssuersAnswer(isExtended ? found : found.stream().map(Issuer::withoutExtendedSettings).toList(), warnings,
+    return new IssuersAnswer(isExtended ? found : found.stream().map(Issuer::withoutExtendedSettings).toList(),
+        warnings,
         changes, null);
   }
 }

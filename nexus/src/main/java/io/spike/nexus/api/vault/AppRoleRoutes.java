@@ -167,7 +167,9 @@ final class AppRoleRoutes {
       throw Failure.badRequest("path is already in use at " + request.issuer() + "/");
     }
     return VaultEnvelope.emptySuccess(call, request.vault,
-        issuers.put(call, Issuer.appRole(request.issuer(), request.tenant()), OptionalLong.of(0), /* isComplete= */ true).position());
+        issuers
+            .put(call, Issuer.appRole(request.issuer(), request.tenant()), OptionalLong.of(0), /* isComplete= */ true)
+            .position());
   }
 
   private static boolean hasValue(RawJson value) {

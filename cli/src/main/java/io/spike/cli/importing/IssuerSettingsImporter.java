@@ -1,0 +1,154 @@
+package io.spike.cli.importing;
+
+import io.spike.api.EmptyRequest;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
+import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.client.SpikeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Imports the settings of issuers that need feature level 7: the default role, the expiry claim and token creation. An issuer
+ * or role that exists without them keeps its logins, and the report names the repair. The items' texts are a stored format.
+ */
+final class IssuerSettingsImporter {
+  private static final int FEATURE_LEVEL = 7;
+
+  private final ImportRun run;
+  private final TargetIssuers issuers;
+  private final boolean isSupported;
+
+  IssuerSettingsImporter(ImportRun run, TargetIssuers issuers, List<ConvertedMethod> methods) {
+    this.run = run;
+    this.issuers = issuers;
+    isSupported = methods.stream().allMatch(method -> method.issuer() == null) || hasFeatureLevel(run.target());
+    if (!isSupported)
+      run.report().warn("logins", "below feature level " + FEATURE_LEVEL + ", a default role is copied, every role can"
+          + " create tokens, and a pod's token logs in for up to a year; 'spike operator upgrade check' lists the repairs");
+  }
+
+  private static boolean hasFeatureLevel(ImportTarget target) {
+    try {
+      return target.client().call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest()).featureLevel() >= FEATURE_LEVEL;
+    } catch (SpikeException e) {
+      // A server from before 0.3.0 does not know the route.
+      if (e.kind() != SpikeException.Kind.INVALID)
+        throw e;
+      return false;
+    }
+  }
+
+  /** The converted issuer with the settings to write, which are the stored ones if it exists. */
+  Issuer settingsToWrite(Issuer converted) {
+    Optional<Issuer> stored = issuers.find(converted.name());
+    return converted.toBuilder().defaultRole(stored.map(Issuer::defaultRole).orElse(""))
+        .expireAtWarnAfter(stored.map(Issuer::expireAtWarnAfter).orElse(isSupported && converted.expireAtWarnAfter()))
+        .build();
+  }
+
+  /** The same for the method's roles. */
+  List<IssuerRole> rolesToWrite(ConvertedMethod method) {
+    Optional<Issuer> stored = issuers.find(method.source().name());
+    return rolesInSource(method).stream()
+        .map(role -> role.withTokenCreation(stored.flatMap(issuer -> issuer.findRole(role.name()))
+            .map(IssuerRole::tokenCreation).orElse(isSupported ? role.tokenCreation() : "")))
+        .toList();
+  }
+
+  private List<IssuerRole> rolesInSource(ConvertedMethod method) {
+    return copiesDefaultRole(method.source().name()) ? method.loginsWithCopyOfDefault() : method.logins();
+  }
+
+  private boolean copiesDefaultRole(String name) {
+    return !isSupported || (issuers.findWarning(name, IssuerWarning.COPIED_DEFAULT_ROLE).isPresent()
+        && issuers.get(name).defaultRole().isEmpty());
+  }
+
+  /** Gives the source's default role to an issuer that has none, which changes no working login. */
+  Issuer withMissingDefaultRole(Issuer issuer, ConvertedMethod method) {
+    return isSupported && !hasDefaultRole(issuer) && !defaultRoleOf(method).equals(IssuerRole.DEFAULT)
+        ? issuer.toBuilder().defaultRole(method.defaultRole()).build()
+        : issuer;
+  }
+
+  private static boolean hasDefaultRole(Issuer issuer) {
+    return !issuer.defaultRole().isEmpty() || issuer.findRole(IssuerRole.DEFAULT).isPresent();
+  }
+
+  private static String defaultRoleOf(ConvertedMethod method) {
+    return method.defaultRole().isEmpty() ? IssuerRole.DEFAULT : method.defaultRole();
+  }
+
+  /** Call it after adding the issuer's other differences, whose changes write the stored settings again. */
+  void findDifferences(Issuer stored, ConvertedMethod method) {
+    if (!copiesDefaultRole(stored.name()) && hasDefaultRole(stored))
+      compare(stored, defaultRoleItem(stored), stored.effectiveDefaultRole(), defaultRoleOf(method),
+          issuer -> issuer.toBuilder().defaultRole(method.defaultRole()).build());
+    for (IssuerRole role : rolesInSource(method)) {
+      stored.findRole(role.name()).filter(old -> !old.tokenCreation().isEmpty())
+          .ifPresent(old -> compare(stored, tokenCreationItem(stored, role), old.tokenCreation(), role.tokenCreation(),
+              issuer -> IssuerParts.withRoles(issuer,
+                  issuer.findRole(role.name()).map(here -> here.withTokenCreation(role.tokenCreation())).stream()
+                      .toList())));
+    }
+  }
+
+  private void compare(Issuer stored, String item, String here, String inSource, UnaryOperator<Issuer> update) {
+    if (!here.equals(inSource))
+      run.pruning().add(item, "it is '" + here + "' here, but '" + inSource + "' in the source",
+          run.provenance().originOf(item, here), new Pruning.Change(Pruning.Kind.DATA, "update it", () -> {
+            issuers.put(update.apply(issuers.get(stored.name())));
+            run.provenance().remove(item, here);
+          }));
+  }
+
+  /** Records the settings that agree with the source, and reports the repairs that the issuer needs. */
+  void finish(Issuer issuer, ConvertedMethod method) {
+    if (issuer.effectiveDefaultRole().equals(defaultRoleOf(method)))
+      run.provenance().add(Provenance.LOGINS, defaultRoleItem(issuer), defaultRoleOf(method));
+    else if (!isSupported && method.logins().stream().anyMatch(role -> role.name().equals(IssuerRole.DEFAULT)))
+      run.report().skip(defaultRoleItem(issuer),
+          "logins without a role get the one named default, not " + method.defaultRole());
+    Stream
+        .of(IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.MISSING_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS)
+        .flatMap(rule -> issuers.findWarning(issuer.name(), rule).stream())
+        .forEach(text -> run.report().warn("issuer " + issuer.name(), text));
+    List<String> wider = new ArrayList<>();
+    for (IssuerRole role : rolesInSource(method)) {
+      issuer.findRole(role.name()).map(IssuerRole::tokenCreation).ifPresent(here -> {
+        if (here.equals(role.tokenCreation()))
+          run.provenance().add(Provenance.LOGINS, tokenCreationItem(issuer, role), here);
+        else if (here.isEmpty() && !role.canCreateTokens())
+          wider.add(role.name());
+      });
+    }
+    if (!wider.isEmpty())
+      run.report().warn("issuer " + issuer.name(), "these roles can create tokens here, but not in the source: "
+          + String.join(", ", wider) + "; deny that for each, as in 'spike auth role update " + issuer.name() + " "
+          + wider.getFirst() + run.target().tenantFlag() + " --token-creation deny'");
+  }
+
+  /** A caller with an SVID has no role here that could deny it. */
+  void reportSurvivingTokens(List<VaultRole> imported) {
+    List<String> names = imported.stream().filter(role -> role.login() == null || issuers.find(role.method().name())
+        .flatMap(issuer -> issuer.findRole(role.name())).filter(IssuerRole::canCreateTokens).isPresent())
+        .map(VaultRole::fullName).toList();
+    if (!names.isEmpty())
+      run.report().warn("created tokens",
+          "unlike in Vault, they survive the revocation of their parent; end a leaked token"
+              + " with 'spike auth revoke-tokens'. These roles can create tokens: " + String.join(", ", names));
+  }
+
+  private static String defaultRoleItem(Issuer issuer) {
+    return "default role of auth method " + issuer.name() + "/";
+  }
+
+  private static String tokenCreationItem(Issuer issuer, IssuerRole role) {
+    return "token creation of role " + issuer.name() + "/" + role.name();
+  }
+}

@@ -1,0 +1,247 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.VaultMove.Session;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the logins of imported auth methods with those of a real Vault, also after later changes. */
+@Tag("clients")
+@ExtendWith(RealNexus.Shared.class)
+class ImportedLoginsIT {
+  private static final String JWT_ROLE = "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault'}";
+  private static final String EKS_AUDIENCE = "https://kubernetes.default.svc";
+
+  @AutoClose
+  private static TestProvider provider;
+
+  private final RealNexus nexus;
+
+  @TempDir
+  Path directory;
+
+  ImportedLoginsIT(RealNexus nexus) {
+    this.nexus = nexus;
+  }
+
+  @BeforeAll
+  static void startProvider() throws Exception {
+    provider = new TestProvider();
+  }
+
+  private VaultMove start(RealNexus destination, String tenant) throws Exception {
+    destination.run("tenant create " + tenant);
+    return new VaultMove(destination, tenant, directory);
+  }
+
+  private void enableCi(VaultMove move) {
+    move.authMethod("ci", "jwt", configWithDefaultRole("deploy"));
+    move.vault.write("auth/ci/role/deploy", JWT_ROLE);
+  }
+
+  private String configWithDefaultRole(String role) {
+    return provider.staticConfig().replace("{", "{'default_role':'" + role + "',");
+  }
+
+  private boolean canLogIn(Session side, String branch) {
+    return side.logIn("ci", "", provider.jwt("job", Map.of("ref", branch))).isPresent();
+  }
+
+  private static String warnings(Shell.Result report) {
+    return String.join("\n", VaultMove.rows(report, "warnings"));
+  }
+
+  private static boolean canCreateToken(Session side, String role) {
+    return side.logInWithAppRole(role).orElseThrow().send("POST", "auth/token/create", "{}").statusCode() == 200;
+  }
+
+  @Test
+  void narrowedOrDeletedDefaultRoleEndsLogins() throws Exception {
+    try (VaultMove move = start(nexus, "default-role")) {
+      enableCi(move);
+      move.runCleanly();
+      assertThat(canLogIn(move.spike, "feature")).isTrue();
+
+      move.runInTenant("auth role update ci deploy --bound-claim ref=main");
+      assertThat(canLogIn(move.spike, "feature")).isFalse();
+      assertThat(canLogIn(move.spike, "main")).isTrue();
+
+      move.vault.write("auth/ci/role/default", JWT_ROLE);
+      move.vault.call("DELETE", "auth/ci/role/deploy", "");
+      move.runInTenant("auth role delete ci deploy --yes");
+      move.runCleanly();
+      assertThat(List.of(move.vault, move.spike)).noneMatch(side -> canLogIn(side, "main"));
+
+      move.vault.write("auth/ci/config", configWithDefaultRole("default"));
+      move.runCleanly("--prune", "--yes");
+      assertThat(List.of(move.vault, move.spike)).allMatch(side -> canLogIn(side, "main"));
+    }
+  }
+
+  @Test
+  void roleCreatesTokensOnlyIfVaultAllowsIt() throws Exception {
+    try (VaultMove move = start(nexus, "child-tokens")) {
+      move.appRole("reader", "secret/data/* read");
+      move.appRole("terraform", "auth/token/create update");
+      move.appRole("admin", "auth/* update");
+      move.appRole("denied", "auth/* update", "auth/token/create* deny");
+      move.appRole("batch", "auth/token/create update");
+      move.vault.write("auth/approle/role/batch", "{'token_type':'batch'}");
+      move.appRole("entity", "secret/data/* read");
+      move.withAlias("entity", "{'name':'entity','policies':['terraform']}", "approle", "entity");
+
+      Shell.Result report = move.run();
+
+      // Vault's API does not know the restriction, and must keep it.
+      move.spike.write("auth/approle/role/reader", "{'secret_id_ttl':0}");
+      for (Session side : List.of(move.vault, move.spike)) {
+        assertThat(List.of("reader", "terraform", "admin", "denied", "batch", "entity"))
+            .filteredOn(role -> canCreateToken(side, role)).containsExactly("terraform", "admin", "entity");
+      }
+      assertThat(warnings(report)).contains("approle/admin, approle/entity, approle/terraform", "revoke-tokens");
+      assertThat(move.spike.logInWithAppRole("terraform").orElseThrow().write("auth/token/create", "{}"))
+          .contains("revoke-tokens");
+
+      move.policy("terraform", "secret/data/* read");
+      assertThat(VaultMove.rows(move.run(), "notCarried"))
+          .anyMatch(row -> row.startsWith("token creation of role approle/terraform"));
+      move.runInTenant("auth role update approle reader --token-creation allow");
+      move.run("--prune", "--yes");
+      assertThat(canCreateToken(move.spike, "terraform")).isFalse();
+      assertThat(canCreateToken(move.spike, "reader")).as("a local decision stays").isTrue();
+    }
+  }
+
+  private String podToken(Instant warnAfter) {
+    return provider.jwt("system:serviceaccount:web:app", Map.of("aud", EKS_AUDIENCE, "kubernetes.io",
+        Map.of("namespace", "web", "serviceaccount", Map.of("name", "app"), "warnafter", warnAfter.getEpochSecond())));
+  }
+
+  private static void enableKubernetes(VaultMove move) {
+    move.authMethod("eks", "kubernetes", "{'kubernetes_host':'" + Shell.UNREACHABLE + "','disable_local_ca_jwt':true}");
+    move.vault.write("auth/eks/role/web",
+        "{'bound_service_account_names':'app','bound_service_account_namespaces':'web'}");
+  }
+
+  @Test
+  void podTokenExpiresAtWarnAfter() throws Exception {
+    try (VaultMove move = start(nexus, "pod-tokens")) {
+      enableKubernetes(move);
+      String[] flags = {"--issuer", "eks=" + provider.url(), "--keys", "eks=" + provider.url() + "/keys", "--audience",
+          "eks=" + EKS_AUDIENCE};
+      String stale = podToken(Instant.now().minusSeconds(120));
+
+      move.runCleanly(flags);
+
+      assertThat(move.spike.logIn("eks", "web", podToken(Instant.now().plusSeconds(600)))).isPresent();
+      assertThat(move.spike.logIn("eks", "web", stale)).isEmpty();
+
+      move.runInTenant("auth issuer update eks --expiry-claim exp");
+      assertThat(warnings(move.run(flags))).contains("--expiry-claim warnafter");
+      assertThat(move.spike.logIn("eks", "web", stale)).as("an existing issuer keeps its logins").isPresent();
+    }
+  }
+
+  @Test
+  void kubernetesIssuerAloneMeansDiscovery() throws Exception {
+    try (VaultMove move = start(nexus, "discovery")) {
+      enableKubernetes(move);
+      assertThat(VaultMove.rows(move.run(), "manualSteps")).singleElement().asString().contains("--audience eks=");
+      assertThat(warnings(move.run("--issuer", "eks=" + provider.url(), "--dry-run"))).contains("--audience eks=");
+
+      move.runCleanly("--issuer", "eks=" + provider.url(), "--audience", "eks=" + EKS_AUDIENCE);
+
+      assertThat(move.spike.logIn("eks", "web", podToken(Instant.now().plusSeconds(600)))).isPresent();
+    }
+  }
+
+  @Test
+  void nomadLogsInWithoutIssAfterOptIn() throws Exception {
+    try (VaultMove move = start(nexus, "nomad")) {
+      move.authMethod("nomad", "jwt", "{'jwks_url':'" + provider.url() + "/keys'}");
+      move.vault.write("auth/nomad/role/job", JWT_ROLE);
+      enableCi(move);
+      String jwt = provider.jwt("job", Collections.singletonMap("iss", null));
+      assertThat(VaultMove.rows(move.run(), "manualSteps")).singleElement().asString()
+          .contains("--allow-missing-iss nomad");
+
+      move.runCleanly("--allow-missing-iss", "nomad");
+
+      for (Session side : List.of(move.vault, move.spike)) {
+        assertThat(side.logIn("nomad", "job", jwt)).isPresent();
+        assertThat(side.logIn("ci", "deploy", jwt)).isEmpty();
+      }
+      assertThat(move.spike.logIn("nomad", "job", provider.jwt("job", Map.of()))).as("with an unknown 'iss'").isEmpty();
+    }
+  }
+
+  @Test
+  void reportNamesUnverifiedEmailAndShorterLifetimes() throws Exception {
+    try (VaultMove move = start(nexus, "login-warnings")) {
+      enableCi(move);
+      move.vault.write("auth/ci/role/person", JWT_ROLE.replace("sub", "email"));
+      move.vault.write("auth/ci/role/brief", JWT_ROLE.replace("}", ",'token_ttl':'5m','token_max_ttl':'1h'}"));
+
+      assertThat(VaultMove.rows(move.run(), "warnings"))
+          .satisfiesOnlyOnce(row -> assertThat(row).contains("ci/person", "email_verified"))
+          .satisfiesOnlyOnce(
+              row -> assertThat(row).contains("token lifetimes", "768h", "ci/deploy").doesNotContain("ci/brief"));
+    }
+  }
+
+  @Test
+  void levelSixImportWorksAndUpgradeCheckNamesRepairs() throws Exception {
+    try (RealNexus held = RealNexus.atFeatureLevel(directory, 6); VaultMove move = start(held, "held")) {
+      enableCi(move);
+      enableKubernetes(move);
+      move.appRole("reader", "secret/data/* read");
+
+      Shell.Result report = move.run("--issuer", "eks=" + provider.url(), "--keys", "eks=" + provider.url() + "/keys");
+
+      assertThat(report.exitCode()).as(report.out()).isZero();
+      assertThat(canLogIn(move.spike, "main")).isTrue();
+      assertThat(List.of(held.shell().run("operator upgrade check").out(), warnings(report)))
+          .allSatisfy(
+              text -> assertThat(text).contains("spike auth issuer update ci --tenant held --default-role deploy",
+                  "spike auth issuer update eks --tenant held --expiry-claim warnafter",
+                  "spike auth role update approle reader --tenant held --token-creation deny"));
+      assertThat(held.shell().run("auth issuer update ci --tenant held --default-role deploy").err())
+          .contains("level 7");
+      assertThat(held.run("auth issuer create pods --preset kubernetes --audience a --issuer " + provider.url()).err())
+          .contains("--expiry-claim warnafter");
+    }
+  }
+
+  @Test
+  void repeatedImportMaintainsCopiedDefaultRoleUntilRepair() throws Exception {
+    try (VaultMove move = start(nexus, "copied")) {
+      enableCi(move);
+      move.vault.write("auth/ci/config", provider.staticConfig());
+      move.runCleanly();
+      move.vault.write("auth/ci/config", configWithDefaultRole("deploy"));
+      move.runInTenant("auth role put ci default --bound-claim /aud=vault --token-type service"
+          + " --spiffe-id spiffe://spike.ist/tenant/copied/vault/ci/deploy/{sub|escape}");
+      Session login = move.spike.logIn("ci", "", provider.jwt("job", Map.of())).orElseThrow();
+
+      move.runCleanly("--prune", "--yes");
+      assertThat(warnings(move.run("--prune", "--yes"))).contains("--default-role deploy");
+      assertThat(login.read("auth/token/lookup-self")).isEqualTo(200);
+
+      move.runInTenant("auth issuer update ci --default-role deploy");
+      move.runInTenant("auth role delete ci default --yes");
+      move.runCleanly();
+      assertThat(canLogIn(move.spike, "main")).isTrue();
+      assertThat(move.spike.logIn("ci", "default", provider.jwt("job", Map.of()))).isEmpty();
+    }
+  }
+}
