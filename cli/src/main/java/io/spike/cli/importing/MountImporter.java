@@ -1,17 +1,22 @@
 package io.spike.cli.importing;
 
 import io.spike.api.MountType;
+import io.spike.api.PutMountRequest;
 import io.spike.api.TransitPaths;
+import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.importing.Provenance.Origin;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.mount.MountWarnings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates mount aliases, so that Vault clients find each imported mount at its old path. Not thread-safe. */
 final class MountImporter {
@@ -64,7 +69,7 @@ final class MountImporter {
   }
 
   /** @param obstacles by path, why a mount must not get an alias */
-  void createMissing(Map<String, String> obstacles) throws CommandException {
+  void createMissing(Map<String, String> obstacles, GrantPlan plan) throws CommandException {
     for (Map.Entry<String, Values> each : wanted.entrySet()) {
       String path = each.getKey();
       Values alias = each.getValue();
@@ -72,16 +77,41 @@ final class MountImporter {
       Optional<String> obstacle = stored != null
           ? Optional.empty()
           : Optional.ofNullable(obstacles.get(path))
-              .or(() -> ImportTarget.attempt(() -> run.writes().put(Kinds.MOUNT, null, alias)));
+              .or(() -> ImportTarget.attempt(() -> create(alias, plan)));
       if (obstacle.isPresent()) {
         run.report().skipMount(path,
-            obstacle.get() + (alias.text("folder").equals(path) ? "; its secrets are at secret/" + path : ""));
+            obstacle.get() + (alias.text("folder").equals(path) ? describeFolder(path) : ""));
       } else if (stored == null || contentOf(stored.values()).equals(contentOf(alias))) {
         run.writes().keep(Kinds.MOUNT, alias);
         run.provenance().add(path, item(path), contentOf(alias));
         run.report().countMount(path, stored == null);
       }
     }
+  }
+
+  /** Warns of the policies that reach the new alias, apart from those that come from its own mount. */
+  private void create(Values alias, GrantPlan plan) throws CommandException {
+    String path = alias.text("name");
+    PutMountRequest dryRun = new PutMountRequest(run.target().tenant(), path, alias.text("folder"), true, true,
+        alias.text("type").isEmpty() ? MountType.KV2 : MountType.fromWire(alias.text("type")));
+    Predicate<String> isFromMount = name -> plan.named(name).filter(policy -> policy.mount().equals(path)).isPresent();
+    run.target().cluster().check(run.target().tenant(), () -> MountWarnings
+        .ofAccess(path, run.target().client().call(MountEndpoints.toPut(dryRun), dryRun), isFromMount)
+        .ifPresent(warning -> run.report().warn(item(path), warning)));
+    run.writes().put(Kinds.MOUNT, null, alias);
+  }
+
+  private String describeFolder(String path) {
+    boolean isIsolated = existingFolders().contains(VaultMount.DEFAULT_PATH)
+        || run.scope().mounts().stream().anyMatch(mount -> mount.folder().equals(VaultMount.DEFAULT_PATH));
+    return isIsolated
+        ? "; its secrets are in the folder " + path + ", for which Vault clients need an alias"
+        : "; its secrets are at secret/" + path;
+  }
+
+  static boolean isRecordedWithOwnFolder(ImportReceipts receipts, String path) {
+    return Stream.of("", MountType.KV1.wire()).anyMatch(type -> Provenance.isRecorded(receipts, item(path),
+        contentOf(new Values(Map.of("type", type, "folder", path)))));
   }
 
   private static String item(String path) {

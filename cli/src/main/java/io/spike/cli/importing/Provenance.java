@@ -22,10 +22,15 @@ record Provenance(ImportReceipts receipts, String vault, VaultScope scope) {
   }
 
   /** The cubbyhole is the one mount that any token can look up and that nobody can replace. */
-  static Provenance load(VaultListing source, VaultScope scope, ImportTarget target)
+  static Provenance load(VaultListing source, VaultScope scope, ImportReceipts receipts)
       throws IOException, InterruptedException {
-    return new Provenance(ImportReceipts.load(target.client(), target.tenant()),
+    return new Provenance(receipts,
         source.fieldsIfPermitted("sys/internal/ui/mounts/cubbyhole").text("uuid"), scope);
+  }
+
+  /** Whether an import from any source wrote the item with this content. */
+  static boolean isRecorded(ImportReceipts receipts, String item, String content) {
+    return !receipts.sourcesOf(item + "\n" + content).isEmpty();
   }
 
   void add(String mount, String item, String content) {

@@ -59,6 +59,7 @@ final class VaultImportCommand {
         .with(Flag.value("FILE",
             "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them",
             CONFIG_OUTPUT))
+        .with(Flag.toggle("import secret/ into the folder secret/, so that its policies reach no mount that is added later", MountIsolation.FLAG))
         .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import",
             TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
@@ -71,7 +72,7 @@ final class VaultImportCommand {
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
     parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER,
-        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE);
+        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE, MountIsolation.FLAG);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);
@@ -98,7 +99,7 @@ final class VaultImportCommand {
       throw CommandException.usage(CONFIG_OUTPUT + " needs a file, because the report goes to standard output.");
     VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT),
         IssuerOverrides.read(parsed, console),
-        !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE));
+        !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE), parsed.has(MountIsolation.FLAG));
     Pruning.Approval approval = parsed.has(PRUNE)
         ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun)
         : null;

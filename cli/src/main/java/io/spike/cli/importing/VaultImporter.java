@@ -21,7 +21,7 @@ final class VaultImporter {
    * @param mounts empty for all
    * @param appliesConfiguration false to only validate and collect it
    */
-  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys) {}
+  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys, boolean isolatesMounts) {}
 
   private final Console console;
   private final IssuerOverrides overrides;
@@ -34,6 +34,7 @@ final class VaultImporter {
   private final SecretImporter secrets;
   private final TransitMounts transit;
   private final IssuerImporter issuers;
+  private final GrantPlan plan;
   private final GrantImporter grants;
   private final MountImporter aliases;
 
@@ -44,17 +45,22 @@ final class VaultImporter {
     this.overrides = options.overrides();
     try (Progress _ = Progress.start(console, "reading the source's inventory")) {
       listing = new VaultListing(source, report);
-      scope = VaultScope.read(source, listing, options.mounts());
+      ImportReceipts receipts = ImportReceipts.load(target.client(), target.tenant());
+      boolean wasIsolated = MountIsolation.isInPlace(target, receipts);
+      scope = VaultScope.read(source, listing, options.mounts(), wasIsolated || options.isolatesMounts());
       inventory = VaultInventory.read(listing, scope, options.overrides(), target, report);
-      run = new ImportRun(source, scope, target, Provenance.load(listing, scope, target),
+      run = new ImportRun(source, scope, target, Provenance.load(listing, scope, receipts),
           new ConfigWrites(target.cluster(), options.appliesConfiguration()), new Pruning(report), report);
       existingSecrets = target.secrets();
       secrets = new SecretImporter(run);
       transit = new TransitMounts(run, options.recreatesKeys());
-      grants = new GrantImporter(run, new GrantPlan(inventory, target, report));
+      plan = new GrantPlan(inventory, target, report);
+      grants = new GrantImporter(run, plan);
       issuers = new IssuerImporter(run, inventory.methods(), grants::hasUncomparedPolicies);
       aliases = new MountImporter(run);
       aliasFolders = aliases.existingFolders();
+      if (options.isolatesMounts() && !wasIsolated)
+        MountIsolation.requirePossible(run, existingSecrets, aliasFolders);
     }
   }
 
@@ -188,7 +194,8 @@ final class VaultImporter {
     }
     issuers.createMissing();
     grants.createMissing(boundaries(), issuers::isImported);
-    aliases.createMissing(obstacles);
+    aliases.createMissing(obstacles, plan);
+    MountIsolation.warnOfWildcards(run, plan);
   }
 
   private MountBoundaries boundaries() {

@@ -9,34 +9,41 @@ import java.util.Set;
  * A KV mount in Vault.
  *
  * @param path ends with a slash
+ * @param folder its folder in the destination tenant; empty for the whole tenant
  * @param versioned whether it is KV version 2
  * @param settings the mount's configuration; empty if unset or unknown
  */
-record VaultMount(String path, boolean versioned, Map<String, RawJson> settings) {
+record VaultMount(String path, String folder, boolean versioned, Map<String, RawJson> settings) {
 
+  static final String DEFAULT_PATH = "secret/";
   private static final String MAX_VERSIONS = "max_versions";
   private static final long DEFAULT_MAX_VERSIONS = 10;
   /** The largest version limit that this cluster supports. */
   private static final long MAX_VERSIONS_LIMIT = 10_000;
 
-  /** Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine. */
-  static Optional<VaultMount> of(String path, RawJson json) {
+  /**
+   * Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine.
+   *
+   * @param isIsolated whether {@code secret/} gets a folder, as other mounts do
+   */
+  static Optional<VaultMount> of(String path, RawJson json, boolean isIsolated) {
     RawJson type = json.isObject() ? json.members().get("type") : null;
     if (type == null || !Set.of("kv", "generic").contains(type.text())) {
       return Optional.empty();
     }
     RawJson options = json.members().getOrDefault("options", RawJson.NULL);
-    return Optional.of(new VaultMount(path, options.isObject() && options.members().containsKey("version")
+    String folder = path.equals(DEFAULT_PATH) && !isIsolated ? "" : path;
+    return Optional.of(new VaultMount(path, folder, options.isObject() && options.members().containsKey("version")
         && options.members().get("version").text().equals("2"), Map.of()));
   }
 
   VaultMount withSettings(Map<String, RawJson> newSettings) {
-    return new VaultMount(path, versioned, newSettings);
+    return new VaultMount(path, folder, versioned, newSettings);
   }
 
-  /** The destination path: names in {@code secret/} are kept, and other mounts become folders. */
+  /** A secret's path in the destination tenant. */
   String targetPath(String name) {
-    return path.equals("secret/") ? name : path + name;
+    return folder + name;
   }
 
   /** A secret's version limit in Vault: the larger of its own and the mount's. */

@@ -27,7 +27,7 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
     SortedMap<String, List<String>> transitKeys, SortedMap<String, String> otherMounts, boolean isWhole) {
 
   /** @param requested empty for all mounts */
-  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested)
+  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested, boolean isIsolated)
       throws IOException, InterruptedException {
     SortedMap<String, RawJson> selected = new TreeMap<>();
     for (String name : requested) {
@@ -46,7 +46,7 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
         requested.isEmpty());
     for (Map.Entry<String, RawJson> each : (scope.isWhole ? all.members() : selected).entrySet()) {
       String path = each.getKey();
-      Optional<VaultMount> kv = VaultMount.of(path, each.getValue());
+      Optional<VaultMount> kv = VaultMount.of(path, each.getValue(), isIsolated);
       if (kv.isPresent()) {
         scope.mounts
             .add(kv.get().versioned() ? kv.get().withSettings(listing.fields(path + "config").members()) : kv.get());

@@ -1,9 +1,15 @@
 package io.spike.cli.mount;
 
+import io.spike.api.Mount;
+import io.spike.api.MountRequest;
+import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code spike mount} commands. */
 public final class MountCommands {
@@ -29,5 +35,17 @@ public final class MountCommands {
 
   static String tenant(ParsedArguments parsed) {
     return parsed.value(TENANT, "");
+  }
+
+  /** Null if the alias or its tenant does not exist. */
+  static @Nullable Mount findAlias(SpikeClient client, String tenant, String path) {
+    try {
+      return client.call(MountEndpoints.LIST_MOUNTS, new MountRequest(tenant, "")).mounts().stream()
+          .filter(mount -> mount.path().equals(MountWarnings.withSlash(path))).findFirst().orElse(null);
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
+        return null;
+      throw e;
+    }
   }
 }

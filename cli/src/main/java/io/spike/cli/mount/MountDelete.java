@@ -1,7 +1,7 @@
 package io.spike.cli.mount;
 
+import io.spike.api.Mount;
 import io.spike.api.MountRequest;
-import io.spike.api.MountType;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -27,9 +27,11 @@ final class MountDelete extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     MountRequest request = new MountRequest(MountCommands.tenant(parsed), parsed.arguments(1, 1).getFirst());
     return client -> {
+      // Only secret/ is still served without its alias.
+      Mount before = MountWarnings.withSlash(request.path()).equals(MountWarnings.DEFAULT_MOUNT)
+          ? MountCommands.findAlias(client, request.tenant(), request.path()) : null;
       client.call(MountEndpoints.DELETE_MOUNT, request);
-      // Only secret/ is served without an alias, and its alias is always version 1.
-      KvVersionSwitch.warning(request.path(), MountType.KV1, null).ifPresent(console::notice);
+      MountWarnings.ofPaths(request.path(), before, null).ifPresent(console::notice);
       console.out().println("OK");
       return ExitCode.OK;
     };

@@ -1,8 +1,8 @@
 package io.spike.cli.mount;
 
 import io.spike.api.Mount;
-import io.spike.api.MountRequest;
 import io.spike.api.MountType;
+import io.spike.api.PutMountAnswer;
 import io.spike.api.PutMountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
@@ -12,11 +12,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The {@code spike mount put} command: creates or changes a mount alias. */
 final class MountPut extends ClusterVerb {
@@ -33,6 +29,7 @@ final class MountPut extends ClusterVerb {
         "Create a mount alias or change its folder or type.",
         "Vault clients then see the folder as a KV engine mounted at <path>.\nThe folder is relative to the "
             + "tenant and defaults to the mount path; use / for the whole tenant.\nA transit mount has key names of its own, and no folder."
+            + "\nNames the existing policies that grant access to the mount."
             + "\n\nExamples:\n  spike mount put kv\n  spike mount put team/kv apps --tenant acme"
             + "\n  spike mount put secret / --type kv1\n  spike mount put sops --type transit")
         .with(
@@ -44,6 +41,9 @@ final class MountPut extends ClusterVerb {
     List<String> arguments = parsed.arguments(1, 2);
     if (arguments.getLast().isEmpty())
       throw CommandException.usage("the mount path and folder must not be empty; use / for the whole tenant.");
+    boolean isDefaultMount = MountWarnings.withSlash(arguments.getFirst()).equals(MountWarnings.DEFAULT_MOUNT);
+    if (isDefaultMount && arguments.size() == 1)
+      throw CommandException.usage("secret/ is reserved, so its alias needs a folder: / for the whole tenant, or secret.");
     MountType type;
     try {
       type = parsed.has(TYPE) ? MountType.fromWire(parsed.value(TYPE, "")) : null;
@@ -53,26 +53,15 @@ final class MountPut extends ClusterVerb {
     PutMountRequest request = new PutMountRequest(MountCommands.tenant(parsed), arguments.getFirst(),
         type == MountType.TRANSIT && arguments.size() == 1 ? "" : arguments.getLast(), false, false, type);
     return client -> {
-      Optional<String> warning = type == null
-          ? Optional.empty()
-          : KvVersionSwitch.warning(request.path(), currentType(client, request), type);
-      client.call(MountEndpoints.toPut(request), request);
-      warning.ifPresent(console::notice);
+      Mount before = type == null && !isDefaultMount ? null : MountCommands.findAlias(client, request.tenant(), request.path());
+      PutMountAnswer response = client.call(MountEndpoints.toPut(request), request);
+      Mount after = new Mount(request.path(), request.folder(), type != null ? type : before != null ? before.type() : MountType.KV2);
+      MountWarnings.ofPaths(request.path(), before, after).ifPresent(console::notice);
+      MountWarnings.ofAccess(request.path(), response, _ -> false).ifPresent(console::notice);
       console.out().println("OK");
       return ExitCode.OK;
     };
   }
 
-  private static @Nullable MountType currentType(SpikeClient client, PutMountRequest request) {
-    try {
-      return client.call(MountEndpoints.LIST_MOUNTS, new MountRequest(request.tenant(), "")).mounts().stream()
-          .filter(mount -> mount.path().equals(request.path()) || mount.path().equals(request.path() + "/"))
-          .map(Mount::type).findFirst().orElse(null);
-    } catch (SpikeException e) {
-      // The put creates a missing tenant.
-      if (e.kind() == SpikeException.Kind.NOT_FOUND)
-        return null;
-      throw e;
-    }
-  }
+  
 }

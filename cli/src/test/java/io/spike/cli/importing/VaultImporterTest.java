@@ -130,7 +130,7 @@ class VaultImporterTest {
               new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme",
               dryRun),
           new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of(), Set.of()),
-              !dryRun, false),
+              !dryRun, false, false),
           report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();

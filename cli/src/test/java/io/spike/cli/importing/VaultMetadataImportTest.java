@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Metadata on the first import and on a rerun. */
 class VaultMetadataImportTest {
 
-  private static final VaultMount MOUNT = new VaultMount("secret/", true, Map.of());
+  private static final VaultMount MOUNT = new VaultMount("secret/", "", true, Map.of());
   private static final String SOURCE = """
       {"cas_required":true,"custom_metadata":{"owner":"web"},"delete_version_after":"0s","max_versions":5}""";
 

@@ -2,6 +2,7 @@ package io.spike.nexus.mount;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Mount;
+import io.spike.api.MountAccess;
 import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
 import io.spike.api.Reason;
@@ -23,6 +24,7 @@ import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Creates, lists and deletes mount aliases: additional Vault mount paths, each of which maps to a folder of secrets. An
@@ -58,9 +60,9 @@ public final class MountAliases {
   /**
    * Creates or changes an alias.
    *
-   * @return whether that changed anything, or would
+   * @return the effect on access; empty if the alias is already as requested
    */
-  public Result<Boolean> put(Call call, PutMountRequest request) throws Exception {
+  public Result<Optional<MountAccess>> put(Call call, PutMountRequest request) throws Exception {
     String name = effectiveTenant(call, request.tenant());
     String path = MountRules.normalizeMountPath(request.path());
     String folder = MountRules.normalizeFolder(name, request.folder());
@@ -68,7 +70,7 @@ public final class MountAliases {
     Edit edit = table -> {
       Mount old = table.aliases().get(path);
       Mount next = new Mount(path, folder, type != null ? type : old != null ? old.type() : MountType.KV2);
-      MountRules.requireValidType(next);
+      MountRules.requireValidType(next, type != null);
       if (old == null) {
         MountRules.requireFits(table, path);
         requireNotTenantName(name, path);
@@ -84,18 +86,24 @@ public final class MountAliases {
     if (type != null && type != MountType.KV2) {
       writer.awaitFeatureLevel(FeatureLevel.MOUNT_TYPES, call.deadline());
     }
+    if (type != null && path.equals(MountRules.DEFAULT_MOUNT) && folder.equals(path)) {
+      writer.awaitFeatureLevel(FeatureLevel.DEFAULT_MOUNT_FOLDER, call.deadline());
+    }
+    BiFunction<MountTable, MountTable, Optional<MountAccess>> effect = (before, after) -> after.find(path)
+        .filter(_ -> !after.equals(before))
+        .map(alias -> MountWidening.evaluate(store, call.principal(), name, before, alias));
     if (request.dryRun()) {
       Optional<Integer> number = tenants.findNumberForDryRun(name);
       MountTable table = number.isEmpty()
           ? MountTable.EMPTY
           : StoredMounts.of(store, requireTenantKeys(number.get())).table();
-      return new Result<>(!edit.apply(table).equals(table), store.state().position());
+      return new Result<>(effect.apply(table, edit.apply(table)), store.state().position());
     }
     if (store.tenants().number(name).isEmpty()) {
       // An invalid request must not create the tenant.
       edit.apply(MountTable.EMPTY);
     }
-    return change(call, tenants.getOrCreate(call, name), path, edit);
+    return change(call, tenants.getOrCreate(call, name), path, edit, effect);
   }
 
   public LogPosition delete(Call call, String tenant, String sentPath) throws Exception {
@@ -109,7 +117,7 @@ public final class MountAliases {
         throw Failure.notFound("there is no such mount alias");
       }
       return table.without(path);
-    }).position();
+    }, (_, after) -> after).position();
   }
 
   /** A request that changes nothing writes no entry, so it must be decided on the current state. */
@@ -123,16 +131,19 @@ public final class MountAliases {
     }
   }
 
-  private Result<Boolean> change(Call call, int tenant, String path, Edit edit) throws Exception {
+  /** @param result computed from the tables before and after the change */
+  private <R> Result<R> change(Call call, int tenant, String path, Edit edit,
+ BiFunction<MountTable, MountTable, R> result) throws Exception {
     return updater.update(Cause.request(call), () -> {
       StoredMounts current = StoredMounts.of(store, requireTenantKeys(tenant));
       MountTable next = edit.apply(current.table());
       // The entry holds the whole table, so its reason says what changed.
       Mount alias = next.aliases().get(path);
       String description = alias == null ? "delete " + path : "put " + path + " -> " + MountTable.describe(alias);
+      R outcome = result.apply(current.table(), next);
       return next.equals(current.table())
-          ? Plan.unchanged(false)
-          : new Plan<>(true, List.of(current.stored().replace(next, description)),
+          ? Plan.unchanged(outcome)
+          : new Plan<>(outcome, List.of(current.stored().replace(next, description)),
               RecordUpdater.authorizedBy(call, tenant));
     });
   }

@@ -97,13 +97,14 @@ public final class MountResolver {
 
   /**
    * Whether, in this node's state, an alias takes a path that would otherwise be built in, such as {@code secret/db} or
-   * {@code kv/auth/db}. Aliases for KV version 2 never do. False while the tenant's aliases cannot be read.
+   * {@code kv/auth/db}. Among aliases for KV version 2, only that of {@code secret/} does.
+   * False while the tenant's aliases cannot be read.
    */
   public boolean overridesBuiltIn(String tenant, String path) {
     try {
       return store.tenants().number(tenant).filter(store.keys()::isTenantLoaded)
           .flatMap(number -> tables.get(number).find(path))
-          .filter(alias -> alias.type() != MountType.KV2).isPresent();
+          .filter(alias -> alias.type() != MountType.KV2 || alias.path().equals(MountRules.DEFAULT_MOUNT)).isPresent();
     } catch (SealedException _) {
       return false;
     }

@@ -18,7 +18,7 @@ public final class MountRules {
   /** Vault's built-in mounts. A segment in front of one of them is always a namespace. */
   public static final Set<String> BUILT_IN_MOUNTS = Set.of("secret", "sys", "auth");
 
-  /** Serves the whole tenant as KV version 2, unless an alias changes the version. */
+  /** Serves the whole tenant as KV version 2, unless an alias changes the version or confines it to the folder secret/. */
   public static final String DEFAULT_MOUNT = "secret/";
 
   static final int MAX_ALIASES = 256;
@@ -53,10 +53,14 @@ public final class MountRules {
     return path;
   }
 
-  static void requireValidType(Mount alias) throws Failure {
-    if (alias.path().equals(DEFAULT_MOUNT) && (alias.type() != MountType.KV1 || !alias.folder().isEmpty())) {
-      throw Failure.badRequest("/v1/secret/ is reserved: its alias must have the type kv1 and the folder /. "
-          + "Without an alias, it serves KV version 2");
+  /** @param hasExplicitType whether the request names the type, which a script that merely mirrors Vault's mounts does not */
+  static void requireValidType(Mount alias, boolean hasExplicitType) throws Failure {
+    boolean suitsDefaultMount = alias.folder().isEmpty()
+        ? alias.type() == MountType.KV1
+        : alias.folder().equals(DEFAULT_MOUNT) && hasExplicitType;
+    if (alias.path().equals(DEFAULT_MOUNT) && !suitsDefaultMount) {
+      throw Failure.badRequest("/v1/secret/ is reserved: its alias must have the type kv1 and the folder /, or an "
+          + "explicit type and the folder secret/. Without an alias, it serves the whole tenant as KV version 2");
     }
     if (alias.type() == MountType.KV1 && alias.path().equals(TransitPaths.DEFAULT_MOUNT)) {
       throw Failure.badRequest("/v1/transit/ is reserved: choose another mount path for KV version 1");

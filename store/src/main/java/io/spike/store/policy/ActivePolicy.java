@@ -132,6 +132,16 @@ public final class ActivePolicy {
         && !excludesAll(prefix, ".+");
   }
 
+  /**
+   * Whether the policy matches a path in the folder for some caller; true if that is undecidable.
+   *
+   * @param folder in a tenant to which the policy applies; its path is empty or ends with a slash
+   */
+  public boolean reaches(TenantPath folder) {
+    String prefix = text.form() == PatternForm.FULL ? folder.fullPath() : folder.path();
+    return path.matchesAnyWithPrefix(prefix) && !excludesAll(prefix, ".+");
+  }
+
   /** Whether it provably excludes all its paths that consist of this prefix and a match of the pattern. */
   boolean excludesAll(String prefix, String suffixPattern) {
     return exclusions.containsAll(path, prefix, suffixPattern);

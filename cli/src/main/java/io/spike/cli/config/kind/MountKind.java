@@ -1,8 +1,10 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.Mount;
+import io.spike.api.MountAccess;
 import io.spike.api.MountRequest;
 import io.spike.api.MountType;
+import io.spike.api.PutMountAnswer;
 import io.spike.api.PutMountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.config.model.Cluster;
@@ -14,14 +16,16 @@ import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.mount.KvVersionSwitch;
+import io.spike.cli.mount.MountWarnings;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A mount alias. Policies apply to the path behind it, so only a transit mount, which makes its keys usable, can widen access. */
+/** A mount alias. The server's dry run decides whether it widens access. */
 final class MountKind implements ObjectKind {
 
   @Override
@@ -42,7 +46,11 @@ final class MountKind implements ObjectKind {
       throw CommandException.usage(type == MountType.TRANSIT
           ? "a transit mount has no folder; remove it."
           : "folder is required; use / for the whole tenant.");
-    return values(tenantOf(desired), new Mount(desired.text("name"), desired.text("folder"), type));
+    return values(tenantOf(desired), toMount(desired));
+  }
+
+  private static Mount toMount(Values values) {
+    return new Mount(values.text("name"), values.text("folder"), typeOf(values));
   }
 
   private static MountType typeOf(Values values) {
@@ -71,8 +79,9 @@ final class MountKind implements ObjectKind {
 
   @Override
   public Step prepareWrite(Cluster cluster, ObjectChange change) throws CommandException {
+    AtomicReference<@Nullable PutMountAnswer> dryRun = new AtomicReference<>();
     try {
-      cluster.check(change.tenant(), () -> put(cluster, change, true));
+      cluster.check(change.tenant(), () -> dryRun.set(put(cluster, change, true)));
     } catch (SpikeException e) {
       Optional<Mount> overlapping = e.kind() == SpikeException.Kind.INVALID && change.isCreation()
           && cluster.exists(change.tenant())
@@ -84,22 +93,25 @@ final class MountKind implements ObjectKind {
               + (change.tenant().isEmpty() ? "" : " --tenant " + change.tenant())
               + "', because --prune removes an alias only after all writes.");
     }
-    Optional<String> warning = KvVersionSwitch.warning(change.name(),
-        change.isCreation() ? null : typeOf(change.before()), typeOf(change.after()));
+    Optional<String> warning = MountWarnings.ofPaths(change.name(),
+        change.isCreation() ? null : toMount(change.before()), toMount(change.after()));
+    Optional<PutMountAnswer> response = Optional.ofNullable(dryRun.get());
+    Optional<String> policies = response.flatMap(each -> MountWarnings.ofAccess(change.name(), each, _ -> false));
     return Step.of(change, () -> put(cluster, change, false))
         .withEffectIf(warning.isPresent() && cluster.exists(change.tenant()), Step.Impact.BREAKING, warning.orElse(""))
-        .wideningIf(typeOf(change.after()) == MountType.TRANSIT);
+        .withEffectIf(policies.isPresent(), Step.Impact.NOTE, policies.orElse(""))
+        .wideningIf(response.map(PutMountAnswer::access).map(MountAccess::mayWiden).orElse(true));
   }
 
-  private static void put(Cluster cluster, ObjectChange change, boolean isDryRun) {
+  private static PutMountAnswer put(Cluster cluster, ObjectChange change, boolean isDryRun) {
     PutMountRequest request = new PutMountRequest(change.tenant(), change.name(), change.after().text("folder"),
         change.isCreation(), isDryRun, typeOf(change.after()));
-    cluster.client().call(MountEndpoints.toPut(request), request);
+    return cluster.client().call(MountEndpoints.toPut(request), request);
   }
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) {
-    Optional<String> warning = KvVersionSwitch.warning(change.name(), typeOf(change.before()), null);
+    Optional<String> warning = MountWarnings.ofPaths(change.name(), toMount(change.before()), null);
     return Step
         .of(change,
             () -> cluster.client().call(MountEndpoints.DELETE_MOUNT, new MountRequest(change.tenant(), change.name())))

@@ -17,12 +17,18 @@ final class AliasPaths {
     Map<String, String> variables = new HashMap<>(match.variables());
     if (alias.mount().type() == MountType.TRANSIT) {
       variables.put(VaultRequest.TRANSIT_MOUNT, alias.mount().path());
-    } else {
+    } else if (!isTenantSettings(alias)) {
       String path = alias.mount().folder() + variables.getOrDefault(VaultRequest.PATH, "");
       MountRules.requireInsideTenant(alias.tenant(), path);
       variables.put(VaultRequest.PATH, path);
     }
     return new RouteMatch<>(match.route(), variables);
+  }
+
+  /** {@code secret/config} has the settings of the whole tenant, whichever folder {@code secret/} serves. */
+  private static boolean isTenantSettings(MountResolver.ResolvedAlias alias) {
+    return alias.mount().path().equals(MountRoutes.DEFAULT_MOUNT) && alias.mount().type() == MountType.KV2
+        && alias.remainingPath().equals("config");
   }
 
   /** The equivalent at {@code secret/} of a decoded path such as {@code data/db} below the alias; empty if it has none. */
