@@ -1,18 +1,19 @@
 package io.spike.cli.importing;
 
+import io.spike.api.TenantRequest;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
+import io.spike.cli.config.model.Values;
 import io.spike.cli.importing.GrantPlan.Planned;
 import io.spike.cli.importing.Provenance.Origin;
 import io.spike.cli.importing.acl.Permission;
 import io.spike.cli.line.CommandException;
+import io.spike.client.SpikeException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,20 +23,18 @@ import org.jspecify.annotations.Nullable;
 final class GrantImporter {
   private final ImportRun run;
   private final GrantPlan plan;
-  private final SortedMap<String, StoredObject> existing = new TreeMap<>();
+  private final ImportedPolicies existing;
   private final Map<String, List<VaultGrant>> earlierByGrantee;
 
-  GrantImporter(ImportRun run, GrantPlan plan) throws CommandException {
+  GrantImporter(ImportRun run, GrantPlan plan, ImportedPolicies existing) {
     this.run = run;
     this.plan = plan;
-    Kinds.POLICY.read(run.target().cluster(), "").stream()
-        .filter(policy -> policy.values().text("name").startsWith(VaultGrant.NAME_PREFIX))
-        .forEach(policy -> existing.put(policy.values().text("name"), policy));
+    this.existing = existing;
     earlierByGrantee = existingGrants().collect(Collectors.groupingBy(VaultGrant::grantee));
   }
 
   private Stream<VaultGrant> existingGrants() {
-    return existing.values().stream().flatMap(policy -> VaultGrant.of(policy.values()).stream());
+    return existing.all().flatMap(policy -> VaultGrant.of(policy.values()).stream());
   }
 
   private MountBoundaries.Confined confine(Planned planned, MountBoundaries boundaries) {
@@ -49,7 +48,8 @@ final class GrantImporter {
    */
   void findDifferences(MountBoundaries boundaries, Predicate<String> isInScope) {
     boolean changesCallers = run.pruning().has(Pruning.Kind.ACCESS);
-    existing.forEach((name, stored) -> {
+    existing.all().forEach(stored -> {
+      String name = ImportedPolicies.nameOf(stored);
       String content = VaultGrant.contentOf(stored.values());
       Origin origin = run.provenance().originOf(item(name), content);
       Optional<Planned> planned = plan.named(name);
@@ -72,7 +72,7 @@ final class GrantImporter {
       } else if (wanted.isEmpty() && switch (origin) {
         case UNCHANGED, CHANGED -> true;
         case UNRECORDED -> isWider && pathInTenant(
-            old.map(each -> each.paths().glob().literalPrefix()).orElse(name.substring(name.indexOf(' ') + 1)))
+            old.map(each -> each.paths().glob().literalPrefix()).orElseGet(() -> pathInName(stored)))
             .filter(isInScope).isPresent();
         case ELSEWHERE -> false;
       }) {
@@ -86,7 +86,14 @@ final class GrantImporter {
   private void remove(String name, StoredObject stored) throws CommandException {
     run.writes().remove(Kinds.POLICY, stored);
     run.provenance().remove(item(name), VaultGrant.contentOf(stored.values()));
-    existing.remove(name);
+    existing.remove(stored);
+  }
+
+  /** For a policy whose pattern no import wrote. A tenant's own policy applies in the tenant, whatever its name. */
+  private String pathInName(StoredObject policy) {
+    String name = ImportedPolicies.nameOf(policy);
+    String path = name.substring(name.indexOf(' ') + 1);
+    return policy.values().text("tenant").isEmpty() || pathInTenant(path).isPresent() ? path : run.target().fullPath("");
   }
 
   private Optional<String> pathInTenant(String fullPath) {
@@ -99,7 +106,7 @@ final class GrantImporter {
   boolean hasUncomparedPolicies(String role) {
     String start = VaultGrant.NAME_PREFIX + role;
     return Stream.of(start + " ", start + "/", start.substring(0, start.lastIndexOf('/')) + ":")
-        .flatMap(prefix -> existing.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream())
+        .flatMap(existing::namesWithPrefix)
         .anyMatch(name -> run.provenance().originOf(item(name)) == Origin.ELSEWHERE);
   }
 
@@ -121,8 +128,14 @@ final class GrantImporter {
 
   /** @param isImported whether a role's SPIFFE IDs stand for the same callers here */
   void createMissing(MountBoundaries boundaries, Predicate<VaultRole> isImported) throws CommandException {
-    for (Planned planned : plan.all().stream().filter(each -> each.grantee().roles().stream().anyMatch(isImported))
-        .toList()) {
+    List<Planned> imported = plan.all().stream().filter(each -> each.grantee().roles().stream().anyMatch(isImported))
+        .toList();
+    if (!existing.owner().equals(run.target().tenant()))
+      run.report().warn("policies", "an earlier import made them system policies, which do not move with the tenant;"
+          + " 'spike operator upgrade check' shows the repair");
+    else if (!imported.isEmpty())
+      createEmptyTenant();
+    for (Planned planned : imported) {
       MountBoundaries.Confined confined = confine(planned, boundaries);
       if (!confined.lost().isEmpty())
         run.report().skipPolicy(planned.grant().name(), confined.lost().stream().map(paths -> "'" + paths + "'")
@@ -133,8 +146,23 @@ final class GrantImporter {
     }
   }
 
+  /** The first secret creates a tenant, but its first policy does not. */
+  private void createEmptyTenant() {
+    ImportTarget target = run.target();
+    if (!run.writes().isEnabled() || target.cluster().exists(target.tenant())
+        || !run.scope().secretsByMount().values().stream().allMatch(Set::isEmpty))
+      return;
+    try {
+      target.client().tenants().create(TenantRequest.of(target.tenant()));
+    } catch (SpikeException e) {
+      // A transit key has created it.
+      if (e.kind() != SpikeException.Kind.CONFLICT)
+        throw e;
+    }
+  }
+
   private void create(Planned planned, VaultGrant grant) throws CommandException {
-    StoredObject stored = existing.get(grant.name());
+    StoredObject stored = existing.find(grant.name()).orElse(null);
     String content = VaultGrant.contentOf(grant.toValues());
     Optional<String> rejection = stored == null
         ? ImportTarget.attempt(() -> put(planned, grant, null))
@@ -143,7 +171,7 @@ final class GrantImporter {
       run.report().skipPolicy(grant.name(), rejection.get());
       return;
     }
-    run.writes().keep(Kinds.POLICY, grant.toValues());
+    run.writes().keep(Kinds.POLICY, existing.toValues(grant, stored));
     if (stored == null || VaultGrant.contentOf(stored.values()).equals(content)) {
       run.provenance().add(planned.mount(), item(grant.name()), content);
       run.report().countPolicy(stored == null);
@@ -153,11 +181,14 @@ final class GrantImporter {
   }
 
   private void put(Planned planned, VaultGrant grant, @Nullable StoredObject stored) throws CommandException {
-    run.writes().put(Kinds.POLICY, stored, grant.toValues());
-    if (stored != null)
+    Values values = existing.toValues(grant, stored);
+    run.writes().put(Kinds.POLICY, stored, values);
+    if (stored != null) {
       run.provenance().removeContent(item(grant.name()), VaultGrant.contentOf(stored.values()));
+      existing.remove(stored);
+    }
     run.provenance().add(planned.mount(), item(grant.name()), VaultGrant.contentOf(grant.toValues()));
-    existing.put(grant.name(), StoredObject.prunable(grant.toValues(), 0));
+    existing.add(StoredObject.prunable(values, 0));
   }
 
   private static String item(String name) {

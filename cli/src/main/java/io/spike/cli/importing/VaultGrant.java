@@ -26,9 +26,12 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
     // An exclusion that someone added in another form only narrows the policy.
     List<PathGlob> exclusions = policy.texts("excludePatterns").stream()
         .flatMap(each -> PathGlob.ofRegex(each).stream()).toList();
+    String root = policy.text("tenant").isEmpty() ? "" : "tenants/" + policy.text("tenant") + "/";
+    // A tenant's pilot can rewrite a policy with paths that are relative to the tenant.
+    String base = policy.text("pathPattern").startsWith("^" + root) ? "" : root;
     return PathGlob.ofRegex(policy.text("pathPattern"))
         .map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
-            new PathRange(glob, exclusions),
+            new PathRange(glob, exclusions).inside(base),
             policy.texts("permissions").stream().map(Permission::of).collect(Collectors.toSet())));
   }
 

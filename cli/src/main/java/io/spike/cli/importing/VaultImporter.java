@@ -54,8 +54,9 @@ final class VaultImporter {
       existingSecrets = target.secrets();
       secrets = new SecretImporter(run);
       transit = new TransitMounts(run, options.recreatesKeys());
+      ImportedPolicies policies = new ImportedPolicies(target);
       plan = new GrantPlan(inventory, target, report);
-      grants = new GrantImporter(run, plan);
+      grants = new GrantImporter(run, plan, policies);
       issuers = new IssuerImporter(run, inventory.methods(), grants::hasUncomparedPolicies);
       aliases = new MountImporter(run);
       aliasFolders = aliases.existingFolders();

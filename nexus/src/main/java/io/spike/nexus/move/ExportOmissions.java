@@ -17,6 +17,8 @@ final class ExportOmissions {
   static final Loss TENANT_HELD_KEY_LOSS = new Loss("tenant-held key",
       "only the new cluster's root key protects the tenant until its pilot runs 'spike tenant hold-key' there");
 
+  static final String CONFIG_COMMANDS = "'spike config export --tenant TENANT' and 'spike config apply'";
+
   private ExportOmissions() {}
 
   /** Without a default branch, so that a new setting does not compile until it is decided here. */
@@ -57,7 +59,7 @@ final class ExportOmissions {
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
     if (hasIssuers) {
       losses.add(new Loss("issuers",
-          "copy them with 'spike auth issuer get' and 'spike auth issuer apply'"));
+          "copy them with " + CONFIG_COMMANDS));
     }
     losses.add(new Loss("rotation debt", "the new cluster does not know who read a secret here; run "
         + "'spike audit rotation-debt' before you erase the tenant from this cluster, and rotate what it lists"));
@@ -67,7 +69,7 @@ final class ExportOmissions {
   }
 
   private static Loss omissionOf(Mount alias) {
-    return new Loss("mount alias " + alias.path(), "create it in the new cluster with 'spike mount put"
+    return new Loss("mount alias " + alias.path(), "copy it with " + CONFIG_COMMANDS + ", or create it in the new cluster with 'spike mount put"
         + (alias.type() == MountType.KV2 ? "'" : " --type " + alias.type().wire() + "'")
         + (alias.type() == MountType.TRANSIT
             ? "; its keys are exported"

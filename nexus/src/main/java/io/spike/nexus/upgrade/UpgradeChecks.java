@@ -81,6 +81,7 @@ public final class UpgradeChecks {
           "the tenant is sealed, so its policies and issuers cannot be read; unseal it and check again"));
       return 0;
     }
+    new ImportedPolicyChecks(store, name, findings::add).check(policies);
     UpgradeRules rules = new UpgradeRules(name, view.requireCluster().featureLevel(), findings::add);
     for (ActivePolicy policy : policies) {
       rules.checkPolicy(policy,

@@ -40,7 +40,7 @@ public final class Exporter {
     return configuration;
   }
 
-  /** A Vault import writes a tenant's access as system policies. */
+  /** A Vault import of 0.3.0 or earlier wrote a tenant's access as system policies. */
   private static void warnOfSystemPolicies(Cluster cluster, Selection selection, Consumer<String> warnings)
       throws CommandException {
     if (cluster.isPilot()) {
