@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.AuditTarget;
 import io.spike.api.Backoff;
 import io.spike.api.DerivedKey;
+import io.spike.api.EscapedIds;
 import io.spike.api.LoginResult;
 import io.spike.api.Mount;
 import io.spike.api.MountType;
@@ -47,7 +48,7 @@ class ArchitectureTest {
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
                   RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
                   LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
-                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, Platform.class))));
+                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, EscapedIds.class, Platform.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

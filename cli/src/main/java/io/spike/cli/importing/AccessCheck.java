@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * One request whose authorization is compared.
  *
- * @param vaultPath as Vault's policies match it
+ * @param vaultPath as Vault's policies match it; empty if Vault cannot be asked
  * @param path inside the destination's tenant
  * @param substitutes requests that together give a caller as much; may be empty
  */
@@ -42,11 +42,14 @@ record AccessCheck(String capability, String vaultPath, Permission permission, S
     Set<KvOperation> substitutes = lists ? Set.of(KvOperation.READ_METADATA) : operation.substitutes();
     Function<VaultAcl, KvAccess> access = acl -> new KvAccess(acl, mount.path(), mount.versioned(),
         new TreeSet<>(Set.of(name)));
+    List<AccessCheck> substituteChecks = KvAccess.IMPLIED_BY_CONTROL.contains(operation)
+        ? List.of(new AccessCheck(operation.capability(), "", operation.permission(), mount.targetPath(name), List.of(),
+            acl -> access.apply(acl).controls(name), _ -> false))
+        : substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned()).map(each -> of(mount, name, each, false))
+            .toList();
     return new AccessCheck(operation.capability(),
         operation.root(mount.path(), mount.versioned()) + (lists ? name.substring(0, name.lastIndexOf('/') + 1) : name),
-        operation.permission(), mount.targetPath(name),
-        substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned()).map(each -> of(mount, name, each, false))
-            .toList(),
+        operation.permission(), mount.targetPath(name), substituteChecks,
         acl -> access.apply(acl).allows(operation, name), acl -> access.apply(acl).mayAllow(operation, name));
   }
 

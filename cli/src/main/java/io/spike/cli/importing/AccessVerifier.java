@@ -102,7 +102,7 @@ final class AccessVerifier {
 
   private void compare(VaultCaller caller, Map<String, String> variables, AccessCheck check, ClusterAccess here,
       Optional<VaultFields> capabilities) {
-    Function<AccessCheck, Optional<Boolean>> answer = each -> capabilities
+    Function<AccessCheck, Optional<Boolean>> answer = each -> capabilities.filter(_ -> !each.vaultPath().isEmpty())
         .map(all -> all.texts(each.vaultPath()).contains(each.capability()));
     Predicate<AccessCheck> isAllowed = each -> answer.apply(each)
         .orElseGet(() -> each.isAllowedBy().test(caller.acl(variables)));

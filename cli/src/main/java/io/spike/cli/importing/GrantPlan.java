@@ -3,6 +3,7 @@ package io.spike.cli.importing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.cli.importing.acl.KvAccess;
+import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.importing.acl.PathRange;
 import io.spike.cli.importing.acl.TransitAccess;
 import io.spike.cli.importing.acl.Translation;
@@ -34,15 +35,19 @@ final class GrantPlan {
   private final IdentityHashMap<Grantee, Set<Translation.Loss>> losses = new IdentityHashMap<>();
 
   /** Reports what each role and group loses. */
-  GrantPlan(VaultInventory inventory, ImportTarget target, ImportReport report) {
+  GrantPlan(VaultInventory inventory, ImportTarget target, ImportedPolicies existing, ImportReport report) {
     this.target = target;
     this.report = report;
     VaultScope scope = inventory.scope();
-    Grantees grantees = new Grantees(inventory.policies(), inventory.identities(), target, report);
+    Grantees grantees = new Grantees(inventory.policies(), inventory.identities(), target, report,
+        CapturedValues.choose(inventory.policies(), target, existing));
     List<Grantee> all = inventory.methods().stream().flatMap(method -> grantees.of(method).stream()).toList();
     for (Grantee grantee : all) {
-      scope.mounts().forEach(mount -> add(grantee, mount.path(), mount.targetPath(""),
-          new KvAccess(grantee.acl(), mount.path(), mount.versioned(), scope.secrets(mount)).translate()));
+      for (VaultMount mount : scope.mounts()) {
+        KvAccess access = new KvAccess(grantee.acl(), mount.path(), mount.versioned(), scope.secrets(mount));
+        add(grantee, mount.path(), mount.folder(), access.translate());
+        warnOfUndeletion(grantee, access.gainedUndeletion());
+      }
       scope.transitKeys().keySet()
           .forEach(mount -> add(grantee, mount, "", new TransitAccess(grantee.acl(), mount).translate()));
     }
@@ -86,6 +91,13 @@ final class GrantPlan {
         byName.put(planned.grant.name(), planned);
     });
     lossesOf(grantee).addAll(translation.losses());
+  }
+
+  private void warnOfUndeletion(Grantee grantee, List<PathGlob> paths) {
+    if (!paths.isEmpty())
+      report.warn("access of " + grantee.title(), paths.stream().map(each -> "update on '" + each + "'")
+          .collect(Collectors.joining("; ", "it gains ", ": changing metadata needs 'write', which also undeletes;"
+              + " to withhold both, deny that path in Vault, and import with --prune")));
   }
 
   private Set<Translation.Loss> lossesOf(Grantee grantee) {

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds which of the source's rules the logins of a method have, and which they may have besides. */
-record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget target, ImportReport report) {
+record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget target, ImportReport report,
+    Function<VaultRole, CapturedValues> captures) {
 
   /** A parent precedes its children. */
   List<Grantee> of(ConvertedMethod method) {
@@ -49,7 +51,7 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
     for (Entity entity : entities) {
       Map<String, String> variables = role.variablesOf(entity).orElseThrow();
       boolean isAmongAll = !hasOtherValues
-          || variables.values().stream().allMatch(value -> value.matches(RoleIds.PLAIN_VALUE));
+          || variables.values().stream().allMatch(captures.apply(role)::includes);
       if (!isAmongAll || !rulesOf(role, entity).equals(rules)
           || rules.stream().anyMatch(rule -> needsEntity(role, rule)))
         grantees.add(ofEntity(role, entity,
@@ -70,7 +72,7 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
             : " does not apply, because a login here does not show its entity"));
       else if (hasOtherValues && !values.variablesIn(List.of(rule)).isEmpty())
         report.skip(what, rule
-            + " is exact only for values of letters, digits, '.' and '-', and for user names that Vault has seen; other logins get less");
+            + " is exact only for values of " + captures.apply(role).description + ", and for user names that Vault has seen; other logins get less");
     }
   }
 
@@ -89,10 +91,10 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
         groupRules(new TemplateValues(role, entity, variables, false), identities.possibleGroupsOf(entity)), parent);
   }
 
-  private static Grantee grantee(String name, String title, TemplateValues values, List<VaultRule> rules,
+  private Grantee grantee(String name, String title, TemplateValues values, List<VaultRule> rules,
       List<AclRule> optional,
       @Nullable Grantee parent) {
-    return new Grantee(name, title, values.role().ids().pattern(values.variables(), values.variablesIn(rules)),
+    return new Grantee(name, title, values.role().ids().pattern(values.variables(), values.variablesIn(rules), captures.apply(values.role())),
         new VaultAcl(values.resolve(rules), optional), List.of(values.role()), parent);
   }
 

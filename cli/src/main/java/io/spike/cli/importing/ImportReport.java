@@ -44,6 +44,8 @@ final class ImportReport {
   /** The paths of the mount aliases that were created or already present. */
   private final List<String> aliases = new ArrayList<>();
   private final List<Omission> omissions = new ArrayList<>();
+  /** Omissions that take no secret or key away from an imported login. They are listed last. */
+  private final List<Omission> minorOmissions = new ArrayList<>();
   private final List<Omission> steps = new ArrayList<>();
   private final List<Omission> warnings = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
@@ -79,6 +81,21 @@ final class ImportReport {
   synchronized void skipPolicy(String name, String reason) {
     policies.skipped++;
     omissions.add(new Omission("policy " + name, reason));
+  }
+
+  /** Records a policy that no imported login has. */
+  synchronized void skipUnassignedPolicy(String name, String reason) {
+    policies.skipped++;
+    minorOmissions.add(new Omission("policy " + name, reason));
+  }
+
+  /** Records the rules of a policy for features that this cluster lacks. */
+  synchronized void skipRules(String policy, String reason) {
+    minorOmissions.add(new Omission("rule of policy " + policy, reason));
+  }
+
+  private List<Omission> allOmissions() {
+    return Stream.concat(omissions.stream(), minorOmissions.stream()).toList();
   }
 
   /** Records that no policies could be read. */
@@ -171,7 +188,7 @@ final class ImportReport {
 
   /** Whether the whole source was imported. */
   synchronized boolean isFullyImported() {
-    return complete && omissions.isEmpty() && steps.isEmpty();
+    return complete && allOmissions().isEmpty() && steps.isEmpty();
   }
 
   synchronized boolean isComplete() {
@@ -193,7 +210,7 @@ final class ImportReport {
 
   /** Manual steps are also among what is not carried. */
   synchronized Fields addOmissions(Fields document) {
-    document.add("notCarried", fields(Stream.concat(omissions.stream(), steps.stream())));
+    document.add("notCarried", fields(Stream.concat(allOmissions().stream(), steps.stream())));
     if (!steps.isEmpty())
       document.add("manualSteps", fields(steps.stream()));
     return warnings.isEmpty() ? document : document.add("warnings", fields(warnings.stream()));
@@ -242,7 +259,7 @@ final class ImportReport {
   }
 
   synchronized void printOmissions(PrintStream out) {
-    printTable(out, new Table("NOT IMPORTED", "REASON"), omissions, Omission::what, Omission::reason);
+    printTable(out, new Table("NOT IMPORTED", "REASON"), allOmissions(), Omission::what, Omission::reason);
     printTable(out, new Table("WARNING", "DETAIL"), warnings, Omission::what, Omission::reason);
     printTable(out, new Table("MANUAL STEP", "INSTRUCTION"), steps, Omission::what, Omission::reason);
   }

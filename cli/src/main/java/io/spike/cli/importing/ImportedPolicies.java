@@ -37,9 +37,8 @@ final class ImportedPolicies {
   }
 
   /** Whether the policy's paths are in the destination tenant. */
-  static boolean isAbout(ImportTarget target, StoredObject policy) {
-    String paths = policy.values().text("pathPattern");
-    return target.tenant().isEmpty() ? !paths.startsWith("^tenants/") : paths.startsWith("^" + target.fullPath(""));
+  private static boolean isAbout(ImportTarget target, StoredObject policy) {
+    return policy.values().text("pathPattern").startsWith("^" + target.fullPath(""));
   }
 
   static String nameOf(StoredObject policy) {

@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
  * @param examples of the start
  */
 record RoleIds(String startPattern, List<String> examples, List<String> variables) {
-  /** The values that escaping leaves as they are, so that they can be compared with a segment of a path. */
-  static final String PLAIN_VALUE = "[A-Za-z0-9.-]+";
-
   /** Stands for the values that no path or entity has. */
   static final String OTHER_VALUE = "any-other";
 
@@ -28,12 +25,12 @@ record RoleIds(String startPattern, List<String> examples, List<String> variable
     return "{{" + variable + "}}";
   }
 
-  String pattern(Map<String, String> values, Set<String> captured) {
+  String pattern(Map<String, String> values, Set<String> captured, CapturedValues capturedValues) {
     return variables.stream().map(name -> {
       String value = values.get(name);
       if (value != null)
         return "/" + PathGlob.escapeRegex(EscapedIds.escape(value));
-      return captured.contains(name) ? "/(?P<" + name + ">" + PLAIN_VALUE + ")" : "/[^/]+";
+      return captured.contains(name) ? "/(?P<" + name + ">" + capturedValues.idPattern + ")" : "/[^/]+";
     }).collect(Collectors.joining("", "^" + startPattern, "$"));
   }
 

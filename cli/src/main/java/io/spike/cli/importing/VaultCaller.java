@@ -71,7 +71,7 @@ record VaultCaller(String title, VaultRole role, @Nullable Entity entity, Set<St
         : Set.<String>of()) {
       combinations = combinations.stream()
           .flatMap(values -> Stream.of((path + "/" + RoleIds.OTHER_VALUE).split("/", -1)).distinct()
-              .filter(segment -> segment.matches(RoleIds.PLAIN_VALUE)).map(segment -> {
+              .filter(CapturedValues.neededBy(role)::includes).map(segment -> {
                 Map<String, String> more = new TreeMap<>(values);
                 more.put(variable, segment);
                 return more;

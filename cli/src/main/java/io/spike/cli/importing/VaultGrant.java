@@ -29,7 +29,7 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
     String root = policy.text("tenant").isEmpty() ? "" : "tenants/" + policy.text("tenant") + "/";
     // A tenant's pilot can rewrite a policy with paths that are relative to the tenant.
     String base = policy.text("pathPattern").startsWith("^" + root) ? "" : root;
-    return PathGlob.ofRegex(policy.text("pathPattern"))
+    return PathGlob.ofRegex(CapturedValues.removeFilters(policy.text("pathPattern")))
         .map(glob -> new VaultGrant(policy.text("name"), policy.text("spiffeidPattern"),
             new PathRange(glob, exclusions).inside(base),
             policy.texts("permissions").stream().map(Permission::of).collect(Collectors.toSet())));
@@ -45,7 +45,7 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
 
   Values toValues() {
     return new Values(
-        Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", paths.glob().toRegex(), "excludePatterns",
+        Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", CapturedValues.addFilters(grantee, paths.glob().toRegex()), "excludePatterns",
             paths.exclusions().stream().map(PathGlob::toRegex).toList(), "permissions",
             permissions.stream().sorted().map(Permission::wireName).toList()));
   }

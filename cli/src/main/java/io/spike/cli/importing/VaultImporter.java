@@ -55,7 +55,7 @@ final class VaultImporter {
       secrets = new SecretImporter(run);
       transit = new TransitMounts(run, options.recreatesKeys());
       ImportedPolicies policies = new ImportedPolicies(target);
-      plan = new GrantPlan(inventory, target, report);
+      plan = new GrantPlan(inventory, target, policies, report);
       grants = new GrantImporter(run, plan, policies);
       issuers = new IssuerImporter(run, inventory.methods(), grants::hasUncomparedPolicies);
       aliases = new MountImporter(run);

@@ -26,6 +26,10 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
       + "|identity/(entity/(id|name)/\\{\\{.*|oidc/provider/\\+/authorize)|sys/(capabilities-self|internal/ui/resultant-acl|renew|leases/(renew|lookup)"
       + "|wrapping/(wrap|lookup|unwrap)|tools/(hash|random)(/\\*)?|control-group/request)");
 
+  /** Paths that every caller can read here. */
+  private static final Pattern OPEN_PATHS = Pattern
+      .compile("sys/(health|seal-status|leader|mounts|internal/ui/mounts(/.*)?)");
+
   /** Also reports all that has no equivalent here. */
   static VaultInventory read(VaultListing source, VaultScope scope, IssuerOverrides overrides, ImportTarget target,
       ImportReport report)
@@ -87,10 +91,11 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
     policies.all().forEach((name, rules) -> {
       if (assigned.contains(name) && scope.isWhole())
         rules.stream().filter(rule -> rule.isGranting() && !isServed(rule))
-            .forEach(rule -> report.skip("rule of policy " + name,
-                rule + ": only its access to KV secrets and to encryption with transit keys is imported"));
+            .map(VaultRule::toString).reduce((first, second) -> first + "; " + second)
+.ifPresent(unserved -> report.skipRules(name,
+ unserved + ": only its access to KV secrets and to encryption with transit keys is imported"));
       else if (!assigned.contains(name) && !BUILT_IN_POLICIES.contains(name) && counts(List.of(name)))
-        report.skipPolicy(name,
+        report.skipUnassignedPolicy(name,
             "no imported role, group or entity has it; if tokens get it directly, give their users a role");
     });
   }
@@ -99,6 +104,7 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
     PathGlob paths = rule.reach();
     return ((rule.policy().equals("default") || rule.path().endsWith("-self"))
         && SELF_SERVICE.matcher(rule.path()).matches())
+        || OPEN_PATHS.matcher(rule.path()).matches()
         || scope.transitKeys().keySet().stream().anyMatch(mount -> TransitAccess.serves(mount, paths))
         || scope.mounts().stream()
             .anyMatch(mount -> (PathGlob.below(mount.path()).covers(paths) || mount.path().equals(rule.path() + "/"))

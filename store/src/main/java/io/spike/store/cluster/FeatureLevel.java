@@ -65,6 +65,8 @@ public final class FeatureLevel {
   public static final int MOUNT_TYPES = 6;
   /** From this level on, the mount secret/ can serve a folder in place of the whole tenant. */
   public static final int DEFAULT_MOUNT_FOLDER = 7;
+  /** From this level on, a path pattern can have {@code {{name|unescape}}}. */
+  public static final int UNESCAPED_CAPTURES = 7;
   /** From this level on, an AppRole role keeps the fields that only Vault's clients read. */
   public static final int VAULT_ROLE_FIELDS = 6;
   /** From this level on, a transit key can have versions from Vault, and 128 bits. */

@@ -2,8 +2,12 @@ package io.spike.store.policy;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import io.spike.api.EscapedIds;
+import io.spike.store.cluster.FeatureLevel;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -11,18 +15,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The segments of a path pattern, written {@code {{name}}}, that must equal a named group of the SPIFFE ID pattern. The
  * captured text is compared with one segment of the path and never becomes part of a pattern, so a caller can only narrow
- * the {@linkplain #widen widened pattern}. Immutable.
+ * the {@linkplain #widen widened pattern}. With {@code {{name|unescape}}}, the group must equal the segment's
+ * {@linkplain EscapedIds#escape escaped form}. Immutable.
  */
 public final class CallerSegments {
 
   private static final String ANY_SEGMENT = "[^/]+";
-  private static final Pattern REFERENCE = Pattern.compile("\\{\\{(\\w+)\\}\\}");
+  private static final Pattern REFERENCE = Pattern.compile("\\{\\{(\\w+)(?:\\|unescape)?\\}\\}");
   /** A reference, any one segment or literal text, and what ends it. */
   private static final Pattern FIXED_SEGMENT = Pattern
-      .compile("^(?:\\{\\{(\\w+)\\}\\}|\\[\\^/\\]\\+|(?:[^/\\\\.+*?()|\\[\\]{}^$]|\\\\[.+-]|\\[\\.\\])+)(?:/|\\$$)");
+      .compile("^(?:\\{\\{(\\w+)(\\|unescape)?\\}\\}|\\[\\^/\\]\\+|(?:[^/\\\\.+*?()|\\[\\]{}^$]|\\\\[.+-]|\\[\\.\\])+)(?:/|\\$$)");
 
   private final Pattern idPattern;
   private final SortedMap<Integer, String> namesBySegment = new TreeMap<>();
+  private final Set<Integer> unescapedSegments = new HashSet<>();
   /** What follows the segments whose position is fixed. */
   private final String remainder;
 
@@ -33,6 +39,9 @@ public final class CallerSegments {
     for (int i = 0; segment.reset(rest).find(); i++) {
       if (segment.group(1) != null) {
         namesBySegment.put(i, segment.group(1));
+      }
+      if (segment.group(2) != null) {
+        unescapedSegments.add(i);
       }
       rest = rest.substring(segment.end());
     }
@@ -55,6 +64,12 @@ public final class CallerSegments {
   public static boolean isUsedBy(String spiffeIdPattern, String pathPattern) {
     return pathPattern.contains("{{") && (GroupGrantee.isGroup(spiffeIdPattern) || spiffeIdPattern.contains("(?P<")
         || spiffeIdPattern.contains("(?<"));
+  }
+
+  static int minFeatureLevel(String spiffeIdPattern, String pathPattern) {
+    return isUsedBy(spiffeIdPattern, pathPattern) && pathPattern.contains("|unescape}}")
+        ? FeatureLevel.UNESCAPED_CAPTURES
+        : FeatureLevel.FIRST;
   }
 
   static boolean hasReference(String pathPattern) {
@@ -105,14 +120,18 @@ public final class CallerSegments {
   private boolean matches(String caller, String[] segments, int completeSegments) {
     Matcher id = idPattern.matcher(caller);
     return id.find() && namesBySegment.headMap(completeSegments).entrySet().stream()
-        .allMatch(each -> segments[each.getKey()].equals(id.group(each.getValue())));
+        .allMatch(each -> requiredCapture(segments, each.getKey()).equals(id.group(each.getValue())));
   }
 
   /** What a caller must capture for this path, by name. */
   Map<String, String> captures(String path) {
     String[] segments = path.split("/", -1);
     Map<String, String> captures = new LinkedHashMap<>();
-    namesBySegment.headMap(segments.length).forEach((index, name) -> captures.put(name, segments[index]));
+    namesBySegment.headMap(segments.length).forEach((index, name) -> captures.put(name, requiredCapture(segments, index)));
     return captures;
+  }
+
+  private String requiredCapture(String[] segments, int index) {
+    return unescapedSegments.contains(index) ? EscapedIds.escape(segments[index]) : segments[index];
   }
 }

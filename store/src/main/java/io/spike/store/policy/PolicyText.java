@@ -61,7 +61,8 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
 
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
-    return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
+    int ofGrantee = isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern);
+    return Math.max(Math.max(ofGrantee, CallerSegments.minFeatureLevel(spiffeIdPattern, pathPattern)),
         permissions.stream().mapToInt(Permission::minFeatureLevel)
             .reduce(hasExclusions() ? FeatureLevel.POLICY_EXCLUSIONS : FeatureLevel.FIRST, Math::max));
   }

@@ -40,6 +40,16 @@ class CallerSegmentsTest {
   }
 
   @Test
+  void unescapedCaptureMatchesOnlyOriginalText() {
+    ActivePolicy own = policy(ID, "^ns/{{n|unescape}}/.*$");
+    assertThat(List.of("ns/a_b/db", "ns/a_5fb/db", "ns/a@b/db"))
+        .filteredOn(path -> own.matches("spiffe://a/xa_5fb", path, path, Permission.READ)).containsExactly("ns/a_b/db");
+    assertThat(own.matches("spiffe://a/xa_2fb", "ns/a/b/db", "ns/a/b/db", Permission.READ)).isFalse();
+    assertThat(own.callerCondition("ns/a@b/db")).isEqualTo("n=a_40b");
+    assertThat(own.text().minFeatureLevel()).isEqualTo(7);
+  }
+
+  @Test
   void bracesStayLiteralWithoutNamedGroup() {
     ActivePolicy literal = policy("^spiffe://a/(.*)$", "^{{n}}$");
     assertThat(literal.matches("spiffe://a/b", "{{n}}", "{{n}}", Permission.READ)).isTrue();

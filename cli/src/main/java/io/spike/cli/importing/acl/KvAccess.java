@@ -3,6 +3,7 @@ package io.spike.cli.importing.acl;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -11,6 +12,9 @@ import java.util.stream.Stream;
 
 /** A caller's access to one KV mount. It gets a permission where Vault allows every operation that the permission does. */
 public final class KvAccess {
+  /** What 'write' allows beyond the changes at {@code data/} and {@code metadata/}. */
+  public static final Set<KvOperation> IMPLIED_BY_CONTROL = Set.of(KvOperation.UNDELETE, KvOperation.DESTROY);
+
   private final VaultAcl acl;
   private final String mount;
   private final boolean isVersioned;
@@ -37,6 +41,29 @@ public final class KvAccess {
     return possible(operation).mayContain(name);
   }
 
+  /** Whether the caller gets {@link #IMPLIED_BY_CONTROL} on this secret. */
+  public boolean controls(String name) {
+    return controlled().mayContain(name);
+  }
+
+  /**
+   * The secrets whose values and metadata the caller may read, replace and erase. Changing metadata needs 'write' here,
+   * so these get it unless a rule forbids the rest of that permission.
+   */
+  private PathSet controlled() {
+    List<PathGlob> refused = IMPLIED_BY_CONTROL.stream()
+        .flatMap(operation -> acl.explicitlyRefused(operation.capability(), root(operation)).stream()).toList();
+    return PathSet.of(Stream.of(KvOperation.READ, KvOperation.CREATE, KvOperation.UPDATE, KvOperation.DELETE,
+        KvOperation.CREATE_METADATA, KvOperation.UPDATE_METADATA, KvOperation.DELETE_METADATA).map(this::granted)
+        .reduce(PathSet::intersect).orElseThrow().ranges().stream().flatMap(range -> range.without(refused).stream()));
+  }
+
+  /** The paths in Vault at which only this cluster lets the caller undelete. */
+  public List<PathGlob> gainedUndeletion() {
+    return controlled().ranges().stream().flatMap(range -> granted(KvOperation.UNDELETE).missingFrom(range).stream())
+        .map(names -> names.inside(root(KvOperation.UNDELETE))).distinct().toList();
+  }
+
   /** The paths of its grants are names in the mount. */
   public Translation translate() {
     Map<Permission, PathSet> permitted = new EnumMap<>(Permission.class);
@@ -47,6 +74,7 @@ public final class KvAccess {
           .filter(each -> each.includes(operation.permission()))
           .forEach(each -> permitted.merge(each, granted(operation).union(substituted), PathSet::intersect));
     }
+    permitted.computeIfPresent(Permission.WRITE, (_, paths) -> paths.union(controlled()));
     // 'metadata' also shows a secret in listings, which is no news for a name that the rule spells out.
     permitted.computeIfPresent(Permission.METADATA, (_, paths) -> paths.intersect(granted(KvOperation.LIST))
         .union(PathSet.of(paths.ranges().stream().filter(range -> range.glob().isExact()))));

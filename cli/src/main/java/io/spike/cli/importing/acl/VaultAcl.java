@@ -38,6 +38,13 @@ public record VaultAcl(List<AclRule> rules, List<AclRule> optional) {
         .toList());
   }
 
+  /** The names on which a rule singles out the requests below {@code root} to refuse them, or denies them. */
+  List<PathGlob> explicitlyRefused(String capability, String root) {
+    return refusing(capability).stream()
+        .filter(rule -> rule.restrictsSamePath() || rule.glob().literalPrefix().startsWith(root))
+        .flatMap(rule -> rule.glob().widened().relativeTo(root).stream()).toList();
+  }
+
   Stream<AclRule> granting(String capability) {
     return rules.stream().filter(rule -> rule.grants(capability));
   }
