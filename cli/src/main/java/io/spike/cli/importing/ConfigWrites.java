@@ -60,9 +60,7 @@ final class ConfigWrites {
   }
 
   void remove(ObjectKind kind, StoredObject stored) throws CommandException {
-    ConfigObject object = object(kind, stored.values());
-    run(kind.prepareRemoval(cluster,
-        new ObjectChange(ObjectChange.Action.REMOVE, object, object.values(), Values.NONE, stored.version())));
+    run(kind.prepareRemoval(cluster, ObjectChange.removal(kind, stored)));
   }
 
   private void run(Step step) throws CommandException {

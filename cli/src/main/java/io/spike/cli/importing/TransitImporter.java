@@ -53,10 +53,10 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
   }
 
   /** Changes nothing on either side, nor the report. Keys and later versions that exist only here are no difference. */
-  Verification verify() throws IOException, InterruptedException {
+  Verification verify(Predicate<String> isSelected) throws IOException, InterruptedException {
     List<Difference> differences = new ArrayList<>();
     Set<String> matching = new TreeSet<>();
-    sendKeys(_ -> true, true, (what, reason) -> differences.add(new Difference(what, reason)), (key, response) -> {
+    sendKeys(isSelected, true, (what, reason) -> differences.add(new Difference(what, reason)), (key, response) -> {
       if (!response.created())
         matching.add(key.name());
       describeChange(response).ifPresent(change -> differences.add(new Difference(describe(key.name()),
@@ -115,7 +115,7 @@ record TransitImporter(VaultApi source, SpikeClient client, ImportReport report,
     }
   }
 
-  private String describe(String name) {
+  String describe(String name) {
     return "transit key " + mount + name;
   }
 

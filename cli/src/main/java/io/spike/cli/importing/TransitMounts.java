@@ -17,6 +17,8 @@ final class TransitMounts {
   private final boolean recreates;
   private final Set<String> existing = new TreeSet<>();
   private final Set<String> foreign = new TreeSet<>();
+  /** The keys that equal Vault's, so that their material need not be exported again. */
+  private final Set<String> upToDate = new TreeSet<>();
   private final List<TransitImporter.Difference> differences = new ArrayList<>();
 
   /** Compares the keys that both sides have. */
@@ -29,8 +31,13 @@ final class TransitMounts {
         .ifPresent(reason -> run.report().skip("this cluster's transit keys", "their listing was " + reason));
     foreign.addAll(existing);
     for (String mount : run.scope().transitKeys().keySet()) {
-      TransitImporter.Verification verification = importer(mount).verify();
-      verification.matchingKeys().forEach(key -> foreign.remove(TransitPaths.qualifiedName(mount, key)));
+      TransitImporter importer = importer(mount);
+      TransitImporter.Verification verification = importer.verify(key -> existing.contains(TransitPaths.qualifiedName(mount, key)));
+      for (String key : verification.matchingKeys()) {
+        foreign.remove(TransitPaths.qualifiedName(mount, key));
+        if (verification.differences().stream().noneMatch(each -> each.what().equals(importer.describe(key))))
+          upToDate.add(TransitPaths.qualifiedName(mount, key));
+      }
       differences.addAll(verification.differences());
     }
   }
@@ -45,8 +52,13 @@ final class TransitMounts {
     return foreign;
   }
 
-  List<TransitImporter.Difference> differences() {
-    return differences;
+  /** Also examines the keys that only Vault has. */
+  List<TransitImporter.Difference> differences() throws IOException, InterruptedException {
+    List<TransitImporter.Difference> all = new ArrayList<>(differences);
+    for (String mount : run.scope().transitKeys().keySet()) {
+      all.addAll(importer(mount).verify(key -> !existing.contains(TransitPaths.qualifiedName(mount, key))).differences());
+    }
+    return all;
   }
 
   /** Never pruned, because nothing shows whether clients here have encrypted with them. */
@@ -59,6 +71,7 @@ final class TransitMounts {
   }
 
   void importKeys() throws IOException, InterruptedException {
+    upToDate.forEach(key -> run.provenance().add(TransitPaths.mountOf(key), item(key), ""));
     for (String mount : run.scope().transitKeys().keySet()) {
       Set<String> deleted = run.scope().transitKeys().getOrDefault(mount, List.of()).stream()
           .map(key -> TransitPaths.qualifiedName(mount, key))
@@ -66,7 +79,8 @@ final class TransitMounts {
           .collect(Collectors.toCollection(TreeSet::new));
       deleted.forEach(key -> run.report().skip(item(key),
           "it was deleted here; to make its ciphertexts readable again, add " + RECREATE));
-      importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key)))
+      importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key))
+ && !upToDate.contains(TransitPaths.qualifiedName(mount, key)))
           .forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
     }
   }

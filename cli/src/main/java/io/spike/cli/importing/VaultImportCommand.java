@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Headers;
 import io.spike.api.Validation;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -16,6 +17,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.client.SpikeException;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.net.URI;
@@ -122,6 +124,9 @@ final class VaultImportCommand {
           writeConfiguration(importer.configuration(), file, console, report);
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The import stopped: " + e.getMessage() + ".");
+      } catch (SpikeException e) {
+        // An import is safe to repeat, and takes no request ID.
+        throw CallErrors.of(e, /* write= */ false);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new CommandException(ExitCode.UNAVAILABLE, "The import was interrupted.");

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
  * @param mount with a trailing slash
  * @param fields Vault's description of it
  */
-record VaultTransitKey(String mount, String name, Map<String, RawJson> fields) {
+record VaultTransitKey(String mount, String name, VaultFields fields) {
   static final String REENCRYPT = "decrypt its ciphertexts in Vault and encrypt them here";
 
   /** The key cannot be imported. The message has the reason and the next step. */
@@ -31,7 +31,7 @@ record VaultTransitKey(String mount, String name, Map<String, RawJson> fields) {
 
   static VaultTransitKey read(VaultApi vault, String mount, String name)
       throws IOException, InterruptedException, UnavailableException {
-    return new VaultTransitKey(mount, name, read(vault, mount + "keys/" + name).members());
+    return new VaultTransitKey(mount, name, VaultFields.of(read(vault, mount + "keys/" + name)));
   }
 
   private static RawJson read(VaultApi vault, String path)
@@ -52,11 +52,11 @@ record VaultTransitKey(String mount, String name, Map<String, RawJson> fields) {
 
   /** Vault keeps the versions from this one, but exports only those from {@code min_decryption_version}. */
   long firstKeptVersion() {
-    return Math.max(1, number("min_available_version"));
+    return Math.max(1, fields.number("min_available_version"));
   }
 
   boolean rotatesAutomatically() {
-    return number("auto_rotate_period") != 0;
+    return fields.number("auto_rotate_period") != 0;
   }
 
   /** The command that changes a setting in Vault. */
@@ -69,45 +69,40 @@ record VaultTransitKey(String mount, String name, Map<String, RawJson> fields) {
       throws IOException, InterruptedException, UnavailableException {
     requireImportable();
     try (RawJson exported = read(vault, mount + "export/encryption-key/" + name)) {
-      Map<String, RawJson> material = versionsIn(exported.members());
-      Map<String, RawJson> created = versionsIn(fields);
-      int first = (int) Math.max(1, number("min_decryption_version"));
-      List<String> numbers = LongStream.rangeClosed(first, number("latest_version")).mapToObj(Long::toString).toList();
+      Map<String, RawJson> material = VaultFields.of(exported).object("keys").members();
+      Map<String, RawJson> created = fields.object("keys").members();
+      int first = (int) Math.max(1, fields.number("min_decryption_version"));
+      List<String> numbers = LongStream.rangeClosed(first, fields.number("latest_version")).mapToObj(Long::toString).toList();
       if (!material.keySet().equals(Set.copyOf(numbers)) || !created.keySet().containsAll(numbers))
         throw changed();
-      return new ImportTransitKeyRequest(tenant, TransitPaths.qualifiedName(mount, name), isSet("derived"), first,
+      return new ImportTransitKeyRequest(tenant, TransitPaths.qualifiedName(mount, name), fields.isTrue("derived"), first,
           numbers.stream().map(number -> new ImportTransitKeyRequest.Version(
               Long.parseLong(created.getOrDefault(number, RawJson.NULL).text()),
               decode(material.getOrDefault(number, RawJson.NULL)))).toList(),
-          (int) number("min_encryption_version"), isSet("deletion_allowed"), number("auto_rotate_period"), dryRun);
+          (int) fields.number("min_encryption_version"), fields.isTrue("deletion_allowed"), fields.number("auto_rotate_period"), dryRun);
     } catch (IllegalArgumentException _) {
       throw new UnavailableException("Vault's export has an unknown format; " + REENCRYPT);
     }
   }
 
   private void requireImportable() throws UnavailableException {
-    if (!Set.of("aes256-gcm96", "aes128-gcm96").contains(text("type")))
-      throw new UnavailableException("its type " + text("type") + " is not supported; " + (isSet("supports_decryption")
-          ? REENCRYPT + " with a new key" + (isSet("supports_signing") ? ", and keep Vault if it signs" : "")
+    if (!Set.of("aes256-gcm96", "aes128-gcm96").contains(fields.text("type")))
+      throw new UnavailableException("its type " + fields.text("type") + " is not supported; " + (fields.isTrue("supports_decryption")
+          ? REENCRYPT + " with a new key" + (fields.isTrue("supports_signing") ? ", and keep Vault if it signs" : "")
           : "keep Vault for signatures and MACs"));
-    if (isSet("convergent_encryption"))
+    if (fields.isTrue("convergent_encryption"))
       throw new UnavailableException(
           "convergent encryption is not supported; keep Vault if you compare its ciphertexts, or else "
               + REENCRYPT + " with a new key");
-    if (isSet("derived") && !text("kdf").equals("hkdf_sha256"))
+    if (fields.isTrue("derived") && !fields.text("kdf").equals("hkdf_sha256"))
       throw new UnavailableException(
-          "its derivation " + text("kdf") + " is not supported; " + REENCRYPT + " with a new key");
-    if (isSet("soft_deleted"))
+          "its derivation " + fields.text("kdf") + " is not supported; " + REENCRYPT + " with a new key");
+    if (fields.isTrue("soft_deleted"))
       throw new UnavailableException(
           "it is soft-deleted; restore it in the source and import again, or delete it there");
-    if (!isSet("exportable"))
+    if (!fields.isTrue("exportable"))
       throw new UnavailableException("it is not exportable; run " + configCommand("exportable=true")
           + " in Vault, which cannot be undone, and import again; or " + REENCRYPT + " with a new key");
-  }
-
-  private static Map<String, RawJson> versionsIn(Map<String, RawJson> data) {
-    RawJson keys = data.getOrDefault("keys", RawJson.NULL);
-    return keys.isObject() ? keys.members() : Map.of();
   }
 
   /** Not through a string, which could not be wiped. The MIME decoder skips the quotes. */
@@ -120,16 +115,5 @@ record VaultTransitKey(String mount, String name, Map<String, RawJson> fields) {
     }
   }
 
-  private String text(String field) {
-    return fields.getOrDefault(field, RawJson.NULL).text();
-  }
-
-  private boolean isSet(String field) {
-    return text(field).equals("true");
-  }
-
-  /** 0 for a field that an older Vault does not have. */
-  private long number(String field) {
-    return fields.containsKey(field) ? Long.parseLong(text(field)) : 0;
-  }
+  
 }

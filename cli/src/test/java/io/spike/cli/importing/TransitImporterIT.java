@@ -73,7 +73,7 @@ class TransitImporterIT {
   }
 
   private TransitImporter.Verification verify() throws Exception {
-    return importer(new ImportReport(false), false).verify();
+    return importer(new ImportReport(false), false).verify(_ -> true);
   }
 
   /** Returns the report. */

@@ -3,8 +3,10 @@ package io.spike.store.metadata;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.crypto.Crypto;
 import io.spike.store.issuer.IssuerDifference;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,6 +49,17 @@ class RecordKindTest {
       assertThat(Stream.concat(RecordKind.ALL.stream().map(kind -> kind.name() + " " + kind.auditName()),
           formats.map(HexFormat.of()::formatHex)))
           .containsAll(new String(in.readAllBytes(), UTF_8).lines().toList());
+    }
+  }
+
+  @Test
+  void goldenImportReceiptsDecode() throws Exception {
+    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("import-receipts.hex"))) {
+      Map<String, Set<Long>> receipts = ImportReceiptCodec
+          .decode(HexFormat.of().parseHex(new String(in.readAllBytes(), UTF_8).strip()));
+      assertThat(receipts).containsOnlyKeys("vault old/", "vault secret/", "vault sops/");
+      assertThat(receipts.get("vault old/")).hasSize(4)
+          .contains(ByteBuffer.wrap(Crypto.sha256("secret old/db\n1".getBytes(UTF_8))).getLong());
     }
   }
 }

@@ -50,8 +50,9 @@ public record PathGlob(List<GlobSegment> segments, boolean isDeep) {
     return Optional.of(new PathGlob(segments, pattern.endsWith(".*$"))).filter(glob -> glob.toRegex().equals(pattern));
   }
 
+  /** Import receipts depend on the exact output. */
   public static String escapeRegex(String text) {
-    return text.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
+    return com.google.re2j.Pattern.quote(text);
   }
 
   public String toRegex() {

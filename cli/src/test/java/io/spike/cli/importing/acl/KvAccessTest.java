@@ -62,6 +62,11 @@ class KvAccessTest {
   }
 
   @Test
+  void escapingMatchesStoredPolicies() {
+    assertThat(PathGlob.escapeRegex("\\.+*?()|[]{}^$ -/_@:#é")).isEqualTo("\\\\\\.\\+\\*\\?\\(\\)\\|\\[\\]\\{\\}\\^\\$ -/_@:#é");
+  }
+
+  @Test
   void unparsablePolicyMayDenyEverything() {
     assertThat(grants("path 'secret/data/db' { capabilities = ['read'] }",
         "path 'secret/data/db' { capabilities = ['d\\x65ny'] }")).isEmpty();
