@@ -113,6 +113,19 @@ class LaggingFollowerIT {
   }
 
   @Test
+  void putNeverUsesReplacedVersionOfDefaultMount() throws IOException {
+    createTenant("lag-mount");
+    String mount = "{'tenant':'lag-mount','path':'secret'";
+    for (int i = 0; i < 4 * ROUNDS; i++) {
+      call(follower, 200, "GET", "sys/mounts", "");
+      post(leader, 200, "secrets/mounts?action=put-typed", mount + ",'folder':'/','type':'kv1'}");
+      assertThat(follower.text("POST", "/v1/lag-mount/secret/data/db", "{\"data\":{}}").status())
+          .as("version 2 would respond with 200").isIn(204, 503);
+      post(leader, 200, "secrets/mounts?action=delete", mount + "}");
+    }
+  }
+
+  @Test
   void revokedTokenCannotListMounts() throws Exception {
     for (int i = 0; i < ROUNDS; i++) {
       String token = tokenHeader(call(leader, 200, "POST", "auth/cert/login", ""));

@@ -140,6 +140,10 @@ class MountTypesIT {
       admin.ok(Routes.TENANTS, "{'name':'late-tenant'}");
       call(admin.client(), 200, "POST", "late-tenant/secret/data/db", "{\"data\":" + VALUE + "}");
       admin.read("tenants/late-tenant/db");
+      grant("late-tenant", "db", "get");
+      call(app, 200, "GET", "late-tenant/secret/data/db", "");
+      assertThat(text(call(app, 200, "POST", "sys/capabilities-self", "{\"path\":\"late-tenant/secret/data/db\"}"),
+          "capabilities")).isEqualTo("[\"read\"]");
       assertThat(call(admin.client(), 400, "POST", "late-tenant/auth/jwt/login", "{}").body())
           .contains("missing token");
       assertThat(text(call(follower, 200, "GET", "sys/internal/ui/mounts/late-tenant/secret/db", ""), "data", "path"))

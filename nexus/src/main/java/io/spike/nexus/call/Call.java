@@ -7,6 +7,8 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One authorized request as services see it, independent of the HTTP API: caller, permissions, request ID and deadline.
@@ -25,12 +27,19 @@ public final class Call {
   private final AuditDetails audit = new AuditDetails();
   private boolean countedAgainstRateLimit;
   private Instant deadline;
+  private @Nullable MountCheck mountCheck;
 
   /** Per-tenant rate limits. */
   @FunctionalInterface
   public interface TenantRateLimit {
     /** Counts one request of {@code tenant}; throws if it exceeds its rate limit. */
     void acquire(Tenant tenant) throws Failure;
+  }
+
+  /** Confirms that the tenant's mount aliases, in this node's current state, still lead the request to the same route. */
+  @FunctionalInterface
+  public interface MountCheck {
+    void run() throws Failure;
   }
 
   /** Records denials that occur during a streamed response. */
@@ -114,6 +123,15 @@ public final class Call {
   /** Ends a streamed response with a denial. Returns once that is recorded. */
   public void recordStreamDenial(DeniedException denial) throws Exception {
     denials.record(denial);
+  }
+
+  /** Makes a secret write conditional on the mount aliases, for a request that was routed without catching up. */
+  public void setMountCheck(MountCheck check) {
+    mountCheck = check;
+  }
+
+  public Optional<MountCheck> mountCheck() {
+    return Optional.ofNullable(mountCheck);
   }
 
   public AuditDetails audit() {

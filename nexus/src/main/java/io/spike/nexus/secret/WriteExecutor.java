@@ -173,7 +173,7 @@ final class WriteExecutor {
   }
 
   private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan)
-      throws TenantClosedException {
+      throws TenantClosedException, Failure {
     int tenant = request.tenant();
     List<Revision> revisions = new ArrayList<>();
     revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, RecordKind.TENANT_DEFAULTS.name(),
@@ -184,6 +184,13 @@ final class WriteExecutor {
     if (plan.dependsOnVersions()) {
       revisions.add(store.requestProposals().revision(tenant, Subject.SECRET, request.path(),
           secret.stored() == null ? 0 : secret.stored().lastSequence()));
+    }
+    Optional<Call.MountCheck> mountCheck = request.call().mountCheck();
+    if (mountCheck.isPresent()) {
+      // Read before the check, so that the log refuses the proposal after any change that the check has not seen.
+      String mounts = RecordKind.MOUNTS.name();
+      revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, mounts, store.metadata().sequence(tenant, mounts)));
+      mountCheck.get().run();
     }
     // Read before the writer validates the token, so that a revocation that this node has not seen refuses the proposal.
     revisions.addAll(request.call().principal().credential().validity().revisions());

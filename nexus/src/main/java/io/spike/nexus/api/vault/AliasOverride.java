@@ -40,6 +40,13 @@ final class AliasOverride {
     return reading.namespace().isEmpty() && !tenant.isEmpty() && aliases.isTenant(tenant);
   }
 
+  /** Whether a path without a namespace header is a tenant's name and a built-in path, which no system alias takes. */
+  static boolean isBuiltInPathOfTenant(MountResolver aliases, String path) {
+    String[] parts = path.split("/", 2);
+    return !VaultKvApi.isBuiltIn(path) && parts.length == 2 && VaultKvApi.isBuiltIn(parts[1])
+        && aliases.isTenant(parts[0]);
+  }
+
   MountResolver.ResolvedAlias resolve(NamespacedPath taken, Principal caller, Instant deadline) throws Exception {
     return MountResolver.ResolvedAlias
         .find(aliases.aliasTable(caller, taken.namespace(), deadline), taken.namespace(), taken.path())
@@ -54,11 +61,13 @@ final class AliasOverride {
     }
     return new RouteMatch<>(route.precededBy((call, _) -> {
       // A put is optimistic: catching up would double its round trips.
-      if (route.operation() != Operation.SECRET_PUT) {
+      if (route.operation() == Operation.SECRET_PUT) {
+        call.setMountCheck(this::requireAbsence);
+      } else {
         aliases.catchUp(call.deadline());
       }
-      if (aliases.stateSequence() != decidedAt && find().isPresent()) {
-        throw changed();
+      if (aliases.stateSequence() != decidedAt) {
+        requireAbsence();
       }
       NamespacedPath builtIn = readings.getLast();
       if (route.operation() == Operation.CAPABILITIES_READ
@@ -68,6 +77,12 @@ final class AliasOverride {
         throw changed();
       }
     }), match.variables());
+  }
+
+  private void requireAbsence() throws Failure {
+    if (find().isPresent()) {
+      throw changed();
+    }
   }
 
   private static Failure changed() {

@@ -52,8 +52,12 @@ final class CapabilityRoutes {
     String namespace = request.namespace();
     // Also for paths without an alias, because this waits for the latest policies.
     MountTable table = aliases.aliasTable(call.principal(), namespace, call.deadline());
-    paths.forEach(
-        path -> found.put(path, capabilities(call, namespace, table, path)));
+    for (String path : paths) {
+      String[] parts = path.split("/", 2);
+      found.put(path, namespace.isEmpty() && AliasOverride.isBuiltInPathOfTenant(aliases, path)
+          ? capabilities(call, parts[0], aliases.aliasTable(call.principal(), parts[0], call.deadline()), parts[1])
+          : capabilities(call, namespace, table, path));
+    }
     return VaultEnvelope.dataAndTopLevel(call, request, out -> {
       found.forEach((path, capabilities) -> {
         out.name(path).beginArray();

@@ -123,9 +123,8 @@ final class MountRoutes {
 
   /** Whether {@link AliasOverride} gives the path to a tenant instead of this mount. */
   private boolean yieldsToTenant(VaultRequest request, Mount mount) {
-    String[] parts = request.path().split("/", 2);
-    return request.namespace().isEmpty() && mount.type() != MountType.KV2 && !VaultKvApi.isBuiltIn(request.path())
-        && parts.length == 2 && VaultKvApi.isBuiltIn(parts[1]) && aliases.isTenant(parts[0]);
+    return request.namespace().isEmpty() && mount.type() != MountType.KV2
+        && AliasOverride.isBuiltInPathOfTenant(aliases, request.path());
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
