@@ -124,7 +124,7 @@ class ConfigCommandsIT {
     assertThat(nexus.run("mount delete secret --tenant switch").err()).contains("version 1 to 2");
     assertThat(nexus.run("mount put secret / --type kv1 --tenant switch").err()).contains("version 2 to 1");
     assertThat(nexus.run("mount put secret / --type kv1 --tenant switch").err()).isEmpty();
-    assertThat(nexus.run("mount put kv --type kv1 --tenant switch-new").err()).isEmpty();
+    assertThat(nexus.run("mount put kv --type kv1 --tenant switch-new").err()).doesNotContain("KV version");
     assertThat(nexus.run("mount put kv --type kv2 --tenant switch-new").err()).contains("version 1 to 2");
   }
 

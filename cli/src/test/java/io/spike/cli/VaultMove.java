@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.testkit.process.DevVault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -136,11 +138,15 @@ final class VaultMove implements AutoCloseable {
     shell.environment.put("VAULT_TOKEN", token);
   }
 
-  Shell.Result run(String... flags) {
-    Shell.Result result = shell.run(Stream.concat(
+  Shell.Result runUnchecked(String... flags) {
+    return shell.run(Stream.concat(
         Stream.of("operator", "import", "--from-vault", server.address().toString(), "--to-tenant", tenant, "-f",
             "json"),
         Stream.of(flags)).toArray(String[]::new));
+    }
+
+  Shell.Result run(String... flags) {
+    Shell.Result result = runUnchecked(flags);
     assertThat(result.exitCode()).as(result.toString()).isIn(0, 5);
     return result;
   }
@@ -150,8 +156,23 @@ final class VaultMove implements AutoCloseable {
     assertThat(result.exitCode()).as(result.toString()).isZero();
   }
 
-  void runInTenant(String command) {
-    nexus.run(command + (tenant.isEmpty() ? "" : " --tenant " + tenant));
+  Shell.Result runInTenant(String command) {
+    return nexus.run(command + (tenant.isEmpty() ? "" : " --tenant " + tenant));
+  }
+
+  /** Adds a mount to SPIKE through a configuration file. */
+  Shell.Result applyMount(String name) {
+    try {
+      return nexus.run("config apply -f " + Files.writeString(shell.directory.resolve("mount.yaml"),
+          "{kind: Mount, name: %s, folder: %s%s}".formatted(name, name, tenant.isEmpty() ? "" : ", tenant: " + tenant)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** @param login as {@code ISSUER:SUBJECT} */
+  void revokeTokens(String login) {
+    nexus.run("auth revoke-tokens " + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + login);
   }
 
   void mount(String path, int version) {
