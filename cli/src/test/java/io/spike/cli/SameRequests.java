@@ -77,7 +77,8 @@ final class SameRequests {
       case "read" -> inVault.contains("read " + data);
       case "patch" -> inVault.contains("update " + path);
       case "delete" -> path.contains("/data/") && inVault.contains("update " + as("delete", path));
-      case "update" -> inVault.containsAll(List.of("update " + data, "delete " + data));
+      case "update" -> inVault.containsAll(List.of("update " + data, "delete " + data))
+          || (path.contains("/destroy/") && inVault.contains("delete " + path.replaceFirst("/destroy/", "/metadata/")));
       default -> false;
     };
   }

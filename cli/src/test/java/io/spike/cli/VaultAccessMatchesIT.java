@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Generates mounts, roles and policies in a real Vault, imports them, and sends the same requests to both as each role. */
+/** Generates mounts, roles and policies in a real Vault, imports them, and sends the same requests to both as each role.
+ * Then changes both sides, and compares again. */
 @ExtendWith(RealNexus.Shared.class)
 @Tag("clients")
 class VaultAccessMatchesIT {
@@ -67,7 +68,9 @@ class VaultAccessMatchesIT {
     try (VaultMove move = new VaultMove(nexus, tenant, directory); TestProvider provider = new TestProvider()) {
       Set<String> secrets = generateSecrets(move);
       List<Login> logins = generateLogins(move, provider);
-      List<String> report = VaultMove.rows(move.run(), "notCarried");
+      ChangesAfterImport changes = new ChangesAfterImport(move, provider, random, secrets);
+      Shell.Result imported = seed % 4 < 2 ? move.run() : move.run("--isolate-mounts");
+      List<String> report = VaultMove.rows(imported, "notCarried");
       assertThat(report).noneMatch(row -> row.contains("rejected"));
       List<String> verified = VaultMove.rows(move.run("--verify"), "differences");
       assertThat(verified).as("%s", generatedRules).allMatch(row -> row.startsWith("narrower"));
@@ -79,7 +82,8 @@ class VaultAccessMatchesIT {
         List<String> lost = there.stream().filter(request -> !here.contains(request)).toList();
         softly
             .assertThat(here.stream()
-                .filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here)))
+                .filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here))
+.filter(request -> !(request.contains("/undelete/") && isReported(request, login, VaultMove.rows(imported, "warnings")))))
             .as("seed %d: gained by %s under %s", seed, login.subjects, generatedRules).isEmpty();
         softly.assertThat(lost.stream().filter(request -> !isReported(request, login, report)))
             .as("seed %d: lost silently by %s under %s", seed, login.subjects, generatedRules).isEmpty();
@@ -91,6 +95,7 @@ class VaultAccessMatchesIT {
                       && row.contains('"' + request.split(" ", 2)[1] + '"')));
         kept += there.size() - lost.size();
       }
+      softly.assertThat(changes.findSilentGains(imported)).as("seed %d: gained after the import", seed).isEmpty();
       softly.assertAll();
       assertThat(kept).isPositive();
     }
@@ -123,7 +128,7 @@ class VaultAccessMatchesIT {
   private static boolean isReported(String request, Login login, List<String> report) {
     String[] parts = request.replaceFirst("/$", "").split(" ", 2);
     return report.stream().filter(row -> login.subjects.stream().anyMatch(subject -> row.contains(subject + " | ")))
-        .filter(row -> !row.contains("other logins of") || login.subjects.contains("app@example.org"))
+        .filter(row -> !row.contains("other logins of") || login.subjects.contains("app:job"))
         .flatMap(row -> LOSS.matcher(row).results()).anyMatch(loss -> {
           String paths = loss.group(2).replaceAll("\\{\\{.*?}}", "+").replace("*", ".*").replace("+", "[^/]*");
           return loss.group(1).contains(parts[0]) && parts[1]
@@ -167,7 +172,7 @@ class VaultAccessMatchesIT {
         "{'role_type':'jwt','user_claim':'sub','bound_audiences':'vault','groups_claim':'groups',"
             + "'claim_mappings':{'team':'team'},'token_policies':'people'}");
     new TreeMap<>(Map.of("ann", List.of("none"), "app", List.of("dev"), "db", List.of("dev", "ops"), "app@example.org",
-        List.of("ops"))).forEach((user, groups) -> {
+        List.of("ops"), "app:job", List.of("ops"))).forEach((user, groups) -> {
           String jwt = provider.jwt(user, Map.of("groups", groups, "team", pick(SEGMENTS)));
           logins.add(new Login(
               Stream.concat(Stream.of("role ci/jwt/people", user), groups.stream().map(group -> "group " + group))
