@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
 
-  /** Starts the recorded reason of a denial for lack of a policy; the permission follows. */
-  public static final String NO_POLICY_REASON = "no policy allows ";
+  /** The resource of the routes that name a policy's tenant. They need a role, which a recorded denial must show. */
+  public static final String TENANT_POLICIES = ReservedPaths.ACL + "/tenant";
   static final String OTHER_TENANT_REASON = "the token is confined to another tenant";
 
   private static final String SYSTEM_ISSUER_REASON = "the tenant is closed to operators, and so to system issuers";
@@ -270,7 +270,7 @@ public final class Authorizer {
     }
     // Audit filters match this text, and reports call the action "read".
     Permission named = permission == Permission.GET ? Permission.READ : permission;
-    return new AuthorizationDecision.Denied(NO_POLICY_REASON + named.wireName(), false);
+    return new AuthorizationDecision.Denied("no policy allows " + named.wireName(), false);
   }
 
   private static AuthorizationDecision allowedByRole(Role role) {

@@ -17,6 +17,7 @@ import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -51,13 +52,13 @@ public final class PolicyRoutes {
             .auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.LIST_POLICIES, routes::list).authorizedOn(ReservedPaths.ACL),
-        route(PolicyEndpoints.LIST_TENANT_POLICIES, routes::listOfTenant).authorizedOn(ReservedPaths.ACL)
+        route(PolicyEndpoints.LIST_TENANT_POLICIES, routes::listOfTenant).authorizedOn(Authorizer.TENANT_POLICIES)
             .auditedAs(request -> "tenants/" + request.tenant() + "/")
             .validatedBy(PolicyRoutes::validationError),
-        rawRoute(PolicyEndpoints.PUT_TENANT_POLICY, routes::putInTenant).authorizedOn(ReservedPaths.ACL)
+        rawRoute(PolicyEndpoints.PUT_TENANT_POLICY, routes::putInTenant).authorizedOn(Authorizer.TENANT_POLICIES)
             .auditedAs(request -> "tenants/" + request.tenant() + "/" + request.policy().name())
             .validatedBy(request -> validationError(request.tenant(), draft(request.policy()).validationError())),
-        rawRoute(PolicyEndpoints.DELETE_TENANT_POLICY, routes::deleteInTenant).authorizedOn(ReservedPaths.ACL)
+        rawRoute(PolicyEndpoints.DELETE_TENANT_POLICY, routes::deleteInTenant).authorizedOn(Authorizer.TENANT_POLICIES)
             .auditedAs(request -> "tenants/" + request.tenant() + "/" + request.name())
             .validatedBy(request -> validationError(request.tenant(), Validation.policyName(request.name()))),
         route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)

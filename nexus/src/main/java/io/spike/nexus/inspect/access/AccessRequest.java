@@ -31,14 +31,8 @@ public record AccessRequest(Operation operation, String path, Permission permiss
   static Optional<AccessRequest> of(AccessRecord access) {
     return Operation.findByAuditName(access.operation())
         .filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
-        .filter(operation -> !isDeniedOnTenantPolicies(operation, access))
+        .filter(operation -> operation.targetsSecretPath() || !access.path().equals(Authorizer.TENANT_POLICIES))
         .map(operation -> of(operation, AllowingPolicyFinder.authorizedPath(access)));
-  }
-
-  /** The routes that name a policy's tenant need a role. A workload is denied there before that role is checked. */
-  private static boolean isDeniedOnTenantPolicies(Operation operation, AccessRecord access) {
-    return List.of(Operation.POLICY_PUT, Operation.POLICY_DELETE, Operation.POLICY_LIST).contains(operation)
-        && access.path().startsWith("tenants/") && access.policy().startsWith(Authorizer.NO_POLICY_REASON);
   }
 
   /** The requests that exercise a permission on a path; one must be allowed. */
