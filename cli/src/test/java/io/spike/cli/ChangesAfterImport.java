@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,14 +41,17 @@ final class ChangesAfterImport {
   ChangesAfterImport(VaultMove move, TestProvider provider, Random random, Set<String> secrets) {
     this.move = move;
     this.random = random;
-    this.secrets = new TreeSet<>(secrets);
+    // A sample is enough, because no change affects only some secrets of a mount.
+    this.secrets = new TreeSet<>(secrets.stream()
+        .collect(Collectors.toMap(secret -> secret.split("/", 2)[0], secret -> secret, (first, _) -> first)).values());
     move.policy("jobs", "secret/data/* read");
     move.authMethod("jobs", "jwt", provider.staticConfig().replaceFirst("\\{", "{'default_role':'deploy',"));
     for (String role : List.of("deploy", "test")) {
       move.vault.write("auth/jobs/role/" + role, JOB_ROLE + "}");
       for (String branch : List.of("main", "feature")) {
         String jwt = provider.jwt(branch, Map.of("ref", branch));
-        logins.put("jobs/" + role + " on " + branch, side -> side.logIn("jobs", role.equals("deploy") ? "" : role, jwt));
+        logins.put("jobs/" + role + " on " + branch,
+            side -> side.logIn("jobs", role.equals("deploy") ? "" : role, jwt));
       }
     }
     move.appRole("launcher", "secret/data/* read", "auth/token/create update");

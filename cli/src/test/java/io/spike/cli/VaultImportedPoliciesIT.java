@@ -83,8 +83,10 @@ class VaultImportedPoliciesIT {
 
   @Test
   void importedTenantMovesWithItsPolicies(RealNexus nexus, @TempDir Path home, @TempDir Path data) throws Exception {
-    try (VaultMove move = new VaultMove(nexus, "moving", home); RealNexus destination = new RealNexus(data);
-        HttpClient http = destination.httpClient(); TestProvider provider = new TestProvider()) {
+    try (VaultMove move = new VaultMove(nexus, "moving", home);
+        RealNexus destination = new RealNexus(data);
+        HttpClient http = destination.httpClient();
+        TestProvider provider = new TestProvider()) {
       move.put("secret/data/web/db", "secret/data/other");
       addJobRole(move, provider, "secret/data/web/* read");
       move.runCleanly();
@@ -113,7 +115,8 @@ class VaultImportedPoliciesIT {
           OptionalLong.empty()));
       move.runCleanly();
       move.runCleanly("--prune", "--yes");
-      assertThat(move.runInTenant("config export").toString()).contains("only with --system: 2").doesNotContain("kind: Policy");
+      assertThat(move.runInTenant("config export").toString()).contains("only with --system: 2")
+          .doesNotContain("kind: Policy");
       assertThat(upgradeFindings(nexus, "earlier")).hasSize(2).allMatch(row -> row.startsWith("import-system-policy"));
 
       String copies = Stream.of(nexus.run("config export --system --kind Policy").out().split("---\n", -1))
@@ -184,7 +187,8 @@ class VaultImportedPoliciesIT {
 
   @Test
   void levelSixImportsTemplatesButCannotIsolate(@TempDir Path data, @TempDir Path home) throws Exception {
-    try (RealNexus nexus = RealNexus.atFeatureLevel(data, 6); VaultMove move = new VaultMove(nexus, "held", home);
+    try (RealNexus nexus = RealNexus.atFeatureLevel(data, 6);
+        VaultMove move = new VaultMove(nexus, "held", home);
         TestProvider provider = new TestProvider()) {
       move.put("secret/data/jobs/web/db");
       addJobRole(move, provider, "secret/data/jobs/NAME/* read");
@@ -201,7 +205,7 @@ class VaultImportedPoliciesIT {
     try (VaultMove move = new VaultMove(nexus, "ordered", home)) {
       move.put("secret/data/db");
       move.policy("unassigned", "secret/data/db read");
-      move.appRole("monitor", "sys/health read");
+      move.appRole("monitor", "sys/health read", "auth/token/create update");
       move.appRole("web", "secret/data/db create read", "sys/audit read", "sys/metrics read");
       assertThat(rows(move.run(), "notCarried")).satisfiesExactly(
           row -> assertThat(row).startsWith("access of role approle/web"),

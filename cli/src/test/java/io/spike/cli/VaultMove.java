@@ -143,7 +143,7 @@ final class VaultMove implements AutoCloseable {
         Stream.of("operator", "import", "--from-vault", server.address().toString(), "--to-tenant", tenant, "-f",
             "json"),
         Stream.of(flags)).toArray(String[]::new));
-    }
+  }
 
   Shell.Result run(String... flags) {
     Shell.Result result = runUnchecked(flags);
@@ -164,7 +164,8 @@ final class VaultMove implements AutoCloseable {
   Shell.Result applyMount(String name) {
     try {
       return nexus.run("config apply -f " + Files.writeString(shell.directory.resolve("mount.yaml"),
-          "{kind: Mount, name: %s, folder: %s%s}".formatted(name, name, tenant.isEmpty() ? "" : ", tenant: " + tenant)));
+          "{kind: Mount, name: %s, folder: %s%s}".formatted(name, name,
+              tenant.isEmpty() ? "" : ", tenant: " + tenant)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

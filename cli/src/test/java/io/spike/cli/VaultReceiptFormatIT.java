@@ -49,8 +49,10 @@ class VaultReceiptFormatIT {
   private static Map<String, Set<Long>> readMountReceipts(RealNexus nexus) {
     Map<String, Set<Long>> receipts = new TreeMap<>();
     for (int bucket = 0; bucket < ImportReceiptsRequest.BUCKETS; bucket++) {
-      nexus.admin.call(OperatorEndpoints.GET_IMPORT_RECEIPTS, new ImportReceiptsRequest("golden", bucket)).fingerprints()
-          .forEach((source, hashes) -> receipts.computeIfAbsent(source.replaceFirst("^[0-9a-f-]{36} ", "vault "), _ -> new TreeSet<>())
+      nexus.admin.call(OperatorEndpoints.GET_IMPORT_RECEIPTS, new ImportReceiptsRequest("golden", bucket))
+          .fingerprints()
+          .forEach((source, hashes) -> receipts
+              .computeIfAbsent(source.replaceFirst("^[0-9a-f-]{36} ", "vault "), _ -> new TreeSet<>())
               .addAll(hashes.stream().map(HexFormat::fromHexDigitsToLong).toList()));
     }
     receipts.remove("vault auth/");

@@ -108,7 +108,8 @@ class VaultRepeatedImportIT {
       assertThat(move.spike.logInWithAppRole("web")).isEmpty();
       assertThat(rows(move.run("--verify"), "differences")).anyMatch(row -> row.startsWith("missing | Issuer 'jwt'"));
       nexus.run("config apply -f " + home.resolve("review.yaml"));
-      assertThat(nexus.run("config export --tenant verified").err()).contains("secret/config").doesNotContain("--system");
+      assertThat(nexus.run("config export --tenant verified").err()).contains("secret/config")
+          .doesNotContain("--system");
       String tokens = move.vault.call("LIST", "auth/token/accessors", "");
       Shell.Result equal = move.run("--verify");
       assertThat(equal.exitCode()).as(equal.out()).isZero();

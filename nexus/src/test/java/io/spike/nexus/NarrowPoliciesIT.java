@@ -108,7 +108,8 @@ class NarrowPoliciesIT {
     }
     String id = TestCluster.OUTSIDER + "/why-superuser";
     RawHttps.Response denied = new AuditCaller(cluster, id).post(Routes.POLICIES + "?action=put-tenant", body);
-    people.admin.ok(Routes.POLICIES, PeopleFixture.policy("why-superuser", "^" + id + "$", "^spike/system/acl$", "write"));
+    people.admin.ok(Routes.POLICIES,
+        PeopleFixture.policy("why-superuser", "^" + id + "$", "^spike/system/acl$", "write"));
     boolean isAllowedNow = why(people.admin, denied).allowedNow();
     people.admin.ok(Routes.POLICIES + "?action=delete", "{'id':'why-superuser'}");
     assertThat(isAllowedNow).as("a workload that may now write system policies").isFalse();

@@ -48,7 +48,8 @@ class ArchitectureTest {
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
                   RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
                   LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
-                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, EscapedIds.class, Platform.class))));
+                  AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, EscapedIds.class,
+                  Platform.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

@@ -45,7 +45,8 @@ record AccessCheck(String capability, String vaultPath, Permission permission, S
     List<AccessCheck> substituteChecks = KvAccess.IMPLIED_BY_CONTROL.contains(operation)
         ? List.of(new AccessCheck(operation.capability(), "", operation.permission(), mount.targetPath(name), List.of(),
             acl -> access.apply(acl).controls(name), _ -> false))
-        : substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned()).map(each -> of(mount, name, each, false))
+        : substitutes.stream().filter(_ -> hasSubstitutes && mount.versioned())
+            .map(each -> of(mount, name, each, false))
             .toList();
     return new AccessCheck(operation.capability(),
         operation.root(mount.path(), mount.versioned()) + (lists ? name.substring(0, name.lastIndexOf('/') + 1) : name),

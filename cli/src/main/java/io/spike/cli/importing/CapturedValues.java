@@ -27,8 +27,10 @@ enum CapturedValues {
   }
 
   /** Chooses for each role. A role keeps the choice of an earlier import, whose policies would otherwise count as revoked. */
-  static Function<VaultRole, CapturedValues> choose(VaultPolicies source, ImportTarget target, ImportedPolicies existing) {
-    boolean hasTemplates = source.rulesInScope(source.all().keySet()).stream().anyMatch(rule -> !rule.templates().isEmpty());
+  static Function<VaultRole, CapturedValues> choose(VaultPolicies source, ImportTarget target,
+      ImportedPolicies existing) {
+    boolean hasTemplates = source.rulesInScope(source.all().keySet()).stream()
+        .anyMatch(rule -> !rule.templates().isEmpty());
     if (!hasTemplates || !target.hasFeatureLevel(UNESCAPE_FEATURE_LEVEL))
       return _ -> PLAIN;
     List<String> plainIds = existing.all().map(policy -> policy.values().text("spiffeidPattern"))

@@ -93,7 +93,9 @@ final class GrantImporter {
   private String pathInName(StoredObject policy) {
     String name = ImportedPolicies.nameOf(policy);
     String path = name.substring(name.indexOf(' ') + 1);
-    return policy.values().text("tenant").isEmpty() || pathInTenant(path).isPresent() ? path : run.target().fullPath("");
+    return policy.values().text("tenant").isEmpty() || pathInTenant(path).isPresent()
+        ? path
+        : run.target().fullPath("");
   }
 
   private Optional<String> pathInTenant(String fullPath) {

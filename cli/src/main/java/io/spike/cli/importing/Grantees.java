@@ -72,7 +72,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
             : " does not apply, because a login here does not show its entity"));
       else if (hasOtherValues && !values.variablesIn(List.of(rule)).isEmpty())
         report.skip(what, rule
-            + " is exact only for values of " + captures.apply(role).description + ", and for user names that Vault has seen; other logins get less");
+            + " is exact only for values of " + captures.apply(role).description
+            + ", and for user names that Vault has seen; other logins get less");
     }
   }
 
@@ -94,7 +95,8 @@ record Grantees(VaultPolicies policies, VaultIdentities identities, ImportTarget
   private Grantee grantee(String name, String title, TemplateValues values, List<VaultRule> rules,
       List<AclRule> optional,
       @Nullable Grantee parent) {
-    return new Grantee(name, title, values.role().ids().pattern(values.variables(), values.variablesIn(rules), captures.apply(values.role())),
+    return new Grantee(name, title,
+        values.role().ids().pattern(values.variables(), values.variablesIn(rules), captures.apply(values.role())),
         new VaultAcl(values.resolve(rules), optional), List.of(values.role()), parent);
   }
 

@@ -1,11 +1,8 @@
 package io.spike.cli.importing;
 
-import io.spike.api.EmptyRequest;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
-import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,21 +23,11 @@ final class IssuerSettingsImporter {
   IssuerSettingsImporter(ImportRun run, TargetIssuers issuers, List<ConvertedMethod> methods) {
     this.run = run;
     this.issuers = issuers;
-    isSupported = methods.stream().allMatch(method -> method.issuer() == null) || hasFeatureLevel(run.target());
+    isSupported = methods.stream().allMatch(method -> method.issuer() == null)
+        || run.target().hasFeatureLevel(FEATURE_LEVEL);
     if (!isSupported)
       run.report().warn("logins", "below feature level " + FEATURE_LEVEL + ", a default role is copied, every role can"
           + " create tokens, and a pod's token logs in for up to a year; 'spike operator upgrade check' lists the repairs");
-  }
-
-  private static boolean hasFeatureLevel(ImportTarget target) {
-    try {
-      return target.client().call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest()).featureLevel() >= FEATURE_LEVEL;
-    } catch (SpikeException e) {
-      // A server from before 0.3.0 does not know the route.
-      if (e.kind() != SpikeException.Kind.INVALID)
-        throw e;
-      return false;
-    }
   }
 
   /** The converted issuer with the settings to write, which are the stored ones if it exists. */

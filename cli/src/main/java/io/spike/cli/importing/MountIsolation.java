@@ -59,7 +59,8 @@ final class MountIsolation {
     }).map(planned -> planned.grantee().title()).distinct().toList();
     if (!callers.isEmpty())
       run.report().warn("mount " + VaultMount.DEFAULT_PATH, "it is the whole tenant here, so the wildcards of "
-          + String.join(", ", callers) + " also match mounts that you add later; to prevent that, import into an empty tenant with "
+          + String.join(", ", callers)
+          + " also match mounts that you add later; to prevent that, import into an empty tenant with "
           + FLAG);
   }
 }

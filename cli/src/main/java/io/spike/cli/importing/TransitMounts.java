@@ -32,7 +32,8 @@ final class TransitMounts {
     foreign.addAll(existing);
     for (String mount : run.scope().transitKeys().keySet()) {
       TransitImporter importer = importer(mount);
-      TransitImporter.Verification verification = importer.verify(key -> existing.contains(TransitPaths.qualifiedName(mount, key)));
+      TransitImporter.Verification verification = importer
+          .verify(key -> existing.contains(TransitPaths.qualifiedName(mount, key)));
       for (String key : verification.matchingKeys()) {
         foreign.remove(TransitPaths.qualifiedName(mount, key));
         if (verification.differences().stream().noneMatch(each -> each.what().equals(importer.describe(key))))
@@ -56,7 +57,8 @@ final class TransitMounts {
   List<TransitImporter.Difference> differences() throws IOException, InterruptedException {
     List<TransitImporter.Difference> all = new ArrayList<>(differences);
     for (String mount : run.scope().transitKeys().keySet()) {
-      all.addAll(importer(mount).verify(key -> !existing.contains(TransitPaths.qualifiedName(mount, key))).differences());
+      all.addAll(
+          importer(mount).verify(key -> !existing.contains(TransitPaths.qualifiedName(mount, key))).differences());
     }
     return all;
   }
@@ -80,7 +82,7 @@ final class TransitMounts {
       deleted.forEach(key -> run.report().skip(item(key),
           "it was deleted here; to make its ciphertexts readable again, add " + RECREATE));
       importer(mount).importKeys(key -> !deleted.contains(TransitPaths.qualifiedName(mount, key))
- && !upToDate.contains(TransitPaths.qualifiedName(mount, key)))
+          && !upToDate.contains(TransitPaths.qualifiedName(mount, key)))
           .forEach(key -> run.provenance().add(mount, item(TransitPaths.qualifiedName(mount, key)), ""));
     }
   }

@@ -45,7 +45,8 @@ record VaultGrant(String name, String grantee, PathRange paths, Set<Permission> 
 
   Values toValues() {
     return new Values(
-        Map.of("name", name, "spiffeidPattern", grantee, "pathPattern", CapturedValues.addFilters(grantee, paths.glob().toRegex()), "excludePatterns",
+        Map.of("name", name, "spiffeidPattern", grantee, "pathPattern",
+            CapturedValues.addFilters(grantee, paths.glob().toRegex()), "excludePatterns",
             paths.exclusions().stream().map(PathGlob::toRegex).toList(), "permissions",
             permissions.stream().sorted().map(Permission::wireName).toList()));
   }

@@ -61,7 +61,9 @@ final class VaultImportCommand {
         .with(Flag.value("FILE",
             "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them",
             CONFIG_OUTPUT))
-        .with(Flag.toggle("import secret/ into the folder secret/, so that its policies reach no mount that is added later", MountIsolation.FLAG))
+        .with(Flag.toggle(
+            "import secret/ into the folder secret/, so that its policies reach no mount that is added later",
+            MountIsolation.FLAG))
         .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import",
             TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
@@ -74,7 +76,8 @@ final class VaultImportCommand {
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
     parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER,
-        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE, MountIsolation.FLAG);
+        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE,
+        MountIsolation.FLAG);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);

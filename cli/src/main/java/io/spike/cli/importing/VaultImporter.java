@@ -21,7 +21,8 @@ final class VaultImporter {
    * @param mounts empty for all
    * @param appliesConfiguration false to only validate and collect it
    */
-  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys, boolean isolatesMounts) {}
+  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys,
+      boolean isolatesMounts) {}
 
   private final Console console;
   private final IssuerOverrides overrides;

@@ -3,6 +3,7 @@ package io.spike.cli.importing;
 import io.spike.cli.importing.VaultIdentities.Entity;
 import io.spike.cli.importing.VaultIdentities.Group;
 import io.spike.cli.importing.acl.PathGlob;
+import io.spike.cli.importing.acl.TokenAccess;
 import io.spike.cli.importing.acl.TransitAccess;
 import io.spike.cli.importing.acl.VaultRule;
 import io.spike.cli.line.CommandException;
@@ -92,8 +93,8 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
       if (assigned.contains(name) && scope.isWhole())
         rules.stream().filter(rule -> rule.isGranting() && !isServed(rule))
             .map(VaultRule::toString).reduce((first, second) -> first + "; " + second)
-.ifPresent(unserved -> report.skipRules(name,
- unserved + ": only its access to KV secrets and to encryption with transit keys is imported"));
+            .ifPresent(unserved -> report.skipRules(name,
+                unserved + ": only its access to KV secrets and to encryption with transit keys is imported"));
       else if (!assigned.contains(name) && !BUILT_IN_POLICIES.contains(name) && counts(List.of(name)))
         report.skipUnassignedPolicy(name,
             "no imported role, group or entity has it; if tokens get it directly, give their users a role");
@@ -104,7 +105,7 @@ record VaultInventory(VaultScope scope, VaultPolicies policies, VaultIdentities 
     PathGlob paths = rule.reach();
     return ((rule.policy().equals("default") || rule.path().endsWith("-self"))
         && SELF_SERVICE.matcher(rule.path()).matches())
-        || OPEN_PATHS.matcher(rule.path()).matches()
+        || OPEN_PATHS.matcher(rule.path()).matches() || TokenAccess.serves(rule.path())
         || scope.transitKeys().keySet().stream().anyMatch(mount -> TransitAccess.serves(mount, paths))
         || scope.mounts().stream()
             .anyMatch(mount -> (PathGlob.below(mount.path()).covers(paths) || mount.path().equals(rule.path() + "/"))

@@ -72,14 +72,17 @@ record VaultTransitKey(String mount, String name, VaultFields fields) {
       Map<String, RawJson> material = VaultFields.of(exported).object("keys").members();
       Map<String, RawJson> created = fields.object("keys").members();
       int first = (int) Math.max(1, fields.number("min_decryption_version"));
-      List<String> numbers = LongStream.rangeClosed(first, fields.number("latest_version")).mapToObj(Long::toString).toList();
+      List<String> numbers = LongStream.rangeClosed(first, fields.number("latest_version")).mapToObj(Long::toString)
+          .toList();
       if (!material.keySet().equals(Set.copyOf(numbers)) || !created.keySet().containsAll(numbers))
         throw changed();
-      return new ImportTransitKeyRequest(tenant, TransitPaths.qualifiedName(mount, name), fields.isTrue("derived"), first,
+      return new ImportTransitKeyRequest(tenant, TransitPaths.qualifiedName(mount, name), fields.isTrue("derived"),
+          first,
           numbers.stream().map(number -> new ImportTransitKeyRequest.Version(
               Long.parseLong(created.getOrDefault(number, RawJson.NULL).text()),
               decode(material.getOrDefault(number, RawJson.NULL)))).toList(),
-          (int) fields.number("min_encryption_version"), fields.isTrue("deletion_allowed"), fields.number("auto_rotate_period"), dryRun);
+          (int) fields.number("min_encryption_version"), fields.isTrue("deletion_allowed"),
+          fields.number("auto_rotate_period"), dryRun);
     } catch (IllegalArgumentException _) {
       throw new UnavailableException("Vault's export has an unknown format; " + REENCRYPT);
     }
@@ -87,9 +90,11 @@ record VaultTransitKey(String mount, String name, VaultFields fields) {
 
   private void requireImportable() throws UnavailableException {
     if (!Set.of("aes256-gcm96", "aes128-gcm96").contains(fields.text("type")))
-      throw new UnavailableException("its type " + fields.text("type") + " is not supported; " + (fields.isTrue("supports_decryption")
-          ? REENCRYPT + " with a new key" + (fields.isTrue("supports_signing") ? ", and keep Vault if it signs" : "")
-          : "keep Vault for signatures and MACs"));
+      throw new UnavailableException("its type " + fields.text("type") + " is not supported; "
+          + (fields.isTrue("supports_decryption")
+              ? REENCRYPT + " with a new key"
+                  + (fields.isTrue("supports_signing") ? ", and keep Vault if it signs" : "")
+              : "keep Vault for signatures and MACs"));
     if (fields.isTrue("convergent_encryption"))
       throw new UnavailableException(
           "convergent encryption is not supported; keep Vault if you compare its ciphertexts, or else "
@@ -115,5 +120,4 @@ record VaultTransitKey(String mount, String name, VaultFields fields) {
     }
   }
 
-  
 }

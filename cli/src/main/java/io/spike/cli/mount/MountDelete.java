@@ -29,7 +29,8 @@ final class MountDelete extends ClusterVerb {
     return client -> {
       // Only secret/ is still served without its alias.
       Mount before = MountWarnings.withSlash(request.path()).equals(MountWarnings.DEFAULT_MOUNT)
-          ? MountCommands.findAlias(client, request.tenant(), request.path()) : null;
+          ? MountCommands.findAlias(client, request.tenant(), request.path())
+          : null;
       client.call(MountEndpoints.DELETE_MOUNT, request);
       MountWarnings.ofPaths(request.path(), before, null).ifPresent(console::notice);
       console.out().println("OK");

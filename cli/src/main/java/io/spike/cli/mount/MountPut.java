@@ -43,7 +43,8 @@ final class MountPut extends ClusterVerb {
       throw CommandException.usage("the mount path and folder must not be empty; use / for the whole tenant.");
     boolean isDefaultMount = MountWarnings.withSlash(arguments.getFirst()).equals(MountWarnings.DEFAULT_MOUNT);
     if (isDefaultMount && arguments.size() == 1)
-      throw CommandException.usage("secret/ is reserved, so its alias needs a folder: / for the whole tenant, or secret.");
+      throw CommandException
+          .usage("secret/ is reserved, so its alias needs a folder: / for the whole tenant, or secret.");
     MountType type;
     try {
       type = parsed.has(TYPE) ? MountType.fromWire(parsed.value(TYPE, "")) : null;
@@ -53,9 +54,12 @@ final class MountPut extends ClusterVerb {
     PutMountRequest request = new PutMountRequest(MountCommands.tenant(parsed), arguments.getFirst(),
         type == MountType.TRANSIT && arguments.size() == 1 ? "" : arguments.getLast(), false, false, type);
     return client -> {
-      Mount before = type == null && !isDefaultMount ? null : MountCommands.findAlias(client, request.tenant(), request.path());
+      Mount before = type == null && !isDefaultMount
+          ? null
+          : MountCommands.findAlias(client, request.tenant(), request.path());
       PutMountAnswer response = client.call(MountEndpoints.toPut(request), request);
-      Mount after = new Mount(request.path(), request.folder(), type != null ? type : before != null ? before.type() : MountType.KV2);
+      Mount after = new Mount(request.path(), request.folder(),
+          type != null ? type : before != null ? before.type() : MountType.KV2);
       MountWarnings.ofPaths(request.path(), before, after).ifPresent(console::notice);
       MountWarnings.ofAccess(request.path(), response, _ -> false).ifPresent(console::notice);
       console.out().println("OK");
@@ -63,5 +67,4 @@ final class MountPut extends ClusterVerb {
     };
   }
 
-  
 }

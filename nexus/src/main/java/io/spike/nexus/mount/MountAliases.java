@@ -133,7 +133,7 @@ public final class MountAliases {
 
   /** @param result computed from the tables before and after the change */
   private <R> Result<R> change(Call call, int tenant, String path, Edit edit,
- BiFunction<MountTable, MountTable, R> result) throws Exception {
+      BiFunction<MountTable, MountTable, R> result) throws Exception {
     return updater.update(Cause.request(call), () -> {
       StoredMounts current = StoredMounts.of(store, requireTenantKeys(tenant));
       MountTable next = edit.apply(current.table());

@@ -69,11 +69,12 @@ final class ExportOmissions {
   }
 
   private static Loss omissionOf(Mount alias) {
-    return new Loss("mount alias " + alias.path(), "copy it with " + CONFIG_COMMANDS + ", or create it in the new cluster with 'spike mount put"
-        + (alias.type() == MountType.KV2 ? "'" : " --type " + alias.type().wire() + "'")
-        + (alias.type() == MountType.TRANSIT
-            ? "; its keys are exported"
-            : ", for the folder " + (alias.folder().isEmpty() ? "/" : alias.folder())));
+    return new Loss("mount alias " + alias.path(),
+        "copy it with " + CONFIG_COMMANDS + ", or create it in the new cluster with 'spike mount put"
+            + (alias.type() == MountType.KV2 ? "'" : " --type " + alias.type().wire() + "'")
+            + (alias.type() == MountType.TRANSIT
+                ? "; its keys are exported"
+                : ", for the folder " + (alias.folder().isEmpty() ? "/" : alias.folder())));
   }
 
   /** Without a default branch, so that a new kind does not compile until it is exported or declared here. */

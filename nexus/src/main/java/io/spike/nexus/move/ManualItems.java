@@ -30,8 +30,10 @@ public final class ManualItems {
     ISSUER("issuer ", "copy it with " + ExportOmissions.CONFIG_COMMANDS + ", or delete it"), BLOCK(
         "block of ", "run 'spike auth block' or 'spike auth unblock'"), SECRET_IDS("secret IDs of ",
             "give the role's clients new ones from 'spike auth secret-id create'"), MOUNT("mount alias ",
-                "copy it with " + ExportOmissions.CONFIG_COMMANDS + ", or run 'spike mount put' or 'spike mount delete'"), SUMMARY("audit retention with --keep-summary",
-                    "run 'spike audit retention'");
+                "copy it with " + ExportOmissions.CONFIG_COMMANDS
+                    + ", or run 'spike mount put' or 'spike mount delete'"), SUMMARY(
+                        "audit retention with --keep-summary",
+                        "run 'spike audit retention'");
 
     private final String prefix;
     private final String advice;

@@ -189,7 +189,8 @@ final class WriteExecutor {
     if (mountCheck.isPresent()) {
       // Read before the check, so that the log refuses the proposal after any change that the check has not seen.
       String mounts = RecordKind.MOUNTS.name();
-      revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, mounts, store.metadata().sequence(tenant, mounts)));
+      revisions.add(
+          store.requestProposals().revision(tenant, Subject.NOTE, mounts, store.metadata().sequence(tenant, mounts)));
       mountCheck.get().run();
     }
     // Read before the writer validates the token, so that a revocation that this node has not seen refuses the proposal.

@@ -24,7 +24,8 @@ public final class CallerSegments {
   private static final Pattern REFERENCE = Pattern.compile("\\{\\{(\\w+)(?:\\|unescape)?\\}\\}");
   /** A reference, any one segment or literal text, and what ends it. */
   private static final Pattern FIXED_SEGMENT = Pattern
-      .compile("^(?:\\{\\{(\\w+)(\\|unescape)?\\}\\}|\\[\\^/\\]\\+|(?:[^/\\\\.+*?()|\\[\\]{}^$]|\\\\[.+-]|\\[\\.\\])+)(?:/|\\$$)");
+      .compile(
+          "^(?:\\{\\{(\\w+)(\\|unescape)?\\}\\}|\\[\\^/\\]\\+|(?:[^/\\\\.+*?()|\\[\\]{}^$]|\\\\[.+-]|\\[\\.\\])+)(?:/|\\$$)");
 
   private final Pattern idPattern;
   private final SortedMap<Integer, String> namesBySegment = new TreeMap<>();
@@ -127,7 +128,8 @@ public final class CallerSegments {
   Map<String, String> captures(String path) {
     String[] segments = path.split("/", -1);
     Map<String, String> captures = new LinkedHashMap<>();
-    namesBySegment.headMap(segments.length).forEach((index, name) -> captures.put(name, requiredCapture(segments, index)));
+    namesBySegment.headMap(segments.length)
+        .forEach((index, name) -> captures.put(name, requiredCapture(segments, index)));
     return captures;
   }
 

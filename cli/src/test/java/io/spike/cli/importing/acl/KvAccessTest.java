@@ -63,7 +63,8 @@ class KvAccessTest {
 
   @Test
   void escapingMatchesStoredPolicies() {
-    assertThat(PathGlob.escapeRegex("\\.+*?()|[]{}^$ -/_@:#é")).isEqualTo("\\\\\\.\\+\\*\\?\\(\\)\\|\\[\\]\\{\\}\\^\\$ -/_@:#é");
+    assertThat(PathGlob.escapeRegex("\\.+*?()|[]{}^$ -/_@:#é"))
+        .isEqualTo("\\\\\\.\\+\\*\\?\\(\\)\\|\\[\\]\\{\\}\\^\\$ -/_@:#é");
   }
 
   @Test

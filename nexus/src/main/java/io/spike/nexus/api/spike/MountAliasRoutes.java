@@ -38,7 +38,8 @@ public final class MountAliasRoutes {
 
   private static SpikeRoute<?> put(Endpoint<PutMountRequest, PutMountAnswer> endpoint, MountAliases aliases) {
     return route(endpoint,
-        (call, request) -> aliases.put(call, request).map(access -> new PutMountAnswer(access.isPresent(), null, access.orElse(null))))
+        (call, request) -> aliases.put(call, request)
+            .map(access -> new PutMountAnswer(access.isPresent(), null, access.orElse(null))))
         .authorizedOn(request -> resource(request.tenant()))
         .validatedBy(
             request -> endpoint.equals(MountEndpoints.PUT_MOUNT) && !endpoint.equals(MountEndpoints.toPut(request))

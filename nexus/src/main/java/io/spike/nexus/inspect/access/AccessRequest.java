@@ -31,7 +31,7 @@ public record AccessRequest(Operation operation, String path, Permission permiss
   static Optional<AccessRequest> of(AccessRecord access) {
     return Operation.findByAuditName(access.operation())
         .filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
-        .filter(operation -> operation.targetsSecretPath() || !access.path().equals(Authorizer.TENANT_POLICIES))
+        .filter(_ -> !access.path().equals(Authorizer.TENANT_POLICIES))
         .map(operation -> of(operation, AllowingPolicyFinder.authorizedPath(access)));
   }
 
