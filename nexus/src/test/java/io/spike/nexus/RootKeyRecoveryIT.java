@@ -78,6 +78,9 @@ class RootKeyRecoveryIT {
       String submitters = "\"reason\":\"shard 2 by " + RESTORER + "/2, shard 3 by " + RESTORER + "/3\"";
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body())
           .containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from recovery shards", submitters);
+      cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
+      assertThat(restore(cluster, old, 2, shards.get(1)).body()).as("the last shard is retried on a new leader")
+          .isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
       assertThat(recover(cluster, old)).usingRecursiveComparison().isEqualTo(shards);
     }
   }

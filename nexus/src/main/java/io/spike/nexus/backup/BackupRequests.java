@@ -8,13 +8,16 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.log.DataChanges;
 import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.Origin;
 import io.spike.store.log.RestoreMode;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -87,6 +90,10 @@ public final class BackupRequests {
   public LogPosition restoreChunk(Call call, byte[] bytes, RestoreMode mode) throws Exception {
     LogChunk chunk = LogChunk.decode(bytes)
         .orElseThrow(() -> Failure.badRequest("the request body is not a backup chunk"));
+    LogChunk marked = mode.mark(chunk);
+    if (isRepeated(marked)) {
+      return store.state().position();
+    }
     // A node can be replaced during a long upload, and a rehearsal depends on every one.
     if (chunk.number() == 0 || (chunk.isLast() && mode == RestoreMode.REHEARSAL)) {
       requireAllNodesSupport(mode, call.deadline());
@@ -94,21 +101,44 @@ public final class BackupRequests {
     if (chunk.number() == 0) {
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
-    byte[] proposal = mode.mark(chunk).encode();
+    byte[] proposal = marked.encode();
     switch (Outcome.decode(Await.on(raft.submit(proposal, call.deadline()), call.deadline()))) {
       case Outcome.Accepted accepted -> Await.on(store.log().await(accepted.sequence()), call.deadline());
       case Outcome.Refused(Refusal.NothingNew _, long _, long _) ->
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + chunk.number() + " is out of order");
-      case Outcome.Refused _ -> throw Failure.of(ErrorCode.ENTITY_EXISTS, store.state().cluster() == null
-          ? "the cluster contains a partial restore of a different backup, or one that differs in --rehearsal or "
-              + "was begun by an earlier version; resume that restore, or start "
-              + "again with empty data directories"
-          : "the cluster is not empty; restore the backup into a new cluster that has not been bootstrapped");
+      case Outcome.Refused refused -> {
+        // An earlier attempt may have completed the restore while this one was under way.
+        Await.on(store.log().await(refused.sequence()), call.deadline());
+        if (!isRepeated(marked)) {
+          throw Failure.of(ErrorCode.ENTITY_EXISTS, describeConflict());
+        }
+      }
     }
     if (chunk.isLast()) {
       LOG.warn("restored the cluster from a backup at position {}", store.state().position());
     }
     return store.state().position();
+  }
+
+  /**
+   * Whether the chunk is of the restore that has completed here. Once data has changed, a whole new upload is refused,
+   * because its sender would take the success for a rollback.
+   */
+  private boolean isRepeated(LogChunk marked) {
+    return store.log().isRestoredFrom(marked)
+        && (marked.isLast() || DataChanges.findFirstAfter(store.log(), store.log().origin().restoreSequence()).isEmpty());
+  }
+
+  private String describeConflict() {
+    if (store.state().cluster() == null) {
+      return "the cluster contains a partial restore of a different backup, or one that differs in --rehearsal or "
+          + "was begun by an earlier version; resume that restore, or start again with empty data directories";
+    }
+    Origin origin = store.log().origin();
+    return origin.restoreSequence() == 0
+        ? "the cluster is not empty; restore the backup into a new cluster that has not been bootstrapped"
+        : "the cluster is not empty, because a restore completed in it at " + Clocks.instant(origin.restoreTime())
+            + "; check it with 'spike status', or restore the backup into a new cluster that has not been bootstrapped";
   }
 
   /** From this node's state, which is enough because the log checks the ID of each chunk. */

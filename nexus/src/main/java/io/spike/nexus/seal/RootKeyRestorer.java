@@ -13,6 +13,7 @@ import io.spike.raft.model.Role;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.entry.KeySource;
@@ -180,7 +181,7 @@ public final class RootKeyRestorer implements AutoCloseable {
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
     if (store.sealManager().isUnsealed() && !cluster.sealed()) {
-      return restored
+      return restored || isJustRestored(cluster)
           ? new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "")
           : ShardReceipt.of(ShardReceipt.Status.REFUSED,
               "the cluster already has its root key; there is nothing to restore");
@@ -204,6 +205,12 @@ public final class RootKeyRestorer implements AutoCloseable {
     restore(current, caller, deadline);
     discardShards();
     return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "");
+  }
+
+  /** The last shard is sent again if its response was lost, and may then reach the next leader. */
+  private boolean isJustRestored(Cluster cluster) {
+    return store.log().requireEntry(cluster.lastSequence()).event()
+        .equals(new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS));
   }
 
   /** Distinguishes a shard of a closed epoch from one that never belonged to this cluster. */

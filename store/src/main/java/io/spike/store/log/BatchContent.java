@@ -7,6 +7,7 @@ import io.spike.store.proto.AppliedBatch;
 import io.spike.store.proto.Batch;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Classifies entries by what their loss would mean. */
 public final class BatchContent {
@@ -28,8 +29,12 @@ public final class BatchContent {
   }
 
   public static boolean contains(AppliedBatch batch, EntryKind kind) {
+    return kindsOf(batch).anyMatch(kind::equals);
+  }
+
+  static Stream<EntryKind> kindsOf(AppliedBatch batch) {
     return batch.getBatch().getProposalsList().stream().flatMap(bytes -> ProposalReader.decode(bytes).stream())
-        .flatMap(proposal -> proposal.commands().stream()).anyMatch(each -> each.command().kind() == kind);
+        .flatMap(proposal -> proposal.commands().stream()).map(each -> each.command().kind());
   }
 
   /** @param accepted the proposals that produced {@code entries} */

@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -252,12 +253,31 @@ public final class LogStore extends LogReads implements Replica {
         last = middle;
       }
     }
-    return Optional.of(HexFormat.of().formatHex(TreeHash.leaf(bytesAtOrAfter(first))));
+    return Optional.of(historyIdStartingAt(first));
+  }
+
+  private String historyIdStartingAt(long sequence) {
+    return HexFormat.of().formatHex(TreeHash.leaf(bytesAtOrAfter(sequence)));
   }
 
   /** The start of {@link #historyId}, as status shows it and the names of backups and archive objects contain it. */
   public Optional<String> shortHistoryId() {
-    return historyId().map(id -> id.substring(0, 16));
+    return historyId().map(LogStore::shortenHistoryId);
+  }
+
+  private static String shortenHistoryId(String id) {
+    return id.substring(0, 16);
+  }
+
+  /** The last entry that this initialized log has inherited from each earlier history, by {@link #shortHistoryId}. */
+  public Map<String, Long> inheritedHistories() {
+    Map<String, Long> ends = new HashMap<>();
+    long first = 1;
+    for (long end : state.requireCluster().epochEndSequences()) {
+      ends.put(shortenHistoryId(historyIdStartingAt(first)), end);
+      first = end + 1;
+    }
+    return ends;
   }
 
   /** The log time of the bootstrap or restore that began the history of this initialized log. */
@@ -365,6 +385,12 @@ public final class LogStore extends LogReads implements Replica {
   public byte[] unfinishedRestoreId() {
     RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, RowKeys.RESTORE_PROGRESS));
     return progress == null ? new byte[0] : progress.backupId();
+  }
+
+  /** Whether the latest completed restore was of this chunk's backup, and in the mode that has marked the chunk. */
+  public boolean isRestoredFrom(LogChunk marked) {
+    long sequence = origin().restoreSequence();
+    return sequence != 0 && requireEntry(sequence).header().request().equals(RestoreProgress.requestId(marked));
   }
 
   private void publishLoaded(LogState loaded) throws IOException {
