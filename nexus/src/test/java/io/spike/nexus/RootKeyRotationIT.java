@@ -51,7 +51,7 @@ class RootKeyRotationIT {
       cluster.stopKeeper(2);
       Response started = rotate(cluster, false);
       assertThat(started.body()).isEqualTo("{\"epoch\":2,\"rotation\":\"distributing new shards to the Keepers, then"
-          + " rewrapping keys and closing epoch 1; recovery shards of epoch 1 remain valid until then\"}");
+          + " rewrapping keys and closing epoch 1; recovery shards of epoch 1 unseal this cluster until then, but restore no later change from a continuous backup\"}");
       Response second = rotate(cluster, false);
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");

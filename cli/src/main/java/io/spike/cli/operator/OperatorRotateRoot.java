@@ -30,9 +30,9 @@ public final class OperatorRotateRoot extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Confirmation.addTo(Command.named("root", "", "Rotate the root key without downtime.",
-        "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. The old\n"
-            + "recovery shards stay valid until you export new ones with 'spike operator shards export', which completes\n"
-            + "the rotation.")
+        "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. Then export\n"
+            + "the new recovery shards at once with 'spike operator shards export', which completes the rotation. Until\n"
+            + "then, the old shards unseal this cluster, but restore no later change from a continuous backup.")
         .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
             + "working and nobody holds new ones", DROP_OLD_RECOVERY)));
   }
@@ -48,6 +48,8 @@ public final class OperatorRotateRoot extends ClusterVerb {
       RotateAnswer response = client.rotate(RotateRequest.root(dropOldShards));
       console.out().println("The root key is now at epoch " + response.epoch()
           + (response.rotation() == null ? "." : ": " + response.rotation() + "."));
+      console.notice("run 'spike operator shards export' now: until you do, nobody can restore later changes from a "
+          + "continuous backup");
       console.notice(
           "existing backups can be decrypted only with the old recovery shards; keep those shards until "
               + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "

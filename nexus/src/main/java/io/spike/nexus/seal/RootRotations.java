@@ -137,8 +137,8 @@ public final class RootRotations {
       Cluster now = store.state().requireCluster();
       throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : inProgressFailure(now);
     }
-    LOG.warn("{} started a root key rotation to epoch {}; recovery shards of epoch {} remain valid until "
-        + "that epoch is closed",
+    LOG.warn("{} started a root key rotation to epoch {}; run 'spike operator shards export' now, because the "
+        + "recovery shards of epoch {} restore no later change from a continuous backup",
         caller.spiffeId(), formatEpoch(nextEpoch), formatEpoch(cluster.rootEpoch()));
   }
 
