@@ -85,7 +85,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
         all.stream().filter(name -> !isOwn(name.history()))
             .collect(Collectors.groupingBy(BackupName::history, TreeMap::new, Collectors.toList())).entrySet().stream()
             .map(files -> new OtherHistory(files.getKey(), files.getValue(),
-                files.getKey().equals(BackupName.unnamedHistory(epoch))))
+                files.getKey().equals(BackupName.unnamedHistory(epoch)), Optional.empty()))
             .toList());
   }
 
@@ -144,9 +144,12 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
 
   /**
    * Deletes the oldest backups after {@code name} was added, with the increments that only they needed. Returns false if
-   * the target retains versions of deleted files.
+   * the target retains a version of a deleted file beyond the retention period. A lock may keep a younger one, such as an
+   * increment from before the first backup.
+   *
+   * @param interval the time between scheduled backups
    */
-  boolean prune(BackupName name) throws IOException, InterruptedException {
+  boolean prune(BackupName name, Duration interval) throws IOException, InterruptedException {
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
     for (BackupName old : list().verified().stream().filter(other -> !other.file().equals(name.file()))
         .skip(retainedCount - 1L).toList()) {
@@ -154,17 +157,18 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
       target.delete(old.marker());
     }
     long oldest = list().verified().stream().mapToLong(kept -> kept.position().sequence()).min().orElse(0);
-    boolean hasPurgedIncrements = increments().deleteUpTo(oldest);
-    return purge(this::isOwn) && hasPurgedIncrements;
+    Instant overdueBefore = Instant.now().minus(interval.multipliedBy(retainedCount));
+    boolean hasPurgedIncrements = increments().deleteUpTo(oldest, overdueBefore);
+    return purge(this::isOwn, overdueBefore) && hasPurgedIncrements;
   }
 
   /** Returns false if the target retains versions of the deleted files. */
   boolean delete(OtherHistory other) throws IOException, InterruptedException {
     // The backups go last, because only they show that the history exists.
-    boolean hasPurgedIncrements = new Increments(target, cluster, other.id()).deleteUpTo(Long.MAX_VALUE);
+    boolean hasPurgedIncrements = new Increments(target, cluster, other.id()).deleteUpTo(Long.MAX_VALUE, Instant.MAX);
     new MoveMarkers(target, cluster, other.id()).removeAll();
     deleteFiles(other.files());
-    return purge(other.id()::equals) && hasPurgedIncrements;
+    return purge(other.id()::equals, Instant.MAX) && hasPurgedIncrements;
   }
 
   private void deleteFiles(List<BackupName> names) throws IOException, InterruptedException {
@@ -173,7 +177,8 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     }
   }
 
-  private boolean purge(Predicate<String> histories) throws InterruptedException {
-    return target.purge(cluster, file -> BackupName.parse(file).map(BackupName::history).filter(histories).isPresent());
+  private boolean purge(Predicate<String> histories, Instant overdueBefore) throws InterruptedException {
+    return target.purge(cluster, file -> BackupName.parse(file).map(BackupName::history).filter(histories).isPresent(),
+        file -> BackupName.parse(file).orElseThrow().time().isBefore(overdueBefore));
   }
 }

@@ -61,6 +61,16 @@ public interface BackupTarget {
     return List.of();
   }
 
+  /** Whether a versioned bucket keeps the content of any deleted or overwritten object. */
+  default boolean hasHiddenVersions() throws IOException, InterruptedException {
+    return false;
+  }
+
+  /** This target with its backups and increments as they were first written; empty if it cannot have versions. */
+  default Optional<BackupTarget> originalVersions() {
+    return Optional.empty();
+  }
+
   /** Throws if it is known without a request that this process cannot write here. */
   default void requireWritable() throws IOException {}
 
@@ -74,9 +84,9 @@ public interface BackupTarget {
 
   /**
    * Removes what the target still retains of the selected deleted names that begin with {@code prefix}. Returns false if
-   * the target does not allow that for all.
+   * the target does not allow that for an overdue one.
    */
-  default boolean purge(String prefix, Predicate<String> isSelected) throws InterruptedException {
+  default boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue) throws InterruptedException {
     return true;
   }
 }

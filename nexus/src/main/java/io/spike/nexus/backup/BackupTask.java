@@ -56,6 +56,7 @@ public final class BackupTask implements AutoCloseable {
   private final RunningTask running;
   private final KnownBackups known;
   private final Shipping shipping;
+  private final ConcurrentWrites concurrentWrites = new ConcurrentWrites();
   private volatile @Nullable Warnings warnings;
   private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
   /** Includes what retention has deleted, so that repairs back off however few backups are kept. */
@@ -146,8 +147,9 @@ public final class BackupTask implements AutoCloseable {
     List<BackupName> missing = known.findMissing(catalog, listing.verified());
     missing.stream().filter(name -> !report.missing.contains(name))
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
-    report = new Report(listing.verifiedUpTo(Instant.now()), missing, listing.others(),
-        Clocks.instant(store.log().historyStartTime()));
+    Instant start = Clocks.instant(store.log().historyStartTime());
+    report = new Report(listing.verifiedUpTo(Instant.now()), missing,
+        concurrentWrites.addTo(listing.others(), catalog, store.state().requireCluster(), start), start);
     recent = report.verified.including(recent, Instant.now().minus(interval()));
   }
 
@@ -221,7 +223,7 @@ public final class BackupTask implements AutoCloseable {
       found.add("cannot test the previous chain: " + e.getMessage());
     }
     try {
-      if (!catalog.prune(name)) {
+      if (!catalog.prune(name, interval())) {
         found.add(
             "the bucket retains versions of deleted backups, with destroyed values; check its locks and permissions");
       }

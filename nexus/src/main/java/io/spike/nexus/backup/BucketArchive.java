@@ -40,7 +40,7 @@ final class BucketArchive implements SegmentArchive {
   public void delete(String name) throws IOException {
     try {
       target.delete(name);
-      target.purge(name, name::equals);
+      target.purge(name, name::equals, _ -> true);
     } catch (InterruptedException _) {
       throw AuditArchives.interrupted();
     }

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +23,9 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
@@ -82,6 +86,33 @@ final class BucketTarget implements BackupTarget {
         .map(marker -> marker.key().substring(folder.length())).toList());
   }
 
+  /** Like {@link #listTags}, with the ID of each name's oldest version, and with the names behind delete markers. */
+  Map<String, String> listOldestVersions(String prefix, String after) throws IOException, InterruptedException {
+    return client.call("list versions", s3 -> {
+      Map<String, String> oldest = new TreeMap<>();
+      // The versions of a key are listed newest first.
+      listVersions(s3, prefix, after)
+          .forEachOrdered(version -> oldest.put(version.key().substring(folder.length()), version.versionId()));
+      return oldest;
+    });
+  }
+
+  private Stream<ObjectVersion> listVersions(S3Client s3, String prefix, String after) {
+    return s3.listObjectVersionsPaginator(request -> request.bucket(bucket).prefix(folder + prefix)
+        .delimiter(prefix.isEmpty() ? "/" : null).keyMarker(after.isEmpty() ? null : folder + after)).versions().stream();
+  }
+
+  @Override
+  public boolean hasHiddenVersions() throws IOException, InterruptedException {
+    return client.call("list versions", s3 -> Stream.of("", IncrementName.FOLDER)
+        .anyMatch(prefix -> listVersions(s3, prefix, "").anyMatch(version -> Boolean.FALSE.equals(version.isLatest()))));
+  }
+
+  @Override
+  public Optional<BackupTarget> originalVersions() {
+    return Optional.of(new OriginalVersions(this));
+  }
+
   @Override
   public void put(String name, Path file) throws IOException, InterruptedException {
     try (FileChannel channel = FileChannel.open(file)) {
@@ -106,8 +137,14 @@ final class BucketTarget implements BackupTarget {
 
   @Override
   public byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException {
+    return getBytes(name, null, maxBytes, timeout);
+  }
+
+  /** @param version null for the current one */
+  byte[] getBytes(String name, @Nullable String version, int maxBytes, Duration timeout)
+      throws IOException, InterruptedException {
     return client.call("download " + name, s3 -> s3.getObject(
-        request -> request.bucket(bucket).key(folder + name)
+        request -> request.bucket(bucket).key(folder + name).versionId(version)
             .overrideConfiguration(call -> call.apiCallTimeout(timeout)),
         (_, body) -> body.readNBytes(maxBytes)));
   }
@@ -127,8 +164,7 @@ final class BucketTarget implements BackupTarget {
             .eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
       }
-      return s3.completeMultipartUpload(
-          request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
+      return completeUpload(s3, key, upload, parts, whole.length());
     } catch (IOException | RuntimeException e) {
       // The SDK sends nothing from an interrupted thread.
       boolean interrupted = Thread.interrupted();
@@ -145,14 +181,35 @@ final class BucketTarget implements BackupTarget {
     }
   }
 
+  /** If the response is lost, the SDK's retry finds no such upload, because the store has already joined the parts. */
+  private Object completeUpload(S3Client s3, String key, String upload, List<CompletedPart> parts, long length) {
+    try {
+      return s3.completeMultipartUpload(
+          request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
+    } catch (S3Exception e) {
+      if (e.statusCode() == NOT_FOUND) {
+        HeadObjectResponse object = s3.headObject(request -> request.bucket(bucket).key(key));
+        if (object.contentLength() == length) {
+          return object;
+        }
+      }
+      throw e;
+    }
+  }
+
   private static RequestBody body(FileRange part) {
     return RequestBody.fromContentProvider(part::open, part.length(), "application/octet-stream");
   }
 
   @Override
   public InputStream get(String name) throws IOException, InterruptedException {
+    return get(name, null);
+  }
+
+  /** @param version null for the current one */
+  InputStream get(String name, @Nullable String version) throws IOException, InterruptedException {
     String action = "download " + name;
-    InputStream body = client.call(action, s3 -> s3.getObject(request -> request.bucket(bucket).key(folder + name)));
+    InputStream body = client.call(action, s3 -> s3.getObject(request -> request.bucket(bucket).key(folder + name).versionId(version)));
     return new FilterInputStream(body) {
       @Override
       public int read() throws IOException {
@@ -191,7 +248,7 @@ final class BucketTarget implements BackupTarget {
 
   /** In a versioned bucket a deleted backup, with the destroyed values in it, is only hidden behind a delete marker. */
   @Override
-  public boolean purge(String prefix, Predicate<String> isSelected) throws InterruptedException {
+  public boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue) throws InterruptedException {
     if (!versioned) {
       return true;
     }
@@ -200,7 +257,8 @@ final class BucketTarget implements BackupTarget {
       for (Map.Entry<String, List<String>> object : client
           .call("list versions", s3 -> listVersionsOfDeleted(s3, prefix))
           .entrySet()) {
-        if (!isSelected.test(object.getKey().substring(folder.length()))) {
+        String name = object.getKey().substring(folder.length());
+        if (!isSelected.test(name)) {
           continue;
         }
         try {
@@ -209,7 +267,9 @@ final class BucketTarget implements BackupTarget {
                 s3 -> s3.deleteObject(request -> request.bucket(bucket).key(object.getKey()).versionId(version)));
           }
         } catch (IOException e) {
-          failures.add(e.getMessage());
+          if (isOverdue.test(name)) {
+            failures.add(e.getMessage());
+          }
         }
       }
     } catch (IOException e) {

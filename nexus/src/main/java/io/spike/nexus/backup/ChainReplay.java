@@ -30,6 +30,7 @@ public final class ChainReplay {
   private Optional<RootEpoch> missingKey = Optional.empty();
   private String previous = "";
   private long sequence;
+  private int replayedCount;
 
   public ChainReplay(Increments increments, LogStore empty, RootKeySource keys) {
     this.increments = increments;
@@ -79,6 +80,9 @@ public final class ChainReplay {
             return false;
           }
           apply(name, read(name, object), upTo);
+          if (sequence > before) {
+            replayedCount++;
+          }
           progress.accept(sequence() - before);
           return missingKey.isEmpty() && sequence < upTo;
         });
@@ -113,6 +117,11 @@ public final class ChainReplay {
   /** The last entry that was reproduced correctly; 0 until the backup is loaded. */
   public long sequence() {
     return sequence;
+  }
+
+  /** The number of increments that have added entries. */
+  public int replayedCount() {
+    return replayedCount;
   }
 
   /** One clause for each object that is missing or unusable. */

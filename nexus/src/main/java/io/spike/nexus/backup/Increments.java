@@ -63,8 +63,11 @@ public record Increments(BackupTarget target, String cluster, String history) {
     sendAll(names, file -> target.getBytes(file, Increment.MAX_BYTES, DOWNLOAD_TIMEOUT), receiver);
   }
 
-  /** Deletes those that end at or before {@code sequence}. Returns false if the target retains versions of them. */
-  boolean deleteUpTo(long sequence) throws IOException, InterruptedException {
+  /**
+   * Deletes those that end at or before {@code sequence}. Returns false if the target retains a version of one from before
+   * {@code overdueBefore}.
+   */
+  boolean deleteUpTo(long sequence, Instant overdueBefore) throws IOException, InterruptedException {
     String prefix = IncrementName.prefix(cluster, history);
     Predicate<IncrementName> isObsolete = name -> name.last() <= sequence;
     sendAll(
@@ -74,7 +77,8 @@ public record Increments(BackupTarget target, String cluster, String history) {
           return new byte[0];
         }, (_, _) -> true);
     // Someone else may have deleted a later one, which its old version can bring back.
-    return target.purge(prefix, file -> IncrementName.parse(file).filter(isObsolete).isPresent());
+    return target.purge(prefix, file -> IncrementName.parse(file).filter(isObsolete).isPresent(),
+        file -> IncrementName.parse(file).orElseThrow().time().isBefore(overdueBefore));
   }
 
   private static void sendAll(List<IncrementName> names, Request request, Receiver receiver)

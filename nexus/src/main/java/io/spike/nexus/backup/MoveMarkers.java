@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 public record MoveMarkers(BackupTarget target, String cluster, String history) {
 
+  static final String PREFIX = "move-";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String CLAIM = "claim";
   private static final String CANCEL = "cancel";
@@ -79,6 +80,6 @@ public record MoveMarkers(BackupTarget target, String cluster, String history) {
 
   /** Not a folder: in a directory, the user who created it might be the only one who can write to it. */
   private String prefix() {
-    return "move-" + cluster + "." + history + "-";
+    return PREFIX + cluster + "." + history + "-";
   }
 }

@@ -202,7 +202,7 @@ class BackupCatalogTest {
 
   private void add(int second, int sequence, BackupCatalog.Verifier proof) throws Exception {
     catalog.prune(catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
-        proof));
+        proof), Duration.ofDays(1));
   }
 
   private void fail(int second) {

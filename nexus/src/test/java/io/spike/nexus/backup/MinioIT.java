@@ -100,7 +100,7 @@ class MinioIT {
             assertThat(in.readAllBytes()).isEqualTo(content);
           }
         });
-    catalog.prune(name);
+    catalog.prune(name, Duration.ofDays(1));
     return name.file();
   }
 
@@ -159,6 +159,10 @@ class MinioIT {
     String first = "spike/" + add(target, 1, 2 * PART + 1000);
     String second = add(target, 2, 10);
     assertThat(target.list("")).containsExactly(second, second + ".proven");
+    BackupCatalog catalog = new BackupCatalog(target, "c", "01", 1, 1);
+    BackupName newest = catalog.list().verified().getFirst();
+    assertThat(catalog.prune(newest, Duration.ofDays(1))).as("the locked backup of 1970 is overdue").isFalse();
+    assertThat(catalog.prune(newest, Duration.ofDays(100_000))).isTrue();
     ObjectVersion locked = versions("locked").stream().filter(each -> each.key().equals(first)).findFirst()
         .orElseThrow();
 

@@ -129,6 +129,22 @@ class S3BackupTargetTest {
   }
 
   @Test
+  void uploadSucceedsIfResponseToItsCompletionWasLost() throws Exception {
+    responder = (exchange, request) -> {
+      if (request.startsWith("POST")) {
+        respond(exchange, 404, error("NoSuchUpload"));
+      } else {
+        exchange.getResponseHeaders().set("Content-Length", request.startsWith("HEAD") ? "" + 2 * PART : "0");
+        respond(exchange, 200, "");
+      }
+    };
+    bucket().put("a", file(2 * PART));
+
+    Path longer = file(3 * PART);
+    assertThatThrownBy(() -> bucket().put("a", longer)).hasMessageContaining("NoSuchUpload");
+  }
+
+  @Test
   void failedUploadIsAbortedAndNamesErrorCode() throws Exception {
     responder = (exchange, request) -> respond(exchange, request.contains("partNumber=2") ? 403 : 200,
         request.contains("partNumber=2") ? error("QuotaExceeded") : "");
