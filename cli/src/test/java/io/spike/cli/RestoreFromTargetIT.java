@@ -1,15 +1,23 @@
 package io.spike.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.spike.api.Routes;
+import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.wire.RecoveryText;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.store.backup.BackupFile;
 import io.spike.store.files.FileTrees;
 import io.spike.testkit.InProcessCluster;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreFromTargetIT {
 
   private static final String RESTORE = "operator backup restore --from target";
+  private static final String RESTORER = "spike/pilot/role/restore";
 
   @RegisterExtension
   static final FakeNexus empty = new FakeNexus();
@@ -51,6 +60,7 @@ class RestoreFromTargetIT {
       writeSafely(nexus, "first");
       nexus.run("operator backup save " + original.resolve("behind"));
       writeSafely(nexus, "second");
+      copy(target, original.resolve("earlier"));
       writeSafely(nexus, "third");
       logKey = nexus.run("audit key").out().strip();
       assertThat(nexus.run("status").out()).containsPattern("Safe +up to 1\\.\\d+; ");
@@ -109,14 +119,18 @@ class RestoreFromTargetIT {
 
   private String restoredPassword(String flags, String shard) throws Exception {
     try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
-      Shell restorer = nexus.shell("spike/pilot/role/restore");
-      restorer.directory = directory;
-      Shell.Result result = restorer.run(RESTORE + flags);
-      assertThat(result.exitCode()).as(result.err()).isZero();
-      restorer.input = Files.readAllBytes(original.resolve(shard));
-      assertThat(restorer.run("operator restore").out()).contains("is now restored");
-      return nexus.run("secret get db password").out().strip();
+      return restoredPassword(nexus, flags, shard);
     }
+  }
+
+  private String restoredPassword(RealNexus nexus, String flags, String shard) throws IOException {
+    Shell restorer = nexus.shell(RESTORER);
+    restorer.directory = directory;
+    Shell.Result result = restorer.run(RESTORE + flags);
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    restorer.input = Files.readAllBytes(original.resolve(shard));
+    assertThat(restorer.run("operator restore").out()).contains("is now restored");
+    return nexus.run("secret get db password").out().strip();
   }
 
   @Test
@@ -177,13 +191,15 @@ class RestoreFromTargetIT {
   }
 
   @Test
-  void successorIsMentioned() throws Exception {
+  void copyThatStoppedBeforeLastChangeNeedsNoConsent() throws Exception {
     String name = files(".backup").getFirst().getFileName().toString();
     Files.createFile(
-        directory.resolve("target/" + name.substring(0, 9) + "0123456789abcdef-20990101T000000Z-2.99.backup"));
+        directory.resolve("target/" + name.substring(0, 9) + "0123456789abcdef-20200101T000000Z-2.99.backup"));
 
-    assertThat(shell.run(RESTORE + " --dry-run --history " + name.substring(9, 25)).err())
-        .contains("history 0123456789abcdef was restored later");
+    Shell.Result result = shell.run(RESTORE + " --dry-run --history " + name.substring(9, 25));
+
+    assertThat(result.err()).contains("history 0123456789abcdef was restored later");
+    assertThat(result.exitCode()).isZero();
   }
 
   @Test
@@ -207,5 +223,104 @@ class RestoreFromTargetIT {
   void laterOfFileAndTargetIsUsed() {
     assertThat(shell.run(RESTORE + " --dry-run " + original.resolve("behind")).err()).contains("using the target");
     assertThat(shell.run(RESTORE + " --dry-run " + original.resolve("ahead")).err()).contains("using the file");
+  }
+
+  @Test
+  void staleShardIsRefusedWithLastPositionThatItOpens() throws Exception {
+    copy(original.resolve("rotated"), directory.resolve("target"));
+    String stale = " --shard " + original.resolve("old-shard");
+
+    for (String flags : List.of(" --dry-run", " --allow-incomplete", " --dry-run --to 2099-01-01T00:00:00Z")) {
+      assertRefused(stale + flags, ExitCode.VERIFICATION_FAILED, "shard 1 is of root epoch 1");
+    }
+
+    String position = shell.run(RESTORE + stale).err().replaceFirst("(?s).* --to (1\\.\\d+).*", "$1");
+    assertThat(restoredPassword(stale + " --to " + position, "old-shard")).isEqualTo("unshipped");
+  }
+
+  @Test
+  void foreignOrEmptyShardIsRefused() {
+    shell.input = RecoveryText.print(1, "x".repeat(32).getBytes(UTF_8));
+    assertRefused(" --dry-run --shard=-", ExitCode.VERIFICATION_FAILED, "shard 1 does not belong");
+    assertRefused(" --dry-run --shard=- --shard " + original.resolve("old-shard"), ExitCode.VERIFICATION_FAILED,
+        "shard 1 does not belong");
+    shell.input = new byte[0];
+    assertRefused(" --dry-run --shard=-", ExitCode.USAGE, "no recovery shard");
+  }
+
+  @Test
+  void shardIsTestedWithoutIdentity() {
+    String inspect = "operator backup inspect " + original.resolve("ahead");
+    for (String command : List.of(RESTORE + " --dry-run", inspect)) {
+      Shell.Result result = shell.run(command + " --shard " + original.resolve("old-shard"));
+      assertThat(shell.connections).hasValue(0);
+      assertThat(result.err()).contains("shard 1 is valid");
+      assertThat(result.exitCode()).isZero();
+    }
+    assertThat(shell.run(inspect + " --shard " + original.resolve("new-shard")).exitCode())
+        .isEqualTo(ExitCode.VERIFICATION_FAILED);
+  }
+
+  @Test
+  void copyWithoutIncrementsIsReported() throws Exception {
+    assertThat(shell.run(RESTORE + " --dry-run").err()).containsPattern("increments replayed: [1-9]");
+    FileTrees.delete(directory.resolve("target/increments"));
+    assertThat(shell.run(RESTORE + " --dry-run").err()).contains("increments replayed: 0", "increments/");
+  }
+
+  @Test
+  void pointCanBeAnAge() {
+    assertThat(shell.run(RESTORE + " --dry-run --to 0s").exitCode()).isZero();
+    assertRefused(" --to 1d", ExitCode.USAGE, "is before the log starts");
+  }
+
+  @Test
+  void completedRestoreCanBeRepeatedUntilDataChanges() throws Exception {
+    Path file = original.resolve("behind");
+    List<byte[]> chunks = new ArrayList<>();
+    BackupFile.read(new ByteArrayInputStream(Files.readAllBytes(file)), (_, chunk) -> chunks.add(chunk));
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false);
+        SpikeClient client = nexus.client(RESTORER)) {
+      chunks.forEach(client.backups()::restore);
+      // A client sends it again if the response was lost.
+      client.backups().restore(chunks.getLast());
+
+      Shell restorer = nexus.shell(RESTORER);
+      String restore = "operator backup restore ";
+      assertThat(restorer.run(restore + file).out()).contains("The cluster is restored");
+      assertThat(restorer.run(restore + file + " --rehearsal").exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(restorer.run(restore + original.resolve("ahead")).exitCode()).isEqualTo(ExitCode.CONFLICT);
+      restorer.input = Files.readAllBytes(original.resolve("old-shard"));
+      restorer.run("operator shards submit");
+      assertThat(nexus.run("secret get db password").out()).contains("first");
+      nexus.run("secret put db password=later");
+      assertThat(restorer.run(restore + file).err()).contains("the cluster is not empty", "a restore completed");
+    }
+  }
+
+  @Test
+  void rehearsalResumesAfterMoreIncrements() throws Exception {
+    assertThat(passwordAfterResuming(" --rehearsal")).isEqualTo("second");
+  }
+
+  @Test
+  void rehearsalToEarlierPointResumesAfterMoreIncrements() throws Exception {
+    String point = shell.run("operator backup inspect " + original.resolve("behind")).out()
+        .replaceFirst("(?s).*Position +(\\S+).*", "$1");
+    assertThat(passwordAfterResuming(" --rehearsal --to " + point)).isEqualTo("first");
+  }
+
+  private String passwordAfterResuming(String flags) throws Exception {
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
+      Shell interrupted = new Shell((_, _) -> nexus.client(RESTORER, (_, _, _, _) -> {
+        throw new IllegalStateException("interrupted after the first chunk");
+      }));
+      var _ = catchThrowable(() -> interrupted
+          .run("operator backup restore --temp-dir " + directory + " --from " + original.resolve("earlier") + flags));
+      try (SpikeClient client = nexus.client(RESTORER)) {
+        assertThat(client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId()).isNotEmpty();
+      }
+      return restoredPassword(nexus, flags, "old-shard");
+    }
   }
 }

@@ -148,7 +148,7 @@ class RestoreToPositionIT {
   @Test
   void badInputUploadsNothing() {
     assertThat(restore("2001-01-01T00:00:00Z").err()).contains("is before the log starts");
-    assertThat(restore("yesterday").err()).contains("RFC 3339");
+    assertThat(restore("yesterday").err()).contains("is not a log position or a time");
     assertThat(restore(beforeKeyChanges + " --except 1.9-1.8").err()).contains("ends before it starts");
     assertThat(restore(beforeKeyChanges + " --except 1.2").err()).contains("the restore keeps 1.2");
     assertThat(restore(beforeKeyChanges + " --reapply-revocations").err()).contains("needs 1 of the 1 recovery shards");

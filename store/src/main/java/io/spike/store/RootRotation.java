@@ -209,8 +209,13 @@ public final class RootRotation {
 
   /** All root epochs, newest first, read from the log's unencrypted events. */
   public List<RootEpoch> epochs() {
+    return epochsOf(log);
+  }
+
+  /** Like {@link #epochs()}, for any initialized log. */
+  public static List<RootEpoch> epochsOf(LogStore log) {
     List<RootEpoch> epochs = new ArrayList<>();
-    for (long sequence = cluster().lastSequence(); sequence != 0;) {
+    for (long sequence = log.state().requireCluster().lastSequence(); sequence != 0;) {
       Entry entry = log.requireEntry(sequence);
       switch (entry.event()) {
         case ClusterEvent.Initialized e ->

@@ -18,14 +18,15 @@ public final class BackupList implements Verb {
         "Reads only names, and needs no cluster; 'spike operator backup restore --from URL --dry-run' verifies the content.\n"
             + TargetFlags.BUCKET_HELP + "\n\nExample:\n  spike operator backup list --from s3://bucket/spike")
         .with(
-            Flag.value("URL", "a directory or a bucket (env: " + TargetFlags.TARGET_VARIABLE + ")", TargetFlags.FROM)));
+            Flag.value("URL", "a directory or a bucket (env: " + TargetFlags.TARGET_VARIABLE + ")", TargetFlags.FROM))
+        .with(TargetFlags.originalVersions()));
   }
 
   @Override
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
-    TargetHistories.list(parsed.value(TargetFlags.FROM, console.variable(TargetFlags.TARGET_VARIABLE)), console)
+    TargetHistories.list(parsed.value(TargetFlags.FROM, console.variable(TargetFlags.TARGET_VARIABLE)), parsed, console)
         .print(console, format);
     return ExitCode.OK;
   }

@@ -3,11 +3,11 @@ package io.spike.cli.backup;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
-import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import io.spike.store.backup.Backup;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,17 +39,22 @@ public final class BackupRestore extends ClusterVerb {
                 + "If the restore is interrupted, run it again to resume.\n"
                 + "With --to, first lists the keys and revocations that it undoes, and prompts on a terminal."
                 + "\nWith --from, restores the latest change at a backup target; with a file too, whichever is ahead.\n"
+                + "A dry run needs no cluster or identity, and exits with 8 if a shard is outdated or of another cluster.\n"
                 + TargetFlags.BUCKET_HELP + "\n\nExamples:"
                 + "\n  spike operator backup restore spike.backup"
-                + "\n  spike operator backup restore --from s3://bucket/spike"))
+                + "\n  spike operator backup restore --from s3://bucket/spike --log-key @audit.key"
+                + "\n  spike operator backup restore --from s3://bucket/spike --dry-run --shard spike.recovery.1.txt"))
         .with(Flag.value("DIR", "where to keep temporary copies (default: the file's directory, or the current one)",
             TEMP_DIR))
-        .with(Flag.value("POINT", "restore only up to this log position, such as 1.4711, or RFC 3339 time", TO))
+        .with(
+            Flag.value("POINT", "restore only up to this log position, RFC 3339 time or age, such as 1.4711 or 2h", TO))
         .with(Flag.toggle("with --to and --shard, apply later revocations and blocks again", RestorePoint.REAPPLY))
         .with(Flag.value("POSITION", "do not reapply the change at this position, or in a range such as 1.50-1.90",
             RestorePoint.EXCEPT).repeatable())
         .with(Flag
-            .value("FILE", "a recovery shard file or -, used locally with --to, or to pass a root key rotation", SHARD)
+            .value("FILE",
+                "a recovery shard file or -, to test it; also used locally with --to, or to pass a root key rotation",
+                SHARD)
             .repeatable())
         .with(Flag.toggle(
             "with --from, only verify; with --to, exit with 10 if keys or revocations are undone or need a check",
@@ -74,7 +79,7 @@ public final class BackupRestore extends ClusterVerb {
     RestorePoint to = RestorePoint.parse(parsed);
     if (to == null && !fromTarget && (parsed.has(SHARD) || parsed.has(DRY_RUN)))
       throw CommandException.usage(SHARD + " and " + DRY_RUN + " require " + TO + " or " + TargetFlags.FROM
-          + "; a full restore keeps all of the backup's keys.");
+          + "; to test a file or its shards, use 'spike operator backup inspect'.");
     if (name.isPresent() && parsed.has(TargetFlags.HISTORY))
       throw CommandException.usage("omit " + TargetFlags.HISTORY + "; the file determines the history.");
     Optional<Backup> backup = name.isEmpty()
@@ -83,18 +88,25 @@ public final class BackupRestore extends ClusterVerb {
     Optional<Path> file = name.map(each -> console.directory().resolve(each).toAbsolutePath());
     Path tempParent = file.filter(_ -> !parsed.has(TEMP_DIR)).map(Path::getParent)
         .orElseGet(() -> console.directory().resolve(parsed.value(TEMP_DIR, "")).toAbsolutePath());
-    return client -> {
+    Run run = client -> {
       try (RestoreJob job = new RestoreJob(parsed, console, tempParent)) {
-        for (String shardFile : parsed.values(SHARD)) {
-          job.shards.addAll(ShardReader.readAll(console, shardFile));
-        }
+        job.readShards();
         if (fromTarget)
           return new TargetRestore(job).run(client, file, to);
         return to == null
-            ? BackupUpload.run(client, name.orElseThrow(), job)
+            ? BackupUpload.run(client.orElseThrow(), name.orElseThrow(), job)
             : new EarlierRestore(client, backup.orElseThrow(), to, job).run(file.orElseThrow(), Optional.empty());
       }
     };
+    if (parsed.has(DRY_RUN))
+      return (OfflineCall) () -> run.execute(Optional.empty());
+    return client -> run.execute(Optional.of(client));
+  }
+
+  @FunctionalInterface
+  private interface Run {
+    /** @param client empty in a dry run */
+    int execute(Optional<SpikeClient> client) throws CommandException;
   }
 
   private static Backup readFile(String name, @Nullable RestorePoint to, ParsedArguments parsed, Console console)

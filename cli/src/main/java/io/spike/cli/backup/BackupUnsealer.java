@@ -1,10 +1,8 @@
 package io.spike.cli.backup;
 
 import io.spike.api.RestoreRequest;
-import io.spike.cli.line.CommandException;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
-import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.SecretBytes;
@@ -22,16 +20,6 @@ import java.util.OptionalInt;
 final class BackupUnsealer {
 
   private BackupUnsealer() {}
-
-  static void requireKnownShards(EventStore store, List<RestoreRequest> submitted) throws CommandException {
-    Cluster cluster = store.state().requireCluster();
-    List<RootEpoch> allEpochs = store.rootRotation().epochs();
-    for (RestoreRequest each : submitted) {
-      if (allEpochs.stream().noneMatch(epoch -> belongsTo(each, cluster.clusterId(), epoch)))
-        throw CommandException.usage("shard " + each.id() + " does not belong to this backup, which needs "
-            + BackupInspector.describeRequiredShards(cluster) + ".");
-    }
-  }
 
   /** Leaves the store sealed if the shards do not suffice. */
   static void unseal(LocalWriter writer, List<RestoreRequest> submitted) throws IOException {
@@ -59,7 +47,7 @@ final class BackupUnsealer {
     }
   }
 
-  private static boolean belongsTo(RestoreRequest shard, byte[] clusterId, RootEpoch epoch) {
+  static boolean belongsTo(RestoreRequest shard, byte[] clusterId, RootEpoch epoch) {
     try (SecretBytes value = valueOf(shard)) {
       return ShareCommitments.ofStored(clusterId, epoch.number(), epoch.threshold(), epoch.shardCommitments())
           .indexOf(value).equals(OptionalInt.of((int) shard.id()));

@@ -58,6 +58,9 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
       try (Progress progress = Progress.start(console, "replaying increments", "entries", upTo - replay.sequence())) {
         replay.replay(history.chain(), upTo, progress::advance);
       }
+      console.notice("increments replayed: " + replay.replayedCount() + (history.chain().isEmpty()
+          ? "; the target has none of this history. If continuous backup was on, check that increments/ is not missing"
+          : ""));
       replay.problems().forEach(problem -> console.notice("warning: " + problem));
       replay.missingKey()
           .ifPresent(key -> console.notice("warning: the root key was rotated after " + store.state().position()

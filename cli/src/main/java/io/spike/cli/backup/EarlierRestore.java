@@ -2,6 +2,7 @@ package io.spike.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.AsOf;
 import io.spike.api.ShellWord;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -40,14 +41,15 @@ final class EarlierRestore {
   /** A prepared file's backup ID is random up to here, and then has the rest of the plan's hash. */
   private static final int PLAN_OFFSET = 16;
 
-  private final SpikeClient client;
+  /** Empty in a dry run. */
+  private final Optional<SpikeClient> client;
   private final Backup source;
   private final RestorePoint point;
   private final RestoreJob job;
   private final Console console;
   private final RestoreMode mode;
 
-  EarlierRestore(SpikeClient client, Backup source, RestorePoint point, RestoreJob job) {
+  EarlierRestore(Optional<SpikeClient> client, Backup source, RestorePoint point, RestoreJob job) {
     this.client = client;
     this.source = source;
     this.point = point;
@@ -61,8 +63,8 @@ final class EarlierRestore {
     try (EventStore latest = EventStore.open(job.tempPath("latest-store"));
         EventStore earlier = EventStore.open(job.tempPath("earlier-store"))) {
       BackupInspector.read(file.toString(), console, "loading the backup", (_, chunk) -> latest.log().load(chunk));
-      BackupUnsealer.requireKnownShards(latest, job.shards);
       Backup truncated = new TruncatedBackup(latest.log(), source, history, job).write(point, truncatedFile);
+      new ShardCheck(job, truncated.cluster()).requireUsable(latest.log());
       if (mode != RestoreMode.REHEARSAL)
         BackupRestore.requireNoRehearsal(truncated);
       return reviewAndUpload(new Rollback(latest, earlier, truncated.position().sequence()), truncated, truncatedFile);
@@ -85,6 +87,8 @@ final class EarlierRestore {
     long unchanged = rollback.earlier().state().sequence();
     console.notice("the restore goes back to " + truncated.position() + " (" + BackupInspector.time(truncated)
         + "). Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(truncated.cluster()));
+    if (point.to() instanceof AsOf.When)
+      console.notice("to repeat or resume exactly this restore, use " + BackupRestore.TO + " " + truncated.position());
     console
         .notice("token renewals, and secret IDs with limited uses or a TTL of at most a day, may not survive a restore "
             + "to an earlier position; log in or create them again");
@@ -104,7 +108,7 @@ final class EarlierRestore {
     rollback.latest().sealManager().seal();
     rollback.earlier().sealManager().seal();
     if (!isChanged)
-      return BackupUpload.run(client, truncatedFile.toString(), job);
+      return BackupUpload.run(client.orElseThrow(), truncatedFile.toString(), job);
     Files.delete(truncatedFile);
     job.undoneNotice = Optional
         .of("everything after " + BackupInspector.time(truncated) + " is undone, except what is listed above as "
@@ -134,7 +138,7 @@ final class EarlierRestore {
     }
     console.notice("if the upload is interrupted, run this command again, or: spike operator backup restore --unsigned "
         + (mode == RestoreMode.REHEARSAL ? BackupRestore.REHEARSAL + " " : "") + ShellWord.of(file.toString()));
-    int exitCode = BackupUpload.run(client, file.toString(), job);
+    int exitCode = BackupUpload.run(client.orElseThrow(), file.toString(), job);
     Files.delete(file);
     return exitCode;
   }

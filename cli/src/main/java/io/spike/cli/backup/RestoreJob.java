@@ -2,6 +2,7 @@ package io.spike.cli.backup;
 
 import io.spike.api.RestoreRequest;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.store.files.FileTrees;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What one run of {@code backup restore} works with. Closing it wipes the shards and deletes the temporary files, which
+ * What one run of {@code backup restore} or {@code inspect} works with. Closing it wipes the shards and deletes the temporary files, which
  * hold only ciphertext.
  */
 final class RestoreJob implements AutoCloseable {
@@ -36,6 +37,13 @@ final class RestoreJob implements AutoCloseable {
     this.console = console;
     this.tempDirectory = parent.resolve(".spike-restore-" + UUID.randomUUID());
     Runtime.getRuntime().addShutdownHook(cleanup);
+  }
+
+  void readShards() throws CommandException {
+    for (String file : parsed.values(BackupRestore.SHARD)) {
+      if (!shards.addAll(ShardReader.readAll(console, file)))
+        throw CommandException.usage(BackupRestore.SHARD + ": the input has no recovery shard; check the file.");
+    }
   }
 
   /** A path that does not exist yet. */

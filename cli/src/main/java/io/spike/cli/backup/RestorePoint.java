@@ -2,6 +2,7 @@ package io.spike.cli.backup;
 
 import io.spike.api.AsOf;
 import io.spike.api.Position;
+import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
@@ -25,9 +26,10 @@ record RestorePoint(AsOf to, List<Range> excepted) {
     }
     String to = parsed.value(BackupRestore.TO, "");
     try {
+      // A time is exact here. For reads it covers its whole second, which could include the mistake that is to be undone.
       return to.isEmpty() ? null : new RestorePoint(AsOf.parse(to), excepted);
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(BackupRestore.TO + ": " + e.getMessage() + "; give a position or an RFC 3339 time.");
+    } catch (IllegalArgumentException _) {
+      return new RestorePoint(ReadArguments.parseRangeStart(parsed, BackupRestore.TO), excepted);
     }
   }
 

@@ -14,6 +14,8 @@ final class TargetFlags {
   static final String HISTORY = "--history";
   static final String LOG_KEY = "--log-key";
   static final String ALLOW_INCOMPLETE = "--allow-incomplete";
+  static final String ALLOW_SUPERSEDED = "--allow-superseded";
+  static final String ORIGINAL_VERSIONS = "--original-versions";
   static final String FINAL = "--final";
   static final String TARGET_VARIABLE = "SPIKE_NEXUS_BACKUP_TARGET";
   static final String BUCKET_HELP = "A bucket is reached as from a node, with SPIKE_NEXUS_BACKUP_CREDENTIALS, _REGION, _CA and _ADDRESSING.";
@@ -23,11 +25,21 @@ final class TargetFlags {
   static Command addToRestore(Command command) {
     return command.with(Flag.value("URL", "restore from this backup target: a directory or a bucket", FROM))
         .with(Flag.value("ID", "with --from, the history to restore, if the target has several", HISTORY))
-        .with(Flag.value("KEY", "with --from, require this output of 'spike audit key'", LOG_KEY))
+        .with(Flag.value("KEY",
+            "with --from, require this output of 'spike audit key', or @FILE; selects the history that extends all others",
+            LOG_KEY))
         .with(Flag.value("POSITION",
             "with --from, complete a move: require the position that 'spike operator move start' printed", FINAL))
         .with(Flag.toggle("with --from, stop before an object that is missing or unusable, and lose the rest",
-            ALLOW_INCOMPLETE));
+            ALLOW_INCOMPLETE))
+        .with(Flag.toggle("with --from, restore a history that another one has replaced, and lose that one's changes",
+            ALLOW_SUPERSEDED))
+        .with(originalVersions());
+  }
+
+  static Flag originalVersions() {
+    return Flag.toggle("in a versioned bucket, read deleted and overwritten objects as they were first written",
+        ORIGINAL_VERSIONS);
   }
 
   /** Null without the flag. */
@@ -49,6 +61,7 @@ final class TargetFlags {
   }
 
   static void requireFrom(ParsedArguments parsed) throws CommandException {
-    parsed.rejectDependentsWithout(FROM, HISTORY, LOG_KEY, ALLOW_INCOMPLETE, FINAL);
+    parsed.rejectDependentsWithout(FROM, HISTORY, LOG_KEY, ALLOW_INCOMPLETE, FINAL, ALLOW_SUPERSEDED,
+        ORIGINAL_VERSIONS);
   }
 }

@@ -1,10 +1,10 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Position;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -18,25 +18,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The histories at a backup target, the most recently written last; never empty. */
 record TargetHistories(List<TargetHistory> all) {
 
-  static TargetHistories list(String location, Console console) throws CommandException {
+  static TargetHistories list(String location, ParsedArguments parsed, Console console) throws CommandException {
     if (location.isEmpty())
       throw CommandException.usage("name the backup directory or bucket with " + TargetFlags.FROM + ".");
     try (Progress _ = Progress.start(console, "listing the target")) {
       BackupTarget target = BackupTarget.at(
           location.contains("://") ? location : console.directory().resolve(location).toAbsolutePath().toString(),
           console::variable);
+      if (parsed.has(TargetFlags.ORIGINAL_VERSIONS))
+        target = target.originalVersions().orElseThrow(
+            () -> CommandException.usage("omit " + TargetFlags.ORIGINAL_VERSIONS + "; only a bucket has versions."));
       List<TargetHistory> all = TargetHistory.list(target,
           file -> console.notice("ignoring " + file + ": no node writes such a name"));
       if (all.isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND,
-            "the target has no backups; use the value of " + TargetFlags.TARGET_VARIABLE + ", with its folder.");
+            "the target has no backups; use the value of " + TargetFlags.TARGET_VARIABLE + ", with its folder."
+                + adviseOnVersions(target));
       return new TargetHistories(all);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(TargetFlags.FROM + ": " + e.getMessage()
@@ -54,49 +56,37 @@ record TargetHistories(List<TargetHistory> all) {
             + "; correct that and run the command again.");
   }
 
-  /** Leaves out the histories of other epochs, such as that of an earlier move, if any has the epoch of this position. */
-  TargetHistories preferring(@Nullable Position position) {
-    List<TargetHistory> matching = all.stream().filter(each -> position != null && each.epoch() == position.epoch())
-        .toList();
-    return matching.isEmpty() ? this : new TargetHistories(matching);
+  /** A sentence to append to an error about missing or damaged objects; empty if no earlier version can help. */
+  String adviseOnVersions() throws CommandException {
+    return adviseOnVersions(all.getFirst().increments().target());
+  }
+
+  private static String adviseOnVersions(BackupTarget target) throws CommandException {
+    try {
+      return target.hasHiddenVersions()
+          ? " The bucket keeps versions of deleted or overwritten objects; to read those, add "
+              + TargetFlags.ORIGINAL_VERSIONS + "."
+          : "";
+    } catch (IOException _) {
+      return " If the bucket is versioned, grant s3:ListBucketVersions and s3:GetObjectVersion, and add "
+          + TargetFlags.ORIGINAL_VERSIONS + ".";
+    } catch (InterruptedException e) {
+      throw failure(e);
+    }
   }
 
   /**
-   * Never guesses, because a copy that was written later can hold older data.
+   * What delete markers hide.
    *
-   * @param id empty if the user has named none
+   * @param continuation the objects of one history that are later than its visible end
+   * @param others the full backups of its cluster's other histories
    */
-  TargetHistory select(String id) throws CommandException {
-    List<TargetHistory> candidates = all.stream()
-        .filter(each -> id.isEmpty() ? !precedesNewest(each) : id.equals(each.id()) || id.equals(fullName(each)))
-        .toList();
-    if (candidates.size() == 1)
-      return candidates.getFirst();
-    throw CommandException.usage("the target has " + (candidates.isEmpty() ? "no such history" : "several histories")
-        + "; pass the one that 'spike status' showed with "
-        + TargetFlags.HISTORY + ": "
-        + all.stream().map(each -> fullName(each) + " (last written " + each.newestTime() + ")")
-            .collect(Collectors.joining(", "))
-        + ".");
+  record Deleted(Optional<TargetHistory> continuation, List<TargetHistory> others) {
+    static final Deleted NONE = new Deleted(Optional.empty(), List.of());
   }
 
-  /** Only the bootstrapped cluster has the first epoch, so these are its backups from before an upgrade. */
-  private boolean precedesNewest(TargetHistory history) {
-    TargetHistory newest = all.getLast();
-    return history.isUnnamed() && !newest.isUnnamed() && history.epoch() == 1 && newest.epoch() == 1
-        && history.increments().cluster().equals(newest.increments().cluster());
-  }
-
-  void warnOfSuccessors(TargetHistory chosen, Console console) {
-    all.stream().filter(
-        other -> other.epoch() > chosen.epoch() && other.increments().cluster().equals(chosen.increments().cluster()))
-        .forEach(other -> console
-            .notice("warning: history " + other.id() + " was restored later, and written until " + other.newestTime()
-                + "; this restore has none of its changes, revocations or destructions"));
-  }
-
-  /** Warns of deleted objects that are later than the history's end, and returns those of that history. */
-  Optional<TargetHistory> findDeletedAfter(TargetHistory history, Console console) throws CommandException {
+  /** Also warns of the deleted objects that are later than the history's end. */
+  Deleted findDeletedAfter(TargetHistory history, Console console) throws CommandException {
     List<TargetHistory> deleted;
     try {
       deleted = history.listDeleted();
@@ -104,7 +94,7 @@ record TargetHistories(List<TargetHistory> all) {
       // Not every store has versions, and a recovery must work with the credentials at hand.
       console.notice("warning: cannot tell whether newer objects were deleted; in a versioned bucket, grant "
           + "s3:ListBucketVersions (" + BackupTarget.describe(e) + ")");
-      return Optional.empty();
+      return Deleted.NONE;
     } catch (InterruptedException e) {
       throw failure(e);
     }
@@ -112,18 +102,15 @@ record TargetHistories(List<TargetHistory> all) {
         .filter(
             other -> other.epoch() > history.epoch() && all.stream().noneMatch(each -> each.id().equals(other.id())))
         .forEach(other -> console.notice("warning: delete markers hide the backups of the later history " + other.id()
-            + ", written until " + other.newestTime()));
+            + ", written until " + other.newestTime() + "; read them with " + TargetFlags.ORIGINAL_VERSIONS));
     Optional<TargetHistory> own = deleted.stream()
         .filter(each -> each.id().equals(history.id()) && each.end() > history.end()).findFirst();
     own.ifPresent(hidden -> Stream
         .concat(hidden.backups().stream().filter(name -> name.position().sequence() > history.end())
             .map(BackupName::file), hidden.chain().stream().map(IncrementName::file))
-        .forEach(file -> console.notice("warning: " + file + " was deleted; remove its delete marker to get it back")));
-    return own;
-  }
-
-  private static String fullName(TargetHistory history) {
-    return history.increments().cluster() + "." + history.id();
+        .forEach(file -> console
+            .notice("warning: " + file + " is behind a delete marker; read it with " + TargetFlags.ORIGINAL_VERSIONS)));
+    return new Deleted(own, deleted.stream().filter(other -> !other.id().equals(history.id())).toList());
   }
 
   void print(Console console, Format format) throws CommandException {

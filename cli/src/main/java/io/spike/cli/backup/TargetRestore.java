@@ -1,6 +1,7 @@
 package io.spike.cli.backup;
 
 import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.cli.backup.TargetHistories.Deleted;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
@@ -11,6 +12,9 @@ import io.spike.client.SpikeException;
 import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
+import io.spike.store.checkpoint.Checkpoint;
+import io.spike.store.checkpoint.LogKey;
+import io.spike.store.cluster.Cluster;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogState;
@@ -19,6 +23,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -31,27 +37,32 @@ final class TargetRestore {
   private final RestoreJob job;
   private final ParsedArguments parsed;
   private final Console console;
+  /** Empty without the flag. */
+  private final String logKey;
 
-  TargetRestore(RestoreJob job) {
+  TargetRestore(RestoreJob job) throws CommandException {
     this.job = job;
     this.parsed = job.parsed;
     this.console = job.console;
+    this.logKey = parsed.textOrFile(TargetFlags.LOG_KEY, console.directory());
   }
 
-  /** @param survivor a backup of the same history, which is used instead if it is ahead */
-  int run(SpikeClient client, Optional<Path> survivor, @Nullable RestorePoint to) throws CommandException {
-    TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), console);
+  /**
+   * @param client empty in a dry run
+   * @param survivor a backup of the same history, which is used instead if it is ahead
+   */
+  int run(Optional<SpikeClient> client, Optional<Path> survivor, @Nullable RestorePoint to) throws CommandException {
+    TargetHistories histories = TargetHistories.list(parsed.value(TargetFlags.FROM, ""), parsed, console);
     Path file = job.tempPath("latest");
     Backup backup;
     Optional<TargetHistory> history;
     Optional<MoveRestore> move;
     try (SurvivorLog other = survivor.isEmpty() ? null : SurvivorLog.load(survivor.get(), job)) {
-      history = other == null
-          ? Optional
-              .of(histories.preferring(TargetFlags.finalPosition(parsed)).select(parsed.value(TargetFlags.HISTORY, "")))
-          : other.findHistory(histories);
-      history.ifPresent(chosen -> histories.warnOfSuccessors(chosen, console));
-      backup = join(histories, history, other, file);
+      Optional<HistoryChoice> choice = other == null
+          ? Optional.of(HistoryChoice.of(histories, logKey, job))
+          : other.findHistory(histories).map(own -> new HistoryChoice(histories, own, List.of()));
+      history = choice.map(HistoryChoice::chosen);
+      backup = join(histories, choice, other, to == null, file);
       move = history.isEmpty() ? Optional.empty() : MoveRestore.of(job, history.get().increments(), backup);
       if (history.isPresent() && move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)
           && !parsed.has(BackupRestore.DRY_RUN))
@@ -59,7 +70,6 @@ final class TargetRestore {
     } catch (IOException | InterruptedException e) {
       throw TargetHistories.failure(e);
     }
-    requireLogKey(backup);
     console.notice("the log is intact up to " + backup.position() + " (" + BackupInspector.time(backup)
         + "), with the key " + backup.key());
     // A target can only vouch for itself.
@@ -69,24 +79,22 @@ final class TargetRestore {
       return ExitCode.OK;
     if (to != null)
       return new EarlierRestore(client, backup, to, job).run(file, history);
-    if (!parsed.has(BackupRestore.DRY_RUN))
-      return move.isPresent()
-          ? completeMove(client, move.get(), history.orElseThrow(), backup, file)
-          : BackupUpload.run(client, file.toString(), job);
+    if (client.isPresent())
+      return uploadOrResume(client.get(), move, history, backup, file);
     console.out()
         .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");
     return ExitCode.OK;
   }
 
-  private Backup join(TargetHistories histories, Optional<TargetHistory> history, @Nullable SurvivorLog survivor,
-      Path file)
-      throws IOException, InterruptedException, CommandException {
+  /** @param isRestoredWhole whether the shards must unseal the end of the log, and not an earlier point */
+  private Backup join(TargetHistories histories, Optional<HistoryChoice> choice, @Nullable SurvivorLog survivor,
+      boolean isRestoredWhole, Path file) throws IOException, InterruptedException, CommandException {
+    Optional<TargetHistory> history = choice.map(HistoryChoice::chosen);
     Path directory = job.tempPath("chain");
     long end = history.map(TargetHistory::end).orElse(0L);
-    Optional<TargetHistory> newest = history.isEmpty()
-        ? history
-        : histories.findDeletedAfter(history.get(), console).or(() -> history);
+    Deleted deleted = history.isEmpty() ? Deleted.NONE : histories.findDeletedAfter(history.get(), console);
+    Optional<TargetHistory> newest = deleted.continuation().or(() -> history);
     try (EventStore chain = history.isEmpty()
         ? null
         : new ChainLoader(history.get(), job.shards, console).load(end, directory).orElse(null)) {
@@ -95,14 +103,36 @@ final class TargetRestore {
         log = survivor.orIfAhead(log);
       if (log == null)
         throw new CommandException(ExitCode.VERIFICATION_FAILED,
-            "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged.");
+            "nothing was restored: this history has no usable full backup; the warnings above name any that are damaged."
+                + histories.adviseOnVersions());
+      requireLogKey(log.state().requireCluster());
       // A longer survivor is no substitute, because its last entries may never have been committed.
       LogState verified = chain == null ? log.state() : chain.state();
       if (newest.isPresent() && verified.sequence() < newest.get().end())
-        requireConsent(verified, newest.get());
+        requireConsent(verified, newest.get(), histories);
+      compareHistories(log, histories, choice, deleted);
+      if (isRestoredWhole)
+        new ShardCheck(job, log.state().requireCluster()).requireUsable(log);
       return BackupUpload.prepare(log, uploadId(log.state()), file, console);
     } finally {
       FileTrees.delete(directory);
+    }
+  }
+
+  private void compareHistories(LogStore log, TargetHistories histories, Optional<HistoryChoice> choice,
+      Deleted deleted)
+      throws IOException, InterruptedException, CommandException {
+    List<TargetHistory> unproven = new ArrayList<>(histories.all());
+    if (choice.isPresent()) {
+      choice.get().requireExtendsAlternatives(log, job);
+      unproven.removeAll(choice.get().alternatives());
+    }
+    SuccessorCheck check = new SuccessorCheck(log, job);
+    for (TargetHistory other : unproven.reversed()) {
+      check.compareWith(other, /* isDeleted= */ false);
+    }
+    for (TargetHistory other : deleted.others().reversed()) {
+      check.compareWith(other, /* isDeleted= */ true);
     }
   }
 
@@ -111,25 +141,34 @@ final class TargetRestore {
     return ByteBuffer.wrap(state.root().clone()).putLong(SEQUENCE_OFFSET, state.sequence()).array();
   }
 
-  /** A frozen cluster keeps shipping audit records, so an interrupted upload may be of a shorter log. */
-  private int completeMove(SpikeClient client, MoveRestore move, TargetHistory history, Backup latest, Path file)
-      throws CommandException {
+  /**
+   * The original keeps shipping during a rehearsal or a move, so an interrupted upload may be of a shorter log. Any other
+   * restore would lose changes by resuming that one.
+   */
+  private int uploadOrResume(SpikeClient client, Optional<MoveRestore> move, Optional<TargetHistory> history,
+      Backup latest, Path file) throws CommandException {
     try {
-      return move.upload(client, file);
+      return upload(client, move, file);
     } catch (SpikeException e) {
-      if (e.kind() != SpikeException.Kind.CONFLICT)
+      if (e.kind() != SpikeException.Kind.CONFLICT || history.isEmpty()
+          || (move.isEmpty() && !parsed.has(BackupRestore.REHEARSAL)))
         throw e;
       byte[] id = client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId();
       long end = id.length == LogChunk.ID_BYTES ? ByteBuffer.wrap(id).getLong(SEQUENCE_OFFSET) : 0;
-      if (end < latest.cluster().frozenSequence() || end >= latest.position().sequence())
+      if (end < (move.isPresent() ? latest.cluster().frozenSequence() : 1) || end >= latest.position().sequence())
         throw e;
-      console.notice("resuming the interrupted upload, without the audit records after entry " + end);
+      console.notice("resuming the interrupted upload, without the " + (move.isPresent() ? "audit records" : "changes")
+          + " after entry " + end);
       // The target is read again, so it must prove the same again.
-      if (prepareUpTo(history, end, file).filter(earlier -> earlier.key().equals(latest.key())
-          && earlier.cluster().frozenSequence() == latest.cluster().frozenSequence()).isEmpty())
+      if (prepareUpTo(history.get(), end, file).filter(earlier -> earlier.key().equals(latest.key())
+          && (move.isEmpty() || earlier.cluster().frozenSequence() == latest.cluster().frozenSequence())).isEmpty())
         throw e;
-      return move.upload(client, file);
+      return upload(client, move, file);
     }
+  }
+
+  private int upload(SpikeClient client, Optional<MoveRestore> move, Path file) throws CommandException {
+    return move.isPresent() ? move.get().upload(client, file) : BackupUpload.run(client, file.toString(), job);
   }
 
   private Optional<Backup> prepareUpTo(TargetHistory history, long end, Path file) throws CommandException {
@@ -143,13 +182,15 @@ final class TargetRestore {
     }
   }
 
-  private void requireConsent(LogState reached, TargetHistory history) throws CommandException {
+  private void requireConsent(LogState reached, TargetHistory history, TargetHistories histories)
+      throws CommandException {
     String loss = "the target has entries up to " + history.end() + " (" + history.newestTime()
         + "), but can be restored only to "
         + reached.position() + " (" + Instant.ofEpochSecond(0, reached.logTime()) + ")";
     if (!parsed.has(TargetFlags.ALLOW_INCOMPLETE))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "nothing was restored: " + loss
-          + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + ".");
+          + "; resolve the warnings above, or accept the loss with " + TargetFlags.ALLOW_INCOMPLETE + "."
+          + histories.adviseOnVersions());
     job.isIncomplete = true;
     console.notice("warning: " + loss + "; later changes may be lost, including revocations and destructions");
   }
@@ -162,10 +203,11 @@ final class TargetRestore {
   }
 
   /** The name and hash before the key change with each restore. */
-  private void requireLogKey(Backup backup) throws CommandException {
+  private void requireLogKey(Cluster cluster) throws CommandException {
+    String actual = LogKey.verifierKey(Checkpoint.origin(cluster), cluster.logPublicKey());
     UnaryOperator<String> keyOf = text -> text.strip().replaceFirst("^[^+]*\\+[^+]*\\+", "");
-    if (!keyOf.apply(parsed.value(TargetFlags.LOG_KEY, backup.key())).equals(keyOf.apply(backup.key())))
+    if (parsed.has(TargetFlags.LOG_KEY) && !keyOf.apply(logKey).equals(keyOf.apply(actual)))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "nothing was restored: the backups are signed by another key, " + backup.key() + "; check the target.");
+          "nothing was restored: the backups are signed by another key, " + actual + "; check the target.");
   }
 }

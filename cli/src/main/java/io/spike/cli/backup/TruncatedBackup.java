@@ -8,19 +8,19 @@ import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
-import io.spike.store.crypto.Crypto;
 import io.spike.store.files.FileTrees;
+import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogStore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,8 +75,9 @@ record TruncatedBackup(LogStore latest, Backup source, Optional<TargetHistory> h
   }
 
   private Backup write(LogCopy copy, Path file) throws IOException {
-    // The same input gives the same ID, so that a second run resumes the upload.
-    byte[] id = Crypto.sha256(source.hash(), ByteBuffer.allocate(Long.BYTES).putLong(copy.state().sequence()).array());
+    // The ID depends only on the content, so that a second run resumes the upload even if the source has grown.
+    byte[] id = BackupFile.write(copy, new byte[LogChunk.ID_BYTES], Optional.empty(), OutputStream.nullOutputStream())
+        .hash();
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       return BackupFile.write(copy, id, Optional.empty(), out);
     }
@@ -89,7 +90,8 @@ record TruncatedBackup(LogStore latest, Backup source, Optional<TargetHistory> h
         yield position.sequence();
       }
       case AsOf.When(Instant time) -> {
-        long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, time);
+        // This conversion saturates, however far away the time is.
+        long nanos = TimeUnit.NANOSECONDS.convert(Duration.between(Instant.EPOCH, time));
         long sequence = latest.sequenceAt(nanos, source.position().sequence());
         if (sequence == 0)
           throw CommandException.usage(BackupRestore.TO + ": " + time + " is before the log starts; choose a time from "

@@ -27,6 +27,18 @@ public abstract class ClusterVerb implements Verb {
     int run(SpikeClient client) throws CommandException;
   }
 
+  /** For flags with which a command needs neither a cluster nor an identity. */
+  @FunctionalInterface
+  public interface OfflineCall extends Call {
+
+    int runOffline() throws CommandException;
+
+    @Override
+    default int run(SpikeClient client) throws CommandException {
+      return runOffline();
+    }
+  }
+
   /** Declares the help and the flags other than {@link GlobalOptions}. */
   protected abstract Command declareCommand();
 
@@ -53,6 +65,8 @@ public abstract class ClusterVerb implements Verb {
     GlobalOptions options = GlobalOptions.of(parsed, console);
     CallOptions callOptions = options(parsed, withReplayAsOf(options.callOptions(), console));
     Call call = prepareCall(parsed, console);
+    if (call instanceof OfflineCall offline)
+      return offline.runOffline();
     Connector connector = console.connector();
     try (SpikeClient client = isLongRunning(parsed)
         ? connector.connectLongRunning(console, options)

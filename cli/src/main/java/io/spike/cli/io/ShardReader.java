@@ -50,8 +50,10 @@ public final class ShardReader {
 
   /** The same for a file, or for standard input if its name is {@code -}. */
   public static List<RestoreRequest> readAll(Console console, String file) throws CommandException {
-    if (file.equals("-"))
-      return readAll(console);
+    if (file.equals("-")) {
+      Optional<byte[]> typed = console.readHiddenLines("Enter one recovery shard per line, then press Ctrl-D: ");
+      return typed.isPresent() ? parseAll(typed.get()) : readAll(console);
+    }
     try (InputStream in = Files.newInputStream(console.directory().resolve(file))) {
       return parseAll(in.readNBytes(MAX_INPUT_BYTES));
     } catch (IOException | InvalidPathException _) {

@@ -29,7 +29,8 @@ public final class OperatorShardsExport extends ClusterVerb {
     return Command.named("export", "", "Export all recovery shards to files. Requires the 'recover' role.",
         "Writes spike.recovery.<index>.txt, readable only by the owner. Encrypt the files and give them to",
         "different people: a threshold of shards decrypts all data. Without the shards, data is permanently\n"
-            + "lost if all Keepers and nodes go down." + "\n\nExample:"
+            + "lost if all Keepers and nodes go down. To test a shard later, pass it with --shard to\n"
+            + "'spike operator backup inspect' or 'spike operator backup restore --dry-run'." + "\n\nExample:"
             + "\n  spike operator shards export --dir shards")
         .with(Flag.value("DIR",
             "output directory, created if missing; must be empty unless --force is given "

@@ -126,7 +126,8 @@ public final class BackupRequests {
    */
   private boolean isRepeated(LogChunk marked) {
     return store.log().isRestoredFrom(marked)
-        && (marked.isLast() || DataChanges.findFirstAfter(store.log(), store.log().origin().restoreSequence()).isEmpty());
+        && (marked.isLast()
+            || DataChanges.findFirstAfter(store.log(), store.log().origin().restoreSequence()).isEmpty());
   }
 
   private String describeConflict() {

@@ -86,7 +86,8 @@ public interface BackupTarget {
    * Removes what the target still retains of the selected deleted names that begin with {@code prefix}. Returns false if
    * the target does not allow that for an overdue one.
    */
-  default boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue) throws InterruptedException {
+  default boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue)
+      throws InterruptedException {
     return true;
   }
 }

@@ -99,13 +99,15 @@ final class BucketTarget implements BackupTarget {
 
   private Stream<ObjectVersion> listVersions(S3Client s3, String prefix, String after) {
     return s3.listObjectVersionsPaginator(request -> request.bucket(bucket).prefix(folder + prefix)
-        .delimiter(prefix.isEmpty() ? "/" : null).keyMarker(after.isEmpty() ? null : folder + after)).versions().stream();
+        .delimiter(prefix.isEmpty() ? "/" : null).keyMarker(after.isEmpty() ? null : folder + after)).versions()
+        .stream();
   }
 
   @Override
   public boolean hasHiddenVersions() throws IOException, InterruptedException {
     return client.call("list versions", s3 -> Stream.of("", IncrementName.FOLDER)
-        .anyMatch(prefix -> listVersions(s3, prefix, "").anyMatch(version -> Boolean.FALSE.equals(version.isLatest()))));
+        .anyMatch(
+            prefix -> listVersions(s3, prefix, "").anyMatch(version -> Boolean.FALSE.equals(version.isLatest()))));
   }
 
   @Override
@@ -209,7 +211,8 @@ final class BucketTarget implements BackupTarget {
   /** @param version null for the current one */
   InputStream get(String name, @Nullable String version) throws IOException, InterruptedException {
     String action = "download " + name;
-    InputStream body = client.call(action, s3 -> s3.getObject(request -> request.bucket(bucket).key(folder + name).versionId(version)));
+    InputStream body = client.call(action,
+        s3 -> s3.getObject(request -> request.bucket(bucket).key(folder + name).versionId(version)));
     return new FilterInputStream(body) {
       @Override
       public int read() throws IOException {
@@ -248,7 +251,8 @@ final class BucketTarget implements BackupTarget {
 
   /** In a versioned bucket a deleted backup, with the destroyed values in it, is only hidden behind a delete marker. */
   @Override
-  public boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue) throws InterruptedException {
+  public boolean purge(String prefix, Predicate<String> isSelected, Predicate<String> isOverdue)
+      throws InterruptedException {
     if (!versioned) {
       return true;
     }

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param mayBeOwn whether their names have this cluster's epoch and no history, so that either may have written them
  * @param concurrentIncrementTime when it last shipped entries beside this cluster, if {@link ConcurrentWrites} found any
  */
-public record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn, Optional<Instant> concurrentIncrementTime) {
+public record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn,
+    Optional<Instant> concurrentIncrementTime) {
 
   Instant newestTime() {
     return files.stream().map(BackupName::time).max(Comparator.naturalOrder()).orElseThrow();

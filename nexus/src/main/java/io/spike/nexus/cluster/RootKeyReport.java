@@ -27,7 +27,8 @@ public final class RootKeyReport {
       return null;
     }
     String oldEpoch = Integer.toUnsignedString(rotation.previousEpoch().number());
-    String validityNote = "; recovery shards of epoch " + oldEpoch + " unseal this cluster until then, but restore no later change from a continuous backup";
+    String validityNote = "; recovery shards of epoch " + oldEpoch
+        + " unseal this cluster until then, but restore no later change from a continuous backup";
     if (!rotation.shardsDistributed()) {
       return "distributing new shards to the Keepers, then rewrapping keys and closing epoch " + oldEpoch
           + validityNote;
