@@ -57,7 +57,7 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
 
   /** What is known about a credential. */
   public enum State {
-    /** It has not been tried, and may work. */
+    /** It may work: it was never tried, could not be tried again, or an unfinished rotation may have ended it. */
     UNTESTED,
     /** It logged in when it was last tried. */
     WORKING,

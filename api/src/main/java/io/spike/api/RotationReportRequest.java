@@ -1,6 +1,7 @@
 package io.spike.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param error for {@code fail}, the cause, which everyone who may read the secret's metadata sees
  * @param observes for {@code start}, whether the controller writes derived keys and will report an observation
  * @param observation for {@code finish}, what it found; null if the status has no {@code verification}
+ * @param affectedUsers for {@code start}, the users whose credentials this attempt may end; an empty name stands for
+ *     the credentials of a program
  */
 @Json(required = {"path", "event"})
 public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Event event, @OmitEmpty String id,
     @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error,
-    @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation) {
+    @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation, @OmitEmpty List<String> affectedUsers) {
+
+  /** From a controller that reports no affected users. */
+  public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds,
+      boolean keepsPrevious, String error, boolean observes, @Nullable RotationObservation observation) {
+    this(path, event, id, version, leaseSeconds, keepsPrevious, error, observes, observation, List.of());
+  }
   /** From a controller that reports no observations. */
   public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds,
       boolean keepsPrevious, String error) {
@@ -29,7 +38,11 @@ public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Eve
 
   /** The same report from a controller that reports observations. */
   public RotationReportRequest observing(@Nullable RotationObservation found) {
-    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found);
+    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found, affectedUsers);
+  }
+
+  public RotationReportRequest withAffectedUsers(List<String> users) {
+    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, observes, observation, users);
   }
 
   public static RotationReportRequest start(Rotation seen, long currentVersion, Duration lease) {

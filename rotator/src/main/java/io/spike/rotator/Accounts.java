@@ -1,5 +1,6 @@
 package io.spike.rotator;
 
+import io.spike.api.PublishedCredential.State;
 import java.util.List;
 
 /** Tries a secret's credentials at its target, and changes nothing. The defaults are those of a rule without a target. */
@@ -26,8 +27,8 @@ interface Accounts {
     return new Login(Login.Outcome.ACCEPTED, "");
   }
 
-  /** Whether a replaced credential was tried and refused. */
-  default boolean rejects(Values previous) {
-    return false;
+  /** Tries a replaced credential, and returns what is then known about it. */
+  default State tryPrevious(Values previous) {
+    return State.UNTESTED;
   }
 }

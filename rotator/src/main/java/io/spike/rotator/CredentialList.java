@@ -142,6 +142,11 @@ final class CredentialList {
     return notRevoked().stream().filter(each -> !current.contains(each)).toList();
   }
 
+  /** Whether the credential has logged in, and has not been refused since. */
+  static boolean hasWorked(PublishedCredential entry) {
+    return entry.state() == State.WORKING || (entry.state() == State.UNTESTED && !entry.acceptedBy().isEmpty());
+  }
+
   boolean isRejected(Values values) {
     return withValues(values).stream().anyMatch(each -> each.state() == State.REJECTED);
   }

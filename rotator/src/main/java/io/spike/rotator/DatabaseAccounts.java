@@ -2,6 +2,7 @@ package io.spike.rotator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.PublishedCredential.State;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import java.util.ArrayList;
@@ -85,8 +86,8 @@ record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List
   }
 
   @Override
-  public boolean rejects(Values previous) {
+  public State tryPrevious(Values previous) {
     String user = userOf(previous);
-    return !user.isEmpty() && tryReplaced(user, passwordOf(previous)).outcome() == Login.Outcome.REJECTED;
+    return user.isEmpty() ? State.UNTESTED : tryReplaced(user, passwordOf(previous)).credentialState();
   }
 }

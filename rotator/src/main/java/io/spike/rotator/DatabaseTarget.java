@@ -46,11 +46,10 @@ final class DatabaseTarget implements Target {
   }
 
   @Override
-  public void validate(Values current, CredentialList credentials) throws RotationException {
+  public List<String> affectedUsers(Values current, Values pending, CredentialList credentials) throws RotationException {
     accounts.requireUser(current);
-    if (rotation.id().isEmpty()) {
-      nextUser(current, credentials);
-    }
+    String next = accepts(pending) ? accounts.userOf(pending) : nextUser(current, credentials);
+    return rotation.revoke() ? accounts.users() : List.of(next);
   }
 
   private String otherThan(String user) {
@@ -61,7 +60,7 @@ final class DatabaseTarget implements Target {
   private String nextUser(Values current, CredentialList credentials) throws RotationException {
     String named = accounts.requireUser(current);
     // After a rollback to a dead password, running applications still use the other user.
-    List<String> working = credentials.replaced().stream().filter(each -> each.state() == State.WORKING)
+    List<String> working = credentials.replaced().stream().filter(CredentialList::hasWorked)
         .sorted(Comparator.comparingLong(PublishedCredential::lastVersion)).map(PublishedCredential::user)
         .filter(accounts.users()::contains).toList();
     String inUse = credentials.isRejected(current) && !working.isEmpty() ? working.getLast() : named;

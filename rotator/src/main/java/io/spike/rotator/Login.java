@@ -1,5 +1,7 @@
 package io.spike.rotator;
 
+import io.spike.api.PublishedCredential.State;
+
 /**
  * The result of trying a credential.
  *
@@ -13,5 +15,13 @@ record Login(Outcome outcome, String error) {
     REJECTED,
     /** The password may or may not be valid: the user is disabled, or a limit, TLS or the network is in the way. */
     UNREACHABLE
+  }
+
+  State credentialState() {
+    return switch (outcome) {
+      case ACCEPTED -> State.WORKING;
+      case REJECTED -> State.REJECTED;
+      case UNREACHABLE -> State.UNTESTED;
+    };
   }
 }

@@ -41,6 +41,12 @@ final class ProgramTarget implements Target {
     return lease;
   }
 
+  /** A program's credentials have no user, and its steps may end all of them. */
+  @Override
+  public List<String> affectedUsers(Values current, Values pending, CredentialList credentials) {
+    return List.of("");
+  }
+
   @Override
   public Values create(Values current, Values generated, CredentialList credentials) throws RotationException {
     byte[] output = run("create", current, generated);

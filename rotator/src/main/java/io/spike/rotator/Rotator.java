@@ -12,6 +12,7 @@ import io.spike.client.SpikeException;
 import io.spike.rotator.PendingValues.Pending;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,12 +64,13 @@ final class Rotator {
     // Everything is read after this, because opening a database takes its lock.
     try (Target target = targets.open(seen)) {
       SecretVersions versions = new SecretVersions(spike, seen.path());
-      target.validate(versions.current(), new CredentialList(seen, target.accounts(), versions, ownId));
+      Values pending = seen.id().isEmpty() ? Values.NONE : pendingValues.find(seen).map(Pending::next).orElse(Values.NONE);
+      List<String> affected = target.affectedUsers(versions.current(), pending, new CredentialList(seen, target.accounts(), versions, ownId));
       if (seen.id().isEmpty() && !seen.revoke()) {
         new DerivedKeys(spike, seen, target.accounts(), versions).requireWritable();
       }
       Rotation rotation = spike.rotations()
-          .report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null));
+          .report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null).withAffectedUsers(affected));
       if (!rotation.rule().equals(seen.rule()) || rotation.revoke() != seen.revoke()) {
         throw new RotationException.BusyException();
       }

@@ -19,8 +19,17 @@ interface Target extends AutoCloseable {
     return Duration.ZERO;
   }
 
-  /** Rejects a secret that cannot be rotated, before anything is changed. */
-  default void validate(Values current, CredentialList credentials) throws RotationException {}
+  
+
+  /**
+   * Returns the users whose credentials this attempt may end. Rejects a secret that cannot be rotated, before anything
+   * is changed.
+   *
+   * @param pending the values that an earlier attempt has stored, if any
+   */
+  default List<String> affectedUsers(Values current, Values pending, CredentialList credentials) throws RotationException {
+    return List.of();
+  }
 
   /** The keys to change, and their new values. Must leave the current credential working. */
   default Values create(Values current, Values generated, CredentialList credentials) throws RotationException {

@@ -67,7 +67,7 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     LoginResult login = tryCurrent(rotation, accounts, versions, credentials);
     // Nexus would not store the list, so a rejection would be forgotten.
     if (!isReadOnly(rotation)) {
-      tryPrevious(accounts, credentials);
+      tryPrevious(rotation, accounts, credentials);
     }
     if (login.outcome() != LoginResult.Outcome.ACCEPTED) {
       return credentials.toObservation(login, interval, DerivedKeys.Update.NONE, List.of());
@@ -90,11 +90,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     }
     try {
       Login login = accounts.tryCurrent(versions);
-      if (login.outcome() != Login.Outcome.UNREACHABLE) {
-        credentials.mark(versions.current(),
-            login.outcome() == Login.Outcome.ACCEPTED || DatabaseLogins.failedOnlyAtTestUrl(login.error())
-                ? State.WORKING
-                : State.REJECTED);
+      if (login.outcome() != Login.Outcome.UNREACHABLE || !credentials.isRejected(versions.current())) {
+        credentials.mark(versions.current(), DatabaseLogins.failedOnlyAtTestUrl(login.error()) ? State.WORKING : login.credentialState());
       }
       return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
     } catch (RotationException e) {
@@ -102,13 +99,15 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     }
   }
 
-  /** Only those that worked last time. Their logins also reset the server's count of failed ones. */
-  private static void tryPrevious(Accounts accounts, CredentialList credentials) {
+  /** Only those that have worked. Their logins also reset the server's count of failed ones. */
+  private static void tryPrevious(Rotation rotation, Accounts accounts, CredentialList credentials) {
+    // One refusal does not settle a credential that the last rotation could not confirm, for example on a replica.
+    boolean hasWarnings = !Objects.requireNonNull(rotation.verification()).warnings().isEmpty();
     for (PublishedCredential each : credentials.replaced()) {
-      credentials.valuesOf(each)
-          .filter(
-              values -> each.state() == State.WORKING && !credentials.isRejected(values) && accounts.rejects(values))
-          .ifPresent(values -> credentials.mark(values, State.REJECTED));
+      if (hasWarnings ? each.state() == State.WORKING : CredentialList.hasWorked(each)) {
+        credentials.mark(each, credentials.valuesOf(each)
+            .map(values -> credentials.isRejected(values) ? State.REJECTED : accounts.tryPrevious(values)).orElse(State.UNTESTED));
+      }
     }
   }
 

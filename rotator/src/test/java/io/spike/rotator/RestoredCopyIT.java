@@ -3,6 +3,7 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.SetRotationRequest;
 import io.spike.identity.dev.HeldPorts;
@@ -59,6 +60,7 @@ class RestoredCopyIT {
       production.put(FOLDER + user, Map.of("username", user, "password", "first"));
       production.setRule(FOLDER + user, user, user.equals("scheduled") ? 3600 : 0);
     }
+    production.settle(FOLDER + "scheduled");
     production.put(GENERATED, Map.of("password", "first"));
     production.setRule(GENERATED, "", 0);
     production.admin.rotations().rotate(GENERATED, false);
@@ -104,6 +106,8 @@ class RestoredCopyIT {
       await(() -> !backupStatus(copy).equals(firstBackup));
 
       assertProductionIsIntact();
+      assertThat(Objects.requireNonNull(copy.status(FOLDER + "scheduled").verification()).credentials())
+          .as("the password that production has replaced").isNotEmpty().noneMatch(each -> each.state() == PublishedCredential.State.WORKING);
       Spike.Result rules = copy.cli("secret", "rotation", "list", "--check");
       assertThat(rules.status()).isEqualTo(10);
       assertThat(rules.out().lines()).filteredOn(line -> line.matches("\\S+ +waiting .*rotation resume.*"))

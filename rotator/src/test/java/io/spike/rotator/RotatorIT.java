@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.PublishedCredential;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.SetRotationRequest;
@@ -15,6 +16,7 @@ import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,6 +28,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The controller with PostgreSQL, a program and generated values. */
 @Tag("clients")
@@ -53,13 +57,69 @@ class RotatorIT extends DatabaseRotationCases {
   }
 
   @Test
-  void requestDuringUnfinishedRotationWarnsOfSecondOne() throws Exception {
-    String path = create("twice", "twice");
-    Rotation requested = spike.admin.rotations().rotate(path, false);
-    assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested))
-        .isInstanceOf(RotatorFixture.Crash.class);
+  void requestJoinsUnfinishedRotation() throws Exception {
+    String path = create("joined", "joined_a", "joined_b");
+    Values held = spike.read(path);
+    database.execute("alter user joined_b nologin");
+    assertThat(spike.rotate(path, false).id()).as("the unfinished rotation").isNotEmpty();
+    database.execute("alter user joined_b login");
 
-    assertThat(spike.cli("secret", "rotate", path, "--wait", "0").err()).contains("rotates again");
+    spike.cli("secret", "rotate", path, "--wait", "0").orFail();
+    Rotation finished = spike.settle(path);
+
+    assertThat(database.accepts(held)).isTrue();
+    assertThat(finished.version()).isEqualTo(2);
+    assertThat(finished.completed()).isEqualTo(finished.requested());
+  }
+
+  @Test
+  void revocationAlsoEndsPasswordOfUnfinishedRotation() throws Exception {
+    String path = create("queued", "queued_a", "queued_b");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.PUBLISHED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
+    Values leaked = spike.read(path);
+
+    spike.admin.rotations().rotate(path, true);
+    spike.admin.rotations().rotate(path, false);
+    spike.settle(path);
+
+    assertThat(database.accepts(leaked)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, APPLIED, false, 0", "2, APPLIED, false, 1", "2, REVOKED, true, 0"})
+  void unfinishedRotationListsNoDeadCredentialAsWorking(int users, Step last, boolean revoke, int working) throws Exception {
+    String name = "dead" + users + revoke;
+    String path = users == 1 ? create(name, name) : create(name, name + "_a", name + "_b");
+    spike.rotate(path, false);
+    Rotation requested = spike.admin.rotations().rotate(path, revoke);
+
+    Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> assertThatThrownBy(
+        () -> spike.crashingAfter(last).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class));
+
+    assertThat(listedAsWorking(path)).allMatch(database::accepts).hasSize(working);
+    spike.resume(path);
+  }
+
+  @Test
+  void disabledUsersAreNotListedAsWorking() throws Exception {
+    String path = create("disabled", "disabled_a", "disabled_b");
+    spike.rotate(path, false);
+
+    for (String option : List.of("nologin", "login")) {
+      database.execute("alter user disabled_a %1$s; alter user disabled_b %1$s".formatted(option));
+      spike.admin.rotations().test(path);
+      spike.settle(path);
+      assertThat(listedAsWorking(path)).allMatch(database::accepts).hasSize(option.equals("login") ? 2 : 0);
+    }
+  }
+
+  private List<Values> listedAsWorking(String path) {
+    SecretVersions versions = new SecretVersions(spike.controller, path);
+    return Objects.requireNonNull(spike.status(path).verification()).credentials().stream()
+        .filter(each -> each.state() == PublishedCredential.State.WORKING)
+        .map(each -> versions.valuesOf(each.lastVersion()).orElseThrow()).toList();
   }
 
   @Test

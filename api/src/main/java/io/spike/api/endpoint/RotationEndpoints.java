@@ -20,7 +20,10 @@ public final class RotationEndpoints {
   public static final Endpoint<SetRotationRequest, RotationResponse> SET_ROTATION = Endpoint
       .write(Routes.SECRETS_ROTATION, SetRotationRequest.class, RotationResponse.class, "secret terms");
 
-  /** Request a rotation now. It is done once {@code completed} reaches this response's {@code requested}. */
+  /**
+   * Request a rotation now. It is done once {@code completed} reaches this response's {@code requested}. A request
+   * without {@code revoke} joins an unfinished rotation.
+   */
   public static final Endpoint<RotateSecretRequest, RotationResponse> ROTATE_SECRET = Endpoint
       .write(Routes.SECRETS_ROTATION, RotateSecretRequest.class, RotationResponse.class, "secret terms")
       .withAction("rotate");

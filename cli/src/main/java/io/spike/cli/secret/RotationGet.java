@@ -109,7 +109,7 @@ public final class RotationGet extends ClusterVerb {
     else if (!rotation.error().isEmpty())
       out.println("Reason:        " + rotation.error());
     if (rotation.oldestValidVersion() != 0) {
-      out.println("Still valid:   from version " + rotation.oldestValidVersion());
+      out.println("May be valid:  from version " + rotation.oldestValidVersion());
       out.println("Maximum wait:  " + RotationList.interval(rule.maxWaitSeconds()));
     }
   }

@@ -4,7 +4,6 @@ import io.spike.api.EscapedIds;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.Rotation;
 import io.spike.cli.command.ClusterVerb;
-import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.line.Command;
@@ -31,6 +30,7 @@ public final class SecretRotate extends ClusterVerb {
     return RotationWaiter.addTo(Command
         .named("rotate", "<path>", "Rotate a secret now, by its rotation rule.",
             "Needs a rule from 'spike secret rotation set', and a running 'spike rotator'.",
+            "If a rotation is unfinished, this retries it; only --revoke rotates again afterwards.",
             "Exits with 2 if the rotation fails or takes too long; the controller keeps trying.",
             "Exits with 10 if a revocation leaves a credential that may work, or a derived key out of date.",
             "\nExample:\n  spike secret rotate tenants/acme/db --revoke")
@@ -51,10 +51,8 @@ public final class SecretRotate extends ClusterVerb {
     RotationWaiter waiter = RotationWaiter.of(parsed);
     return client -> {
       Rotation rotation = RotationGet.require(client, path);
-      if (!parsed.has(REVOKE) && !parsed.has(FORCE)) {
+      if (!parsed.has(REVOKE) && !parsed.has(FORCE))
         requireNoHolders(client, rotation);
-        confirmSecondRotation(rotation, console);
-      }
       RotateSecretRequest request = new RotateSecretRequest(path, parsed.has(REVOKE),
           parsed.has(FORCE) && rotation.rule().window() != null);
       int exitCode = waiter.await(client, List.of(client.rotations().rotate(request)), console);
@@ -62,16 +60,6 @@ public final class SecretRotate extends ClusterVerb {
         console.out().println("OK");
       return exitCode;
     };
-  }
-
-  /** A request is fulfilled only by a rotation that starts after it. Scripts use it to retry, so they are only warned. */
-  private static void confirmSecondRotation(Rotation rotation, Console console) throws CommandException {
-    if (rotation.id().isEmpty() || rotation.rule().target().isEmpty())
-      return;
-    console.notice("warning: a rotation is unfinished. This finishes it and rotates again, so the credential that "
-        + "applications hold now will stop working");
-    if (console.isInteractive() && !Confirmation.offer(console, "Rotate twice?"))
-      throw new CommandException(ExitCode.CONFLICT, "Nothing was requested; the controller retries within an hour.");
   }
 
   /** A second rotation in a row would lock out whoever has not fetched the first one. */

@@ -51,7 +51,7 @@ public final class RotationReports {
           if (!report.observes() && !old.rule().derivedKeys().isEmpty()) {
             throw Failure.badRequest("this controller would not update the rule's derived keys; upgrade it");
           }
-          yield old.started(now, Duration.ofSeconds(report.leaseSeconds()));
+          yield old.started(now, Duration.ofSeconds(report.leaseSeconds())).withUntestedUsers(report.affectedUsers());
         }
         case FINISH -> {
           requireCurrent(old.isRunning());

@@ -100,7 +100,7 @@ public final class RotationService {
     requireLive(secret);
     return records.changeRule(call, request.path(), request, old -> {
       long open = old.nextOpen(secret.time());
-      if (open > secret.time() && !request.revoke() && !request.ignoreWindow()) {
+      if (open > secret.time() && !old.isRunning() && !request.revoke() && !request.ignoreWindow()) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the rule's maintenance window next opens at " + Clocks.instant(open)
             + "; to rotate now, use 'spike secret rotate' with --force, or with --revoke after a leak");
       }

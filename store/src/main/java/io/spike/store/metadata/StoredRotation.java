@@ -136,10 +136,16 @@ public final class StoredRotation {
             .clearExaminedVersion().clearCredentials().clearWarnings());
   }
 
-  /** Ends a backoff, so that the requester gets a new result. */
+  /**
+   * Ends a backoff, so that the requester gets a new result. A routine request joins the rotation in progress, because
+   * a second rotation would end the credential that applications hold. A revocation needs a rotation of its own, since
+   * the pending credential may have leaked too.
+   */
   public StoredRotation requested(long now, boolean revoke) {
     long number = message.getLastRequest() + 1;
+    boolean joins = isRunning() && !revoke && message.getLastRevocationRequest() <= message.getStartedRequest();
     return new StoredRotation(message.toBuilder().setLastRequest(number).clearRetryAt()
+        .setStartedRequest(joins ? number : message.getStartedRequest())
         .setRequested(isRequested() ? message.getRequested() : now)
         .setLastRevocationRequest(revoke ? number : message.getLastRevocationRequest()));
   }
@@ -162,6 +168,17 @@ public final class StoredRotation {
       if (!message.getTarget().isEmpty() && message.getOldestValidVersion() == 0) {
         next.setOldestValidVersion(firstVersionOfCurrentCredential());
       }
+    }
+    return new StoredRotation(next);
+  }
+
+  /** No longer lists these users' credentials as working, because a controller may end them and then crash. */
+  public StoredRotation withUntestedUsers(List<String> users) {
+    SecretTerms.Rotation.Builder next = message.toBuilder().clearCredentials();
+    for (SecretTerms.Credential each : message.getCredentialsList()) {
+      next.addCredentials(each.getState() == SecretTerms.Credential.State.WORKING && users.contains(each.getUser())
+          ? each.toBuilder().setState(SecretTerms.Credential.State.UNTESTED).build()
+          : each);
     }
     return new StoredRotation(next);
   }
