@@ -65,7 +65,7 @@ public record PublishedCredential(@OmitEmpty String user, long firstVersion, lon
     REJECTED,
     /** Its user has a new password and no earlier connection, and logins have confirmed the change. */
     REVOKED,
-    /** A program's revoke step succeeded, or it was revoked at the target but may still work at another address. */
+    /** A program's revoke step succeeded, or it was revoked at the target but may still work at another address or a replica. */
     REVOKED_UNVERIFIED;
 
     /** The string used in requests and responses. */

@@ -55,6 +55,23 @@ interface AdminSql {
   /** Does not wait for it to end. */
   void endConnection(String id) throws SQLException;
 
+  /** Identifies the latest change of the user on this server, for {@link #hasReplayed}. */
+  String replayMark(String user) throws SQLException;
+
+  /** Whether this replica has applied the change that its primary's mark identifies. */
+  boolean hasReplayed(String user, String mark) throws SQLException;
+
+  Topology topology() throws SQLException;
+
+  /**
+   * A server's view of replication.
+   *
+   * @param followers the number of servers that replicate directly from this one
+   * @param isFollower whether another server counts this one as a follower
+   * @param clusterSize the members of a cluster that replicates by other means, such as Galera; 0 for none
+   */
+  record Topology(int followers, boolean isFollower, int clusterSize) {}
+
   /** Whether another session was changing the same user. */
   boolean isContention(SQLException failure);
 

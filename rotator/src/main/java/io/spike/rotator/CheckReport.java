@@ -26,6 +26,11 @@ final class CheckReport {
     addComment("ok: " + text);
   }
 
+  /** For a risk that a correct set-up can have, so that it does not change the exit code. */
+  void addWarning(String text) {
+    addComment("WARNING: " + text);
+  }
+
   void addUnchecked(String subject, String cause) {
     unchecked++;
     addComment("NOT CHECKED: " + subject + ": " + cause);

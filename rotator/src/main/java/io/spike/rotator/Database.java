@@ -43,6 +43,11 @@ interface Database {
     return url;
   }
 
+  /** The URL with which the driver accepts both a primary and a replica. */
+  default DatabaseUrl forAnyServer(DatabaseUrl url) {
+    return url;
+  }
+
   boolean isWrongPassword(SQLException failure);
 
   /** One line without the password, since a server's error can quote the statement. */

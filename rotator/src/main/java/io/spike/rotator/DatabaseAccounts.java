@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
  * Tries the passwords of a secret's database users.
@@ -40,7 +41,17 @@ record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List
 
   @Override
   public String server() {
-    return UUID.nameUUIDFromBytes(logins.config().directRoute().servers().getBytes(UTF_8)).toString();
+    return hash(logins.config().directRoute().servers());
+  }
+
+  /** Whether an earlier {@link #server} is the present one, or differs only by hosts that were appended since. */
+  boolean includesServer(String earlier) {
+    List<String> hosts = logins.config().directRoute().hosts();
+    return IntStream.rangeClosed(1, hosts.size()).anyMatch(count -> hash(String.join(",", hosts.subList(0, count))).equals(earlier));
+  }
+
+  private static String hash(String servers) {
+    return UUID.nameUUIDFromBytes(servers.getBytes(UTF_8)).toString();
   }
 
   /** Rejected only if every target that uses the secret rejects it. */

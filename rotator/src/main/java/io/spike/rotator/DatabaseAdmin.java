@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -27,18 +28,22 @@ final class DatabaseAdmin implements AutoCloseable {
 
   private final TargetConfig.OfDatabase config;
   private final Connection session;
-  private final Values credential;
+  private final List<Values> admins;
   private final AdminSql server;
   private final List<String> accessWarnings = new ArrayList<>();
 
   /**
-   * @param isComplete the user is known to have no other password, and no connection from before
+   * @param isComplete the user is known to have no other password, and no connection from before on the primary
    * @param warnings what could not be done, such as ending the clients of a pooler
    */
-  record Reset(boolean isComplete, List<String> warnings) {}
+  record Reset(boolean isComplete, Replicas.Coverage replicas, List<String> warnings) {
+    Reset(boolean isComplete, List<String> warnings) {
+      this(isComplete, Replicas.Coverage.COMPLETE, warnings);
+    }
+  }
 
-  private DatabaseAdmin(TargetConfig.OfDatabase config, Connection session, Values credential) throws SQLException {
-    this.credential = credential;
+  private DatabaseAdmin(TargetConfig.OfDatabase config, Connection session, List<Values> admins) throws SQLException {
+    this.admins = admins;
     this.config = config;
     this.session = session;
     this.server = config.database().adminSql(session, config.directRoute());
@@ -49,7 +54,7 @@ final class DatabaseAdmin implements AutoCloseable {
     List<String> users = Objects.requireNonNull(config.usersByPath().get(path));
     Connection session = connect(config, admins);
     try {
-      DatabaseAdmin admin = new DatabaseAdmin(config, session, admins.getFirst());
+      DatabaseAdmin admin = new DatabaseAdmin(config, session, admins);
       // The users of the administrator's own secret are other controllers.
       admin.lock(lockKey(path), path.equals(config.admin()) ? List.of() : users);
       admin.resumeSuspended(users);
@@ -109,15 +114,19 @@ final class DatabaseAdmin implements AutoCloseable {
   }
 
   static Connection connect(TargetConfig.OfDatabase config, List<Values> admins) throws RotationException {
+    return connect(config.database(), config.directRoute(), admins);
+  }
+
+  static Connection connect(Database database, DatabaseUrl url, List<Values> admins) throws RotationException {
     Values admin = admins.getFirst();
     if (admin.get("username").isEmpty() || admin.get("password").isEmpty()) {
       throw new RotationException("the target's admin secret needs the keys username and password");
     }
     try {
-      return config.database().connect(config.directRoute(), admin.get("username"), admin.get("password"));
+      return database.connect(url, admin.get("username"), admin.get("password"));
     } catch (SQLException e) {
       if (admins.size() > 1) {
-        return connect(config, admins.subList(1, admins.size()));
+        return connect(database, url, admins.subList(1, admins.size()));
       }
       throw failure("cannot log in as the database's administrator", e, admin.get("password"));
     }
@@ -169,11 +178,12 @@ final class DatabaseAdmin implements AutoCloseable {
    */
   Reset reset(String user, String password, boolean endConnections) throws RotationException {
     PasswordReset reset = new PasswordReset(server, user, endConnections);
-    try {
+    // Connects first, because the password may be the administrator's own.
+    try (Replicas replicas = new Replicas(config, server, admins)) {
       Set<String> warnings = new LinkedHashSet<>();
-      boolean isComplete = reset.run(password, () -> {
+      boolean isComplete = reset.run(password, replicas, () -> {
         if (endConnections && config.hasProxy()
-            && !new PgBouncer(config, credential).endClients(user)) {
+            && !new PgBouncer(config, admins.getFirst()).endClients(user)) {
           warnings.add(
               "cannot end the clients of " + user + " at the pooler in testUrl, which could restore the old password;"
                   + " add the administrator to PgBouncer's admin_users and revoke again, or close them there, "
@@ -183,10 +193,25 @@ final class DatabaseAdmin implements AutoCloseable {
       boolean mayHavePooledClient = config.hasProxy() && (!endConnections || !warnings.isEmpty());
       warnings.addAll(accessWarnings);
       warnings.addAll(reset.warnings());
-      return new Reset(isComplete && !mayHavePooledClient, List.copyOf(warnings));
+      boolean isCompleteOnPrimary = isComplete && !mayHavePooledClient;
+      if (!endConnections) {
+        return new Reset(isCompleteOnPrimary && replicas.failures().isEmpty() && replicas.findUnlisted().isEmpty(), List.copyOf(warnings));
+      }
+      Replicas.Coverage coverage = assess(replicas, user, warnings);
+      return new Reset(isCompleteOnPrimary, coverage, List.copyOf(warnings));
     } catch (SQLException e) {
       throw failure("cannot change the password of " + user, e, password);
     }
+  }
+
+  private static Replicas.Coverage assess(Replicas replicas, String user, Set<String> warnings) {
+    if (!replicas.failures().isEmpty()) {
+      replicas.failures().forEach(failure -> warnings.add(failure + "; repair or remove that host, and revoke again"));
+      return Replicas.Coverage.FAILED;
+    }
+    Optional<String> unlisted = replicas.findUnlisted();
+    unlisted.ifPresent(cause -> warnings.add(cause + "; end the connections of " + user + " there, or list each replica in url and revoke again"));
+    return unlisted.isPresent() ? Replicas.Coverage.LISTED_HOSTS : Replicas.Coverage.COMPLETE;
   }
 
   /** Only for a rollback. */
@@ -207,7 +232,7 @@ final class DatabaseAdmin implements AutoCloseable {
     close(session);
   }
 
-  private static void close(Connection session) {
+  static void close(Connection session) {
     try {
       session.close();
     } catch (SQLException e) {

@@ -26,6 +26,7 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<Lis
       if (config.hasProxy()) {
         checkPooler(admin);
       }
+      checkReplicas(server, admin);
       checkPasswords(server, lengthByPath);
       config.usersByPath().forEach((path, users) -> checkUsers(server, path, users));
     } catch (RotationException e) {
@@ -57,6 +58,15 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<Lis
       report.add(new Problem(
           "a revocation cannot end the clients of a pooler at testUrl (" + Database.describe(e, admin.get("password"))
               + "); with PgBouncer, add the administrator to admin_users and auth_file"));
+    }
+  }
+
+  private void checkReplicas(AdminSql server, Values admin) throws SQLException {
+    try (Replicas replicas = new Replicas(config, server, List.of(admin))) {
+      replicas.failures().forEach(failure -> report.add(new Problem(failure + "; a revocation needs every host")));
+      if (replicas.failures().isEmpty()) {
+        replicas.findUnlisted().ifPresent(cause -> report.addWarning(cause + "; a revocation is verified only if url lists every replica"));
+      }
     }
   }
 

@@ -26,6 +26,7 @@ final class DatabaseTarget implements Target {
   private final Set<String> warnings = new LinkedHashSet<>();
   /** The users that this attempt has left with no other password and no earlier connection. */
   private final Set<String> completelyReset = new HashSet<>();
+  private final Map<String, Replicas.Coverage> replicasByUser = new HashMap<>();
 
   /** @param admins the administrator's credentials; the first that works is used */
   DatabaseTarget(DatabaseAccounts accounts, Rotation rotation, List<Values> admins) throws RotationException {
@@ -99,6 +100,7 @@ final class DatabaseTarget implements Target {
   private void reset(String user, String password) throws RotationException {
     DatabaseAdmin.Reset reset = admin.reset(user, password, rotation.revoke());
     warnings.addAll(reset.warnings());
+    replicasByUser.put(user, reset.replicas());
     if (reset.isComplete()) {
       completelyReset.add(user);
     }
@@ -163,11 +165,21 @@ final class DatabaseTarget implements Target {
         }
         case UNREACHABLE ->
           warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
-        case REJECTED -> credentials.mark(each, completelyReset.contains(user)
-            ? revokedState(each, old.isPresent())
-            : old.isPresent() || !each.mayLogIn() ? State.REJECTED : State.UNTESTED);
+        case REJECTED -> credentials.mark(each, stateAfterRefusal(each, old.isPresent()));
       }
     }
+  }
+
+  private State stateAfterRefusal(PublishedCredential credential, boolean wasTried) {
+    Replicas.Coverage replicas = replicasByUser.get(credential.user());
+    if (replicas == Replicas.Coverage.FAILED) {
+      return State.UNTESTED;
+    }
+    if (!completelyReset.contains(credential.user())) {
+      return wasTried || !credential.mayLogIn() ? State.REJECTED : State.UNTESTED;
+    }
+    State revoked = revokedState(credential, wasTried);
+    return replicas == Replicas.Coverage.COMPLETE ? revoked : State.REVOKED_UNVERIFIED;
   }
 
   private State revokedState(PublishedCredential credential, boolean wasTried) {
@@ -177,7 +189,7 @@ final class DatabaseTarget implements Target {
               + " revoke it there by hand");
       return State.REVOKED_UNVERIFIED;
     }
-    if (credential.acceptedBy().isEmpty() || credential.acceptedBy().equals(accounts.server())) {
+    if (credential.acceptedBy().isEmpty() || accounts.includesServer(credential.acceptedBy())) {
       return State.REVOKED;
     }
     warnings

@@ -26,11 +26,15 @@ record DatabaseUrl(String text, Cleartext cleartext) {
     return text.substring(text.indexOf("//") + 2).split("[/?]", -1)[0];
   }
 
+  List<String> hosts() {
+    return List.of(servers().split(",", -1));
+  }
+
   /** One URL for each host, in order. */
   List<DatabaseUrl> splitByHost() {
     int start = text.indexOf("//") + 2;
     String rest = text.substring(start + servers().length());
-    return Stream.of(servers().split(",", -1))
+    return hosts().stream()
         .map(server -> new DatabaseUrl(text.substring(0, start) + server + rest, cleartext)).toList();
   }
 
@@ -43,7 +47,7 @@ record DatabaseUrl(String text, Cleartext cleartext) {
     return switch (cleartext) {
       case NEVER -> false;
       case ON_LOOPBACK ->
-        !REDIRECTION.matcher(text).find() && Stream.of(servers().split(",", -1)).allMatch(DatabaseUrl::isLoopback);
+        !REDIRECTION.matcher(text).find() && hosts().stream().allMatch(DatabaseUrl::isLoopback);
       case ALWAYS -> true;
     };
   }

@@ -248,6 +248,41 @@ final class MySqlAdminSql implements AdminSql {
     }
   }
 
+  /** Replicas get the password's hash with its salt. */
+  @Override
+  public String replayMark(String user) throws SQLException {
+    return readUser("select sha2(authentication_string, 256) from mysql.user where", user) + " " + loginState(user);
+  }
+
+  @Override
+  public boolean hasReplayed(String user, String mark) throws SQLException {
+    return replayMark(user).equals(mark);
+  }
+
+  @Override
+  public Topology topology() throws SQLException {
+    if (!ownGrants.has("PROCESS", "*")) {
+      throw new MissingPrivilegeException(cannotList);
+    }
+    String processes = "select 1 from information_schema.processlist where ";
+    return new Topology(Database.column(session, processes + "command like 'Binlog Dump%'").size(),
+        Database.isTrue(session, processes + "user = 'system user' and command in ('Slave_IO', 'Connect')"), clusterSize());
+  }
+
+  /** Counts the members of Aurora, Group Replication or Galera. */
+  private int clusterSize() throws SQLException {
+    if (!show("variables", "aurora_version").isEmpty()) {
+      return Database.column(session, "select 1 from information_schema.replica_host_status").size();
+    }
+    return show("variables", "group_replication_group_name").isEmpty()
+        ? Integer.parseInt("0" + show("status", "wsrep_cluster_size"))
+        : Database.column(session, "select 1 from performance_schema.replication_group_members").size();
+  }
+
+  private String show(String kind, String name) throws SQLException {
+    return Database.rows(session, "show global " + kind + " like '" + name + "'").stream().map(List::getLast).findFirst().orElse("");
+  }
+
   @Override
   public boolean isContention(SQLException failure) {
     return failure.getErrorCode() == LOCK_TIMEOUT;

@@ -48,11 +48,39 @@ final class PasswordReset {
   }
 
   /**
-   * True if the user is known to have no other password, and no connection from before.
+   * True if the user is known to have no other password, and no connection from before on the primary.
    *
    * @param beforeResume runs when the password is set, and the user is still suspended
    */
-  boolean run(String password, Runnable beforeResume) throws SQLException {
+  boolean run(String password, Replicas replicas, Runnable beforeResume) throws SQLException {
+    boolean isComplete = runOnPrimary(password, () -> {
+      if (endsConnections && !replicas.isEmpty()) {
+        replicas.clear(user, true);
+        // A login on a replica may have cached the old password there, and a writable replica may have restored it.
+        change(() -> server.setPassword(user, password));
+      }
+      beforeResume.run();
+    });
+    replicas.clear(user, endsConnections);
+    return isComplete;
+  }
+
+  /** Fails unless this server gets the primary's latest change of the user, and then has no earlier connection. */
+  void followOnReplica(AdminSql primary) throws SQLException {
+    if (endsConnections) {
+      // A query of the user can hold up the replay.
+      endConnections();
+    }
+    String mark = primary.replayMark(user);
+    if (!await(endsConnections ? TIMEOUT : GRACE, () -> server.hasReplayed(user, mark))) {
+      throw new SQLException("the new password has not been replicated");
+    }
+    if (!awaitNoConnections() || (!endsConnections && !hasNotReconnected())) {
+      throw new SQLException("a connection or unfinished login is left");
+    }
+  }
+
+  private boolean runOnPrimary(String password, Change beforeResume) throws SQLException {
     // A crash would lock the administrator out, and nobody could undo it.
     boolean isDisabled = endsConnections && !server.isSelf(user) && isKnown(this::suspend);
     try {

@@ -31,7 +31,7 @@ record PgBouncer(TargetConfig.OfDatabase config, Values admin) {
   /** Ends all clients of each database that the user is connected to. False if some may be left. */
   boolean endClients(String user) {
     boolean isDone = true;
-    for (DatabaseUrl host : hosts()) {
+    for (DatabaseUrl host : config.proxies()) {
       try (Connection console = connect(host); Statement statement = console.createStatement()) {
         for (String name : databasesOf(statement, user)) {
           // KILL also pauses the database. A batch is sent at once, so that a crash cannot leave it paused.
@@ -51,7 +51,7 @@ record PgBouncer(TargetConfig.OfDatabase config, Values admin) {
 
   /** Fails unless {@link #endClients} would work. */
   void requireAccess() throws SQLException {
-    for (DatabaseUrl host : hosts()) {
+    for (DatabaseUrl host : config.proxies()) {
       try (Connection console = connect(host)) {
         if (Database.rows(console, "SHOW CONFIG").stream().noneMatch(row -> row.getFirst().equals("admin_users")
             && List.of(row.get(1).split("[, ]+", -1)).contains(admin.get("username")))) {
@@ -59,10 +59,6 @@ record PgBouncer(TargetConfig.OfDatabase config, Values admin) {
         }
       }
     }
-  }
-
-  private List<DatabaseUrl> hosts() {
-    return config.routes().getLast().splitByHost();
   }
 
   private Connection connect(DatabaseUrl host) throws SQLException {

@@ -108,6 +108,11 @@ final class PostgreSql implements Database {
   }
 
   @Override
+  public DatabaseUrl forAnyServer(DatabaseUrl url) {
+    return new DatabaseUrl(url.withParameter("targetServerType=any"), url.cleartext());
+  }
+
+  @Override
   public boolean isWrongPassword(SQLException failure) {
     return attempts(failure).anyMatch(attempt -> "28P01".equals(attempt.getSQLState())
         || WRONG_PASSWORD.matcher(String.valueOf(attempt.getMessage())).find());

@@ -12,6 +12,7 @@ final class PostgreSqlAdminSql implements AdminSql {
 
   private static final int FIRST_VERSION_WITH_IDLE_TIMEOUT = 14;
   private static final int FIRST_VERSION_THAT_NEEDS_ADMIN_OPTION = 16;
+  private static final int FIRST_VERSION_WITH_PROCESS_NUMBERS = 17;
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
   private final Connection session;
@@ -102,9 +103,41 @@ final class PostgreSqlAdminSql implements AdminSql {
   /** A backend authenticates within a transaction, before it has a user or a database. */
   @Override
   public List<String> pendingLogins(String user) throws SQLException {
+    // The recovery process of a standby looks the same, and only privileged users see a process's type.
+    String isClient = version < FIRST_VERSION_WITH_PROCESS_NUMBERS
+        ? "not (pg_is_in_recovery() and virtualtransaction like '1/%')"
+        : "split_part(virtualtransaction, '/', 1)::int < current_setting('max_connections')::int";
     return readView("pg_locks, pg_stat_activity", """
         select pid from pg_locks left join pg_stat_activity using (pid)
-        where locktype = 'virtualxid' and pid is not null and usesysid is null and datid is null""");
+        where locktype = 'virtualxid' and pid is not null and usesysid is null and datid is null and\s""" + isClient);
+  }
+
+  /** The ID of a new transaction, which commits after all earlier changes. */
+  @Override
+  public String replayMark(String user) throws SQLException {
+    return Database.column(session, "select txid_current()").getFirst();
+  }
+
+  @Override
+  public boolean hasReplayed(String user, String mark) throws SQLException {
+    if (!Database.isTrue(session, "select pg_is_in_recovery()")) {
+      throw new SQLException("the server is not a standby, so it does not get new passwords");
+    }
+    return Database.isTrue(session, "select txid_visible_in_snapshot(?, txid_current_snapshot())", Long.parseLong(mark));
+  }
+
+  /** Logical replication copies no users, and backup tools serve no queries. An idle slot may be a disconnected standby's. */
+  @Override
+  public Topology topology() throws SQLException {
+    int followers = Database.column(session, """
+        select 1 from pg_stat_replication r join pg_stat_activity using (pid)
+        where datid is null and r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_.*)$'
+        union all select 1 from pg_replication_slots
+        where slot_type = 'physical' and not active and restart_lsn is not null and not pg_is_in_recovery()""").size();
+    boolean isAurora = Database.isTrue(session, "select to_regproc('aurora_replica_status') is not null");
+    return isAurora
+        ? new Topology(followers, false, Database.column(session, "select 1 from aurora_replica_status()").size())
+        : new Topology(followers, Database.isTrue(session, "select true from pg_stat_wal_receiver"), 0);
   }
 
   private List<String> readView(String views, String sql, Object... parameters) throws SQLException {

@@ -35,7 +35,12 @@ sealed interface TargetConfig {
 
     /** Whether applications connect to another server, whose clients the database cannot see. */
     boolean hasProxy() {
-      return !routes().getLast().servers().equals(directRoute().servers());
+      return !proxies().isEmpty();
+    }
+
+    /** The hosts of {@code testUrl} that {@code url} does not list. */
+    List<DatabaseUrl> proxies() {
+      return routes().getLast().splitByHost().stream().filter(host -> !directRoute().hosts().contains(host.servers())).toList();
     }
 
     @Override

@@ -80,10 +80,13 @@ abstract class DatabaseAdminCases {
 
   /** Creates NAME_a, NAME_b and NAME_admin. */
   void runRecipe(String name) throws Exception {
+    execute(recipe(heading(), name));
+  }
+
+  static String[] recipe(String heading, String name) throws Exception {
     String manual = Files.readString(Spike.root().resolve("docs/guides/rotation-databases.md"));
-    String recipe = manual.substring(manual.indexOf("### " + heading())).split("```(sql\n)?", -1)[1];
-    execute(recipe.replace("shop", name).replace("rotator", name + "_admin").replace("...", OLD).lines()
-        .toArray(String[]::new));
+    String recipe = manual.substring(manual.indexOf("### " + heading)).split("```(sql\n)?", -1)[1];
+    return recipe.replace("shop", name).replace("rotator", name + "_admin").replace("...", OLD).lines().toArray(String[]::new);
   }
 
   void execute(String... statements) throws SQLException {

@@ -3,7 +3,10 @@ package io.spike.rotator;
 import io.spike.identity.dev.HeldPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -54,5 +57,13 @@ abstract class DatabaseFixture {
     spike.defineTarget(name, "{kind: %s, url: '%s', admin: %s, secrets: {%s: [%s]}}".formatted(database.kind,
         database.url, admin, path,
         Stream.of(users).map(user -> "'" + user.replace("'", "''") + "'").collect(Collectors.joining(","))));
+  }
+
+  /** The output of {@code spike rotator check} for one target. */
+  String check(String name) throws Exception {
+    List<String> lines = new ArrayList<>();
+    new CheckCommand(spike.controller, new CheckReport(lines::add)).check(name,
+        Objects.requireNonNull(TargetsFile.read(spike.targets).get(name)));
+    return String.join("\n", lines);
   }
 }

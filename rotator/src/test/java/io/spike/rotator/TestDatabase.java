@@ -66,6 +66,29 @@ final class TestDatabase implements AutoCloseable {
     Files.writeString(home.resolve("password"), ADMIN_PASSWORD);
     run(home, unprivileged(bin + "/initdb", "--no-sync", "-U", "admin", "-A", "scram-sha-256", "-E", "UTF8", "--pwfile",
         "password", "data"));
+    return startPostgreSql(bin, home, port, parameters, options);
+  }
+
+  /** A streaming replica of this PostgreSQL server. */
+  TestDatabase startStandby(Path home, int port) throws IOException, InterruptedException {
+    String bin = run(home, List.of("pg_config", "--bindir")).strip();
+    Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
+    run(home, unprivileged(bin + "/pg_basebackup", "--no-sync", "--checkpoint=fast", "--write-recovery-conf", "-D", "data",
+        "-d", "postgresql://admin:" + ADMIN_PASSWORD + "@" + address()));
+    return startPostgreSql(bin, home, port, "", List.of());
+  }
+
+  /** As {@code HOST:PORT}. */
+  String address() {
+    return url.split("/", -1)[2];
+  }
+
+  List<List<String>> query(String sql) throws SQLException {
+    return Database.rows(admin, sql);
+  }
+
+  private static TestDatabase startPostgreSql(String bin, Path home, int port, String parameters, List<String> options)
+      throws IOException, InterruptedException {
     List<String> command = unprivileged(bin + "/postgres", "-D", "data", "-h", "127.0.0.1", "-p",
         Integer.toString(port),
         "-k", "", "-c", "log_statement=all", "-c", "fsync=off");
@@ -77,7 +100,7 @@ final class TestDatabase implements AutoCloseable {
 
   /** @param program {@code mariadbd}, or the path of MySQL's {@code mysqld} */
   static TestDatabase mySql(Path home, int port, String program) throws IOException, InterruptedException {
-    return mySql(home, port, program, "?allowPublicKeyRetrieval=true", List.of());
+    return mySql(home, port, program, "?allowPublicKeyRetrieval=true", List.of("--log-bin=binlog", "--server-id=" + port));
   }
 
   /** Requires TLS, and validates passwords. MariaDB then logs no statements. */

@@ -24,7 +24,7 @@ public final class RotationText {
       case REVOKED -> "revoked";
       case REVOKED_UNVERIFIED -> credential.user().isEmpty()
           ? "revoked by the program, unverified"
-          : "revoked only at the target's present address";
+          : "revoked, unverified: another server may still have its password or its connections";
     };
   }
 
