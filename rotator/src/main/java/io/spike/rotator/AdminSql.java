@@ -75,6 +75,24 @@ interface AdminSql {
   /** Whether another session was changing the same user. */
   boolean isContention(SQLException failure);
 
+  /** The same problem with a repair that applies completely or not at all, if the server can roll it back. */
+  default Problem withTransaction(Problem problem) {
+    return problem;
+  }
+
+  /** All accounts that may log in, named as in a target. */
+  List<String> enabledUsers() throws SQLException;
+
+  /** The accounts of which the user is a member. */
+  default List<String> groupsOf(String user) throws SQLException {
+    return List.of();
+  }
+
+  /** The accounts with privileges in a database of the user, where accounts are not used as groups. */
+  default List<String> peersOf(String user) throws SQLException {
+    return List.of();
+  }
+
   /** What the administrator lacks to rotate and revoke this user. */
   List<Problem> missingPrivileges(String user) throws SQLException;
 

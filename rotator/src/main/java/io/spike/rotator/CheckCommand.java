@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckCommand {
 
   static final String HELP = """
-      Test targets without changing them: TLS, privileges, ownership and the published credentials.
+      Test targets without changing them: TLS, privileges, ownership, replicas, earlier users and the published credentials.
       Prints the SQL that repairs each problem. Needs the identity and the settings of 'spike rotator'.
       Exits with 10 for a problem, and otherwise with 9 if something could not be checked.
 
@@ -107,16 +108,18 @@ final class CheckCommand {
       case TargetConfig.OfProgram program -> checkProgram(Path.of(program.command().getFirst()));
       case TargetConfig.OfDatabase database -> {
         Map<String, Long> lengthByPath = new TreeMap<>();
+        Map<String, Set<String>> earlierUsersByPath = new TreeMap<>();
         database.usersByPath().forEach((path, users) -> read(path).ifPresent(secret -> {
           try {
             Optional<Rotation> rotation = spike.rotations().get(path);
             rotation.ifPresent(found -> lengthByPath.put(path, found.rule().length()));
             checkLogin(database, path, users, secret, rotation);
+            earlierUsersByPath.put(path, PublishedUsers.find(spike, path, rotation.map(Rotation::rule)));
           } catch (SpikeException e) {
-            report.addUnchecked(path, "cannot read its rule: " + e.getMessage());
+            report.addUnchecked(path, "cannot read its rule, versions or derived keys: " + e.getMessage());
           }
         }));
-        admin.ifPresent(values -> new DatabaseCheck(database, report, pathByUser).run(values, lengthByPath));
+        admin.ifPresent(values -> new DatabaseCheck(database, report, pathByUser, earlierUsersByPath).run(values, lengthByPath));
       }
     }
   }

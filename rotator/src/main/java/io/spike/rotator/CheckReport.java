@@ -53,7 +53,7 @@ final class CheckReport {
   int finish() {
     addComment("Problems: " + problems + ". Not checked: " + unchecked + ".");
     if (problems > 0) {
-      addComment("Review any SQL above, run it as a superuser in its target's database, and check again.");
+      addComment("Review any SQL above, run it as the owner of its target's database, and check again.");
       return EXIT_PROBLEM;
     }
     return unchecked > 0 ? EXIT_INCOMPLETE : 0;

@@ -12,8 +12,9 @@ import java.util.Set;
  * Examines a database's set-up. It changes nothing, and takes no lock.
  *
  * @param pathByUser the secret of each server and user, shared by the checks of all targets
+ * @param earlierUsersByPath the login names in the kept versions of each secret and of its derived keys
  */
-record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<List<String>, String> pathByUser) {
+record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<List<String>, String> pathByUser, Map<String, Set<String>> earlierUsersByPath) {
 
   /** @param lengthByPath the password length of each secret that has a rule */
   void run(Values admin, Map<String, Long> lengthByPath) {
@@ -114,12 +115,13 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<Lis
         // Fails if the server's views of connections have been restricted.
         server.pendingLogins(users.getFirst());
       }
-      report.add(missing, "the administrator can rotate and revoke " + names);
-      settings.forEach(report::add);
+      report.add(missing.stream().map(server::withTransaction).toList(), "the administrator can rotate and revoke " + names);
+      settings.stream().map(server::withTransaction).forEach(report::add);
       // Their repair changes what there is to compare.
       if (users.size() > 1 && settings.isEmpty()) {
-        report.add(server.alternationProblems(users.getFirst(), users.getLast()), names + " have the same access");
+        report.add(server.alternationProblems(users.getFirst(), users.getLast()).stream().map(server::withTransaction).toList(), names + " have the same access");
       }
+      new OriginalUserCheck(config, server, report).run(path, users, earlierUsersByPath.getOrDefault(path, Set.of()));
     } catch (SQLException e) {
       report.addUnchecked("the access of " + names, Database.describe(e, ""));
     }

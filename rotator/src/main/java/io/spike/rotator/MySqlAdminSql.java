@@ -24,8 +24,11 @@ import java.util.stream.Stream;
  */
 final class MySqlAdminSql implements AdminSql {
 
-  /** Access denied to a database, a thread, a table, a column or an operation. */
-  private static final Set<Integer> DENIED = Set.of(1044, 1095, 1142, 1143, 1227);
+  /** Access denied to a database, a thread, a table, a column, an operation or a procedure. */
+  private static final Set<Integer> DENIED = Set.of(1044, 1095, 1142, 1143, 1227, 1370);
+  private static final MySqlGrants.Privilege RDS_KILL = new MySqlGrants.Privilege("EXECUTE", "", "PROCEDURE ", "`mysql`", "`rds_kill`");
+  /** An account as a target names it. */
+  private static final String ACCOUNT = "if(host = '%' and user not like '%@%', user, concat(user, '@', host))";
   private static final int NO_SUCH_THREAD = 1094;
   private static final int NO_SUCH_USER = 1133;
   private static final int LOCK_TIMEOUT = 1205;
@@ -41,6 +44,8 @@ final class MySqlAdminSql implements AdminSql {
    * PASSWORD, and then blocks all changes of users.
    */
   private final boolean canKillSafely;
+  /** Amazon RDS offers a procedure in place of the privilege to end the connections of others. */
+  private final boolean usesRdsKill;
   private final String self;
   /** As of the login, since a later global grant does not reach this session. */
   private final MySqlGrants ownGrants;
@@ -69,11 +74,19 @@ final class MySqlAdminSql implements AdminSql {
         || Database.isTrue(session, "select current_role() <> 'NONE'");
     cannotRead = lack("read users and their privileges", "SELECT ON mysql.*");
     cannotList = lack("see connections", "PROCESS ON *.*");
-    cannotEnd = isMariaDb
+    boolean isRds = ownGrants.has("SELECT", "`mysql`") && Database.isTrue(session, "select 1 from mysql.user where user = 'rdsadmin'");
+    usesRdsKill = isRds && !canKill() && ownGrants.has(RDS_KILL);
+    cannotEnd = isRds ? lack("end connections", "EXECUTE ON PROCEDURE mysql.rds_kill") : isMariaDb
         ? lack("end connections", "CONNECTION ADMIN ON *.*")
         : new Problem("the administrator needs a role to end connections", "CREATE ROLE IF NOT EXISTS rotator_role",
             "GRANT CONNECTION_ADMIN ON *.* TO rotator_role", "GRANT rotator_role TO " + self);
     cannotAlter = lack("change users", "CREATE USER ON *.*");
+  }
+
+  private boolean canKill() {
+    return canKillSafely && (isMariaDb
+        ? ownGrants.has("CONNECTION ADMIN", "*")
+        : ownGrants.has("CONNECTION_ADMIN", "*") || ownGrants.has("SUPER", "*"));
   }
 
   private Problem lack(String action, String privilege) {
@@ -236,11 +249,11 @@ final class MySqlAdminSql implements AdminSql {
 
   @Override
   public void endConnection(String id) throws SQLException {
-    if (!canKillSafely) {
+    if (!canKillSafely && !usesRdsKill) {
       throw new MissingPrivilegeException(cannotEnd);
     }
     try {
-      change(cannotEnd, "kill connection " + Long.parseLong(id));
+      change(cannotEnd, usesRdsKill ? "call mysql.rds_kill(" + Long.parseLong(id) + ")" : "kill connection " + Long.parseLong(id));
     } catch (SQLException e) {
       if (e.getErrorCode() != NO_SUCH_THREAD) {
         throw e;
@@ -300,10 +313,7 @@ final class MySqlAdminSql implements AdminSql {
     if (!ownGrants.has("PROCESS", "*")) {
       problems.add(cannotList);
     }
-    boolean canKill = isMariaDb
-        ? ownGrants.has("CONNECTION ADMIN", "*")
-        : ownGrants.has("CONNECTION_ADMIN", "*") || ownGrants.has("SUPER", "*");
-    if (!canKill || !canKillSafely) {
+    if (!canKill() && !usesRdsKill) {
       problems.add(cannotEnd);
     }
     if (!ownGrants.has("SELECT", "`mysql`")) {
@@ -315,6 +325,23 @@ final class MySqlAdminSql implements AdminSql {
       problems.add(new Problem(user + " cannot be given a hash; switch it to mysql_native_password"));
     }
     return problems;
+  }
+
+  @Override
+  public List<String> enabledUsers() throws SQLException {
+    List<String> enabled = new ArrayList<>();
+    for (List<String> row : read("select " + ACCOUNT + " from mysql.user where user <> '' and host <> '' order by 1")) {
+      if (loginState(row.getFirst()).filter(LoginState::isEnabled).isPresent()) {
+        enabled.add(row.getFirst());
+      }
+    }
+    return enabled;
+  }
+
+  @Override
+  public List<String> peersOf(String user) throws SQLException {
+    return read("select " + ACCOUNT + " from mysql.db where db in (select db from mysql.db where user = ? and host = lower(?))",
+        MySql.name(user), MySql.host(user)).stream().map(List::getFirst).toList();
   }
 
   @Override

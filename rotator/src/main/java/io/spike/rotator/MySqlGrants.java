@@ -63,7 +63,7 @@ record MySqlGrants(Set<Privilege> granted, Set<Privilege> revoked) {
   }
 
   /** A partial revoke limits only a global privilege. */
-  private boolean has(Privilege privilege) {
+  boolean has(Privilege privilege) {
     boolean isRevoked = revoked.stream().anyMatch(privilege::isCoveredBy);
     return granted.stream().anyMatch(own -> privilege.isCoveredBy(own) && !(isRevoked && own.database.equals("*")));
   }

@@ -21,9 +21,10 @@ record PostgreSqlAccess(Connection session) {
         db as (select * from pg_database where datname = current_database())
       """;
 
-  /** Each query from here on returns a description and its repair. */
+  /** Each of the next five queries returns a description, the role that may run its repair if one is needed, and the repair. */
   private static final String PRIVILEGES = """
       select format('%s%s on %s', p.privilege_type, o.columns, o.name),
+        pg_get_userbyid(case o.attnum when 0 then o.owner else (select relowner from pg_class where oid = o.id) end),
         format('GRANT %s%s ON %s %s TO %s', p.privilege_type, o.columns, o.kind, o.name, b.quoted)
       from a, b, (
         select case relkind when 'S' then 'SEQUENCE' else 'TABLE' end, oid, oid::regclass::text, '', 0::int2, relacl, relowner
@@ -48,7 +49,7 @@ record PostgreSqlAccess(Connection session) {
       order by 1""";
 
   private static final String DEFAULT_PRIVILEGES = """
-      select format('%s on future %s', p.privilege_type, lower(kind)),
+      select format('%s on future %s', p.privilege_type, lower(kind)), pg_get_userbyid(defaclrole),
         format('ALTER DEFAULT PRIVILEGES FOR ROLE %s%s GRANT %s ON %s TO %s', defaclrole::regrole,
           ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace, p.privilege_type, kind, b.quoted)
       from a, b, pg_default_acl, aclexplode(defaclacl) p,
@@ -60,6 +61,7 @@ record PostgreSqlAccess(Connection session) {
 
   private static final String POLICIES = """
       select format('the policy %I on %s', polname, polrelid::regclass),
+        (select pg_get_userbyid(relowner) from pg_class where oid = polrelid),
         format('ALTER POLICY %I ON %s TO %s, %s', polname, polrelid::regclass,
           array_to_string(polroles::regrole[], ', '), b.quoted)
       from a, b, pg_policy p
@@ -69,7 +71,7 @@ record PostgreSqlAccess(Connection session) {
           and (r = 0 or pg_has_role(b.oid, r, 'USAGE')))""";
 
   private static final String ATTRIBUTES = """
-      select name, format('ALTER ROLE %s %s', b.quoted, name)
+      select name, '', format('ALTER ROLE %s %s', b.quoted, name)
       from a, b, lateral (values ('SUPERUSER', a.rolsuper, b.rolsuper), ('CREATEDB', a.rolcreatedb, b.rolcreatedb),
         ('CREATEROLE', a.rolcreaterole, b.rolcreaterole), ('REPLICATION', a.rolreplication, b.rolreplication),
         ('BYPASSRLS', a.rolbypassrls, b.rolbypassrls)) v(name, of_a, of_b)
@@ -77,7 +79,7 @@ record PostgreSqlAccess(Connection session) {
 
   /** Takes the option of the grant, and the two users. */
   private static final String MEMBERSHIPS = """
-      select format('the role %I', r.rolname), concat(format('GRANT %I TO %s%s', r.rolname, b.quoted, ?::text),
+      select format('the role %I', r.rolname), '', concat(format('GRANT %I TO %s%s', r.rolname, b.quoted, ?::text),
         case when not b.rolinherit then format('; ALTER ROLE %s INHERIT', b.quoted) end)
       from a, b, pg_roles r
       where (r.oid = a.oid or r.oid in (select roleid from pg_auth_members where member = a.oid))
@@ -91,6 +93,15 @@ record PostgreSqlAccess(Connection session) {
         where refobjid = a.oid and deptype = 'o' and (dbid = db.oid or (dbid = 0 and objid = db.oid))
           and not pg_has_role(b.oid, a.oid, 'USAGE') offset 0) d, pg_identify_object(classid, objid, 0) o
       where coalesce(o.schema, '') not like 'pg\\_temp%' and o.type not in ('default acl', 'user mapping') limit 1""";
+
+  /** The schemas of others in which {@code a} or a second user owns something and {@code b} may not create, with their owners. */
+  private static final String CLOSED_SCHEMAS = """
+      select distinct quote_ident(nspname), pg_get_userbyid(nspowner)
+      from b, pg_namespace n, (select d.*, array[a.oid, c.oid] users from a, db, pg_roles c, pg_shdepend d
+        where c.rolname = ? and refobjid in (a.oid, c.oid) and deptype = 'o' and dbid = db.oid offset 0) d,
+        pg_identify_object(classid, objid, 0) o
+      where o.schema = quote_ident(nspname) and nspname !~ '^pg_' and nspowner <> all(users)
+        and not has_schema_privilege(b.grantee, n.oid, 'CREATE') order by 1""";
 
   /** Of other databases, a session sees only which roles an object refers to. */
   private static final String OTHER_DATABASES = """
@@ -125,7 +136,7 @@ record PostgreSqlAccess(Connection session) {
     List<Problem> problems = new ArrayList<>();
     owned(current, next).ifPresent(description -> problems.add(new Problem(description)));
     for (List<String> gap : gaps(actingRole(current), actingRole(next), current, next)) {
-      problems.add(new Problem(next + " lacks " + gap.getFirst(), gap.getLast()));
+      problems.add(new Problem(next + " lacks " + gap.getFirst(), repairOf(gap)));
     }
     problems.addAll(missingAtLogin(current, next));
     for (String table : Database.column(session, ROLES + POLICIES_BY_NAME, current, next)) {
@@ -221,20 +232,47 @@ record PostgreSqlAccess(Connection session) {
     }
     String users = quote(first) + ", " + quote(second);
     repair.add("GRANT " + quote(group) + " TO " + users + inheritOption());
-    repair.add("REASSIGN OWNED BY " + users + " TO " + quote(group));
+    for (String role : List.of(group, first, second)) {
+      repair.add(joinRole(role));
+    }
+    // Unless a superuser transfers an object, its new owner must be allowed to create it.
+    List<List<String>> schemas = Database.rows(session, ROLES + CLOSED_SCHEMAS, first, group, second);
+    String reassign = "REASSIGN OWNED BY " + users + " TO " + quote(group);
+    for (List<String> schema : schemas) {
+      repair.add(joinRole(schema.getLast()));
+    }
+    repair.add(schemas.isEmpty() ? reassign : "GRANT CREATE ON SCHEMA %1$s TO %2$s; %3$s; REVOKE CREATE ON SCHEMA %1$s FROM %2$s"
+        .formatted(String.join(", ", schemas.stream().map(List::getFirst).toList()), quote(group), reassign));
     Optional<String> path = searchPathToKeep(first);
     if (path.isEmpty()) {
       path = searchPathToKeep(second);
     }
     for (String user : List.of(first, second)) {
       // A user that acts as the group has only the group's privileges.
-      gaps(actingRole(user), group, first, second).forEach(gap -> repair.add(gap.getLast()));
+      for (List<String> gap : gaps(actingRole(user), group, first, second)) {
+        repair.addAll(repairOf(gap));
+      }
       repair.add(alterInDatabase(user) + " SET role = " + quote(group));
       if (path.isPresent() && setting(user, "search_path").isEmpty()) {
         repair.add(setSearchPath(user, path.get()));
       }
     }
     return List.copyOf(repair);
+  }
+
+  /** A grant by someone other than the object's owner can do nothing without failing, so the repair first joins the owner. */
+  private List<String> repairOf(List<String> gap) throws SQLException {
+    return gap.get(1).isEmpty() ? List.of(gap.getLast()) : List.of(joinRole(gap.get(1)), gap.getLast());
+  }
+
+  /** A statement that gives whoever runs it the role's privileges, or fails. It does nothing for a superuser. */
+  private String joinRole(String role) throws SQLException {
+    // The role pg_database_owner cannot be granted.
+    String body = Database.column(session, """
+        select format('BEGIN IF NOT pg_catalog.pg_has_role(%1$L, ''USAGE'') THEN GRANT %1$I TO CURRENT_USER%2$s; END IF; END',
+          coalesce(nullif(?::name, 'pg_database_owner'), pg_get_userbyid(datdba)), ?::text)
+        from pg_database where datname = current_database()""", role, inheritOption()).getFirst();
+    return "DO " + (body.contains("$") ? Database.column(session, "select quote_literal(?::text)", body).getFirst() : "$$" + body + "$$");
   }
 
   /** Not just any shared role: its other members would become owners too. */

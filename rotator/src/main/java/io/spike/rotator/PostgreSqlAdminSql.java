@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 
 /** Sends PostgreSQL a SCRAM verifier in place of the password. */
@@ -156,13 +157,20 @@ final class PostgreSqlAdminSql implements AdminSql {
     try {
       Database.execute(session, "select pg_terminate_backend(?)", Integer.parseInt(id));
     } catch (SQLException e) {
-      throw INSUFFICIENT_PRIVILEGE.equals(e.getSQLState()) ? new MissingPrivilegeException(cannotEndConnections()) : e;
+      if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+        throw e;
+      }
+      List<String> user = Database.column(session, "select usename from pg_stat_activity where pid = ?", Integer.parseInt(id));
+      if (!user.isEmpty()) {
+        throw new MissingPrivilegeException(cannotEndConnections(user.getFirst()));
+      }
     }
   }
 
-  private Problem cannotEndConnections() throws SQLException {
-    return new Problem("the administrator cannot end connections", "GRANT pg_signal_backend TO " + self()
-        + access.inheritOption());
+  private Problem cannotEndConnections(String user) throws SQLException {
+    // Whoever created the user may grant it, while granting pg_signal_backend can need a superuser.
+    return new Problem("the administrator cannot end the connections of " + user,
+        "GRANT " + access.quote(user) + " TO " + self() + access.inheritOption());
   }
 
   private String self() throws SQLException {
@@ -174,6 +182,24 @@ final class PostgreSqlAdminSql implements AdminSql {
   public boolean isContention(SQLException failure) {
     return "55P03".equals(failure.getSQLState()) || "40P01".equals(failure.getSQLState())
         || String.valueOf(failure.getMessage()).contains("tuple concurrently updated");
+  }
+
+  @Override
+  public Problem withTransaction(Problem problem) {
+    return problem.repair().isEmpty() ? problem
+        : new Problem(problem.description(), Stream.of(List.of("BEGIN"), problem.repair(), List.of("COMMIT")).flatMap(List::stream).toList());
+  }
+
+  @Override
+  public List<String> enabledUsers() throws SQLException {
+    return Database.column(session, "select rolname from pg_roles where rolcanlogin order by 1");
+  }
+
+  /** A superuser counts as a member of every role. */
+  @Override
+  public List<String> groupsOf(String user) throws SQLException {
+    return Database.column(session,
+        "select g.rolname from pg_roles u, pg_roles g where u.rolname = ? and not u.rolsuper and pg_has_role(u.oid, g.oid, 'MEMBER')", user);
   }
 
   @Override
@@ -196,7 +222,7 @@ final class PostgreSqlAdminSql implements AdminSql {
     }
     if (!Database.isTrue(session, "select pg_has_role(?::name, 'USAGE') or pg_has_role('pg_signal_backend', 'USAGE')",
         user)) {
-      problems.add(cannotEndConnections());
+      problems.add(cannotEndConnections(user));
       if (!Database.isTrue(session, "select rolinherit from pg_roles where rolname = current_user")) {
         problems.add(new Problem("the administrator inherits no privileges", "ALTER ROLE " + self() + " INHERIT"));
       }

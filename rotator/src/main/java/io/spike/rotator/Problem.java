@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A mistake in a database's set-up.
  *
- * @param repair statements for a superuser; empty if the description has the next step
+ * @param repair statements for the database's owner; empty if the description has the next step
  */
 record Problem(String description, List<String> repair) {
 

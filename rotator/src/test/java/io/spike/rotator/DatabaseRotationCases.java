@@ -3,9 +3,14 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.DerivedKey;
 import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
+import io.spike.api.SetRotationRequest;
 import io.spike.rotator.Rotator.Step;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -62,5 +67,22 @@ abstract class DatabaseRotationCases extends DatabaseFixture {
         .isInstanceOf(RotationException.BusyException.class)).rotate(requested);
 
     assertThat(spike.status(path).version()).isEqualTo(2);
+  }
+
+  @Test
+  void checkFindsOriginalUserInEarlierVersion() throws Exception {
+    String path = create("adopted", "adopted_a", "adopted_b");
+    database.createUser("legacy", "legacy-password");
+    spike.put("tenants/adopted/env", Map.of("URL", "db://legacy:legacy-password@db/shop"));
+    spike.admin.rotations().set(new SetRotationRequest(path, new RotationRule("adopted", List.of("password"), "username", 32, 0, 3600, null,
+        List.of(new DerivedKey("env", "URL", "db://{{username|url}}:{{password|url}}@db/shop"))), false));
+    spike.rotate(path, true);
+
+    String output = check("adopted");
+
+    assertThat(output).contains("PROBLEM: legacy can still log in").doesNotContain("legacy-password");
+    database.execute(output.replaceFirst("(?s).*legacy can still log in[^\n]*run: ([^\n]*).*", "$1"));
+    assertThatThrownBy(() -> database.database.connect(database.url, "legacy", "legacy-password")).isInstanceOf(SQLException.class);
+    assertThat(check("adopted")).doesNotContain("legacy");
   }
 }

@@ -3,6 +3,7 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
 import org.junit.jupiter.api.Test;
 
 /** What holds for MySQL and MariaDB, with password validation. */
@@ -73,5 +74,32 @@ abstract class MySqlAdminCases extends DatabaseAdminCases {
         "grant extra to reader_a, reader_b", defaultRoleSql("extra", "reader_a"));
 
     assertSwitchNeedsRepair("reader", "reader_b lacks", "select d.f(), `x, Y)`, z, id from d.`a`` ON b`, d.t");
+  }
+
+  /** The user and the procedure stand in for those of Amazon RDS. */
+  @Test
+  void rdsProcedureEndsConnections() throws Exception {
+    runRecipe("rds");
+    reducePrivileges("rds");
+    execute("grant process on *.* to rds_admin", "grant select on mysql.* to rds_admin", "create user rdsadmin@localhost identified by '" + NEW + "'",
+        "create procedure mysql.rds_kill(thread bigint) kill connection thread");
+    try (Connection leaver = connect("rds_a", OLD)) {
+      assertThat(check("rds", 10)).filteredOn(line -> !line.startsWith("--")).singleElement().asString().contains("mysql.rds_kill");
+      repair("rds");
+      try (DatabaseAdmin admin = open("rds")) {
+        assertThat(admin.reset("rds_a", NEW, true).warnings()).isEmpty();
+      }
+      assertThat(leaver.isValid(0)).isFalse();
+    } finally {
+      execute("drop procedure mysql.rds_kill", "drop user rdsadmin@localhost");
+    }
+  }
+
+  @Test
+  void checkNamesOtherUserOfSameDatabase() throws Exception {
+    runRecipe("original");
+    execute("create user original identified by '" + OLD + "'", "grant all on original.* to original");
+
+    assertThat(check("original", 0)).anyMatch(line -> line.contains("WARNING: original can still log in"));
   }
 }

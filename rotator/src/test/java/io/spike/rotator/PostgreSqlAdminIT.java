@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -306,5 +307,58 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
       assertThat(reset.warnings()).singleElement().asString().contains("pooler");
       assertThat(reset.isComplete()).isFalse();
     }
+  }
+
+  @Test
+  void checkFindsSharedRoleThatCanLogIn() throws Exception {
+    runRecipe("original");
+    execute("alter role original login password '" + OLD + "'");
+
+    assertThat(check("original", 10)).allMatch(line -> line.startsWith("--"))
+        .anyMatch(line -> line.contains("ALTER ROLE original NOLOGIN"));
+
+    execute("alter role original nologin");
+    check("original", 0);
+  }
+
+  /** As on a managed service, NAME_master creates everything and is no superuser. NAME_a owns a table and a function. */
+  private void createManagedUsers(String name) throws SQLException {
+    execute("create user %1$s_master createrole password '%2$s'; create schema %1$s authorization %1$s_master".formatted(name, OLD));
+    runAs(name + "_master", """
+        create user %1$s_a password '%2$s'; create user %1$s_b password '%2$s'; create user %1$s_admin createrole password '%2$s';
+        grant %1$s_a, %1$s_b to %1$s_admin with admin option; grant usage, create on schema %1$s to %1$s_a""".formatted(name, OLD));
+    runAs(name + "_a", "create table %1$s.orders(id serial); create function %1$s.f() returns int language sql as 'select 1'".formatted(name));
+  }
+
+  /** Returns the output of psql, which continues after an error. */
+  private String repairAsMaster(String name) throws Exception {
+    Path script = Files.write(home.resolve("repair.sql"), check(name, 10));
+    return TestDatabase.run(home, List.of(TestDatabase.run(home, List.of("pg_config", "--bindir")).strip() + "/psql", "-X", "-f", script.toString(),
+        "postgresql://" + name + "_master:" + OLD + "@" + database.address() + "/postgres"));
+  }
+
+  @Test
+  void repairNeedsNoSuperuser() throws Exception {
+    createManagedUsers("managed");
+
+    assertThat(repairAsMaster("managed")).doesNotContain("ERROR", "WARNING");
+
+    check("managed", 0);
+    for (String user : List.of("managed_a", "managed_b")) {
+      runAs(user, "insert into managed.orders values (managed.f()); alter table managed.orders alter id set not null;"
+          + " create table managed." + user + "()");
+    }
+  }
+
+  @Test
+  void deniedRepairChangesNothing() throws Exception {
+    createManagedUsers("denied");
+    execute("create table denied.rates(id int); grant select on denied.rates to denied_a");
+    List<String> before = check("denied", 10);
+
+    assertThat(repairAsMaster("denied")).contains("ERROR");
+
+    runAs("denied_a", "select from denied.orders, denied.rates");
+    assertThat(check("denied", 10)).isEqualTo(before);
   }
 }
