@@ -45,6 +45,7 @@ export const api = {
   undeleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
   setRotation: post<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
   copies: post<"ReadMetadataRequest", "RotationCopiesResponse">("/v1/secrets/rotation?action=copies"),
+  impact: post<"ReadMetadataRequest", "RevocationImpactResponse">("/v1/secrets/rotation?action=impact"),
   rotate: post<"RotateSecretRequest", "RotationResponse">("/v1/secrets/rotation?action=rotate"),
   holders: post<"ReadMetadataRequest", "RotationHoldersResponse">("/v1/secrets/rotation?action=holders"),
   rotations: post<"ListRotationsRequest", "ListRotationsResponse">("/v1/secrets/rotation?action=list"),

@@ -1,4 +1,4 @@
-// Follows the CLI's PlannedRotation.
+// Follows the CLI's PlannedRotation, RotationPlan and RevocationImpact.
 import { api, type Schema } from "./api";
 import type { Use } from "./reports";
 
@@ -9,6 +9,67 @@ export interface PlannedRotation {
   rotates: boolean;
   /** The effect of the rotation, or why there is none. */
   detail: string;
+  rule?: Schema["RotationRule"];
+  impact?: Impact;
+  /** The keys that the rules of other secrets write, for a secret without a rule. */
+  derivedKeys?: string[];
+}
+
+type Impact = Schema["RevocationImpactResponse"] & { derivedError: string };
+
+/** A failure makes the result incomplete, because it must not prevent the revocation. */
+export async function findImpact({ path, verification }: Schema["Rotation"], signal: AbortSignal): Promise<Impact> {
+  const found = await api.impact({ path }, { signal }).catch((error: Error) => ({
+    copies: [], stalledKeys: [], syncedPaths: [], incomplete: `cannot check its copies and derived keys (${error.message})`,
+  }));
+  return { ...found, derivedError: verification?.derivedError ?? "" };
+}
+
+/** Whether the derived keys of this secret stay out of date even after the takeovers. */
+function hasObstacle({ stalledKeys, derivedError }: Impact, path: string): boolean {
+  return stalledKeys.length ? stalledKeys.some((key) => key.path === path && key.obstacle) : derivedError.includes(path);
+}
+
+function takeovers(impact?: Impact): Impact["stalledKeys"] {
+  return impact?.stalledKeys.filter(({ path }) => !hasObstacle(impact, path)) ?? [];
+}
+
+/** Phrases whose subject is the revocation. */
+export function describeImpact(impact: Impact, takesOver: boolean): string[] {
+  const { stalledKeys, copies, syncedPaths, incomplete, derivedError } = impact;
+  return [
+    ...stalledKeys.filter(({ path }) => !takesOver || hasObstacle(impact, path)).map(({ path, derivedKey, obstacle }) =>
+      `breaks the derived key ${path}#${derivedKey.key} (${obstacle || "its author has lost access"}), until someone reviews it and runs 'spike secret rotation set --derive'`),
+    !stalledKeys.length && derivedError && `may break derived keys: ${derivedError}`,
+    copies.length && `breaks these copies, which you must update: ${copies.map(({ path, key }) => `${path}#${key}`).join(", ")}`,
+    syncedPaths.length && `breaks the pods that do not reload ${syncedPaths.join(", ")}`,
+    incomplete && `may break more: ${incomplete}`,
+  ].flatMap((phrase) => phrase || []);
+}
+
+function updates({ path: source, rule, impact }: PlannedRotation, path: string, key: string): boolean {
+  const root = /^tenants\/[^/]+\//.exec(source)?.[0] ?? "";
+  const derives = rule?.derivedKeys?.some((each) => each.key === key && each.path && root + each.path === path);
+  return Boolean(derives && impact && !hasObstacle(impact, path));
+}
+
+/** The step's own detail, and how it affects or depends on other secrets. */
+export function describeStep({ path, detail, impact, derivedKeys = [] }: PlannedRotation, plan: PlannedRotation[]): string {
+  return [
+    detail,
+    ...takeovers(impact).map((each) => `take over the derived key ${each.path}#${each.derivedKey.key}=${each.derivedKey.template}`),
+    ...(impact ? describeImpact(impact, true) : []).map((phrase) => `this ${phrase}`),
+    ...derivedKeys.map((key) => plan.some((source) => updates(source, path, key)) ? `another secret's rotation updates ${key}` : `this plan does not update ${key}`),
+  ].join("; ");
+}
+
+/** Makes the caller the author of the derived keys that the plan has shown. */
+export async function takeOver({ path, rule, impact }: PlannedRotation): Promise<void> {
+  const derivedKeys = takeovers(impact).map(({ derivedKey }) => derivedKey);
+  if (!rule || derivedKeys.length === 0) return;
+  const { rotation } = await api.metadata({ path });
+  if (JSON.stringify(rotation?.rule) !== JSON.stringify(rule)) throw new Error("its rule has changed since the plan");
+  await api.setRotation({ path, rule: { ...rule, derivedKeys } });
 }
 
 function exposesManagedKey({ carried, source }: ExposedSecret, rotation: Schema["Rotation"]): boolean {
@@ -39,7 +100,7 @@ export async function planRotation(path: string, uses: ExposedSecret[], signal: 
   try {
     const { rotation, managedKeys } = await api.metadata({ path }, { signal });
     if (!rotation && managedKeys?.length) {
-      return skip(`it has no rule of its own; another secret's rotation updates ${managedKeys.join(", ")}`);
+      return { ...skip("it has no rule of its own"), derivedKeys: managedKeys };
     }
     if (!rotation) {
       return skip(
@@ -54,7 +115,7 @@ export async function planRotation(path: string, uses: ExposedSecret[], signal: 
     const detail = target
       ? `change ${keys.join(", ")} at target ${target}, and revoke the old credentials`
       : `store random text in ${keys.join(", ")}; the rule has no target, so nothing is revoked`;
-    return { path, rotates: true, detail };
+    return { path, rotates: true, detail, rule: rotation.rule, impact: await findImpact(rotation, signal) };
   } catch (error) {
     return skip(`cannot read its rule: ${(error as Error).message}`);
   }

@@ -1,3 +1,5 @@
+import { useLoad } from "../lib/load";
+import { describeImpact, findImpact } from "../lib/rotation-plan";
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Checkbox } from "../components/forms";
@@ -12,6 +14,12 @@ import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
 import { Copies, Credentials, DerivedKeys, Holders, LoginTest, RotationState } from "./rotation-status";
 import type { SecretProps } from "./secret-context";
+
+function RevocationWarnings({ rotation }: { rotation: Schema["Rotation"] }) {
+  const { data } = useLoad(rotation.path, (signal) => findImpact(rotation, signal));
+  if (!data) return <p>Searching for copies of the credential…</p>;
+  return <>{describeImpact(data, false).map((phrase) => <p key={phrase}>Invalidating the credential {phrase}.</p>)}</>;
+}
 
 export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation: Schema["Rotation"] }) {
   const { seesAudit } = useCaller();
@@ -63,7 +71,8 @@ export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation
           ) : (
             <p>The rule has no target, so nothing is revoked.</p>
           )}
-          {rule.window && (
+          {rule.target && <RevocationWarnings rotation={rotation} />}
+{rule.window && (
             <Checkbox label={`Also outside the maintenance window, ${rule.window}`} name="ignoreWindow" />
           )}
         </ActionDialog>

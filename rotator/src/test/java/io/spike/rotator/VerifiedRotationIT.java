@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.DerivedKey;
+import io.spike.api.OpenIncidentRequest;
 import io.spike.api.PublishedCredential;
 import io.spike.api.PublishedCredential.State;
 import io.spike.api.Rotation;
@@ -11,9 +12,11 @@ import io.spike.api.RotationRule;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.SetRotationRequest;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.identity.dev.HeldPorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -235,6 +238,26 @@ class VerifiedRotationIT extends DatabaseFixture {
     assertThat(spike.rotate(path, true).error()).contains(copy, "has lost access");
     assertThat(database.accepts(first)).isFalse();
     assertThat(spike.read(copy)).isEqualTo(delivered);
+  }
+
+  @Test
+  void incidentRotationKeepsLeaversDerivedKeyWorking() throws Exception {
+    String path = create("lead", "lead_a", "lead_b");
+    String env = "tenants/lead/env";
+    spike.put(env, Map.of("URL", "none"));
+    spike.allow("ann", WORKLOAD, "^tenants/lead/.*$", "read", "write");
+    derive(ann, path, "lead", new DerivedKey("env", "URL", URL));
+    spike.settle(path);
+    Values leaked = spike.read(path);
+    spike.admin.deletePolicy("ann", OptionalLong.empty());
+    String id = spike.admin.call(IncidentEndpoints.OPEN_INCIDENT, new OpenIncidentRequest(path, "", null, null, "", "")).id();
+
+    spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
+    spike.settle(path);
+
+    String[] published = URI.create(spike.read(env).get("URL")).getUserInfo().split(":", 2);
+    assertThat(database.accepts(leaked)).isFalse();
+    assertThat(database.accepts(DatabaseAdminCases.credential(published[0], published[1]))).isTrue();
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.spike.api.DerivedKeyGrantsResponse;
 import io.spike.api.ListRotationsRequest;
 import io.spike.api.ListRotationsResponse;
 import io.spike.api.ReadMetadataRequest;
+import io.spike.api.RevocationImpactResponse;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
@@ -67,6 +68,11 @@ public final class RotationEndpoints {
   public static final Endpoint<ReadMetadataRequest, RotationCopiesResponse> ROTATION_COPIES = Endpoint
       .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationCopiesResponse.class, "secret metadata")
       .withAction("copies");
+
+  /** List the copies and derived keys that a revocation would leave with a dead credential. */
+  public static final Endpoint<ReadMetadataRequest, RevocationImpactResponse> REVOCATION_IMPACT = Endpoint
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RevocationImpactResponse.class, "secret metadata")
+      .withAction("impact");
 
   private RotationEndpoints() {}
 }

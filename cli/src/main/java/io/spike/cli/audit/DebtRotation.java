@@ -15,8 +15,6 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Plans, confirms and requests the rotations of {@code rotation-debt --rotate}. */
@@ -50,7 +48,7 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
 
   /** Returns the exit code of the report. */
   int printPlan(SpikeClient client, List<SecretUse> debt, Format format, String emptyMessage, AuditGapCollector gaps) {
-    List<PlannedRotation> plan = plan(client, debt);
+    RotationPlan plan = new RotationPlan(client, debt);
     int exitCode = rows(console, format, plan).finish(console, emptyMessage, gaps);
     printAdvice(plan);
     return exitCode;
@@ -58,17 +56,18 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
 
   /** Reports each secret as a notice. One that cannot be rotated does not stop the others. Returns false if a rotation left work undone. */
   boolean run(SpikeClient client, List<SecretUse> debt) throws CommandException {
-    List<PlannedRotation> plan = plan(client, debt);
+    RotationPlan plan = new RotationPlan(client, debt);
     if (!confirm(plan))
       return true;
     List<Rotation> requested = new ArrayList<>();
-    for (PlannedRotation each : plan) {
+    for (PlannedRotation each : plan.steps()) {
       try {
-        if (!each.isRotation()) {
-          console.notice("did not rotate " + each.path() + ": " + each.detail());
+        Rotation rotation = each.rotation();
+        if (rotation == null) {
+          console.notice("did not rotate " + each.path() + ": " + plan.describe(each));
           continue;
         }
-        requested.add(client.rotations().rotate(each.path(), true));
+        requested.add(plan.request(rotation, console));
         if (requested.getLast().rule().target().isEmpty())
           console.notice("the rule of " + each.path() + " has no target, so nothing is revoked");
       } catch (SpikeException e) {
@@ -79,16 +78,8 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
     return waiter.await(client, requested, console) == ExitCode.OK;
   }
 
-  private static List<PlannedRotation> plan(SpikeClient client, List<SecretUse> debt) {
-    // The other rows are items of incidents that are no secrets.
-    return debt.stream().filter(use -> use.incident().isEmpty() || use.version() != 0)
-        .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new, Collectors.toList())).entrySet()
-        .stream()
-        .map(secret -> PlannedRotation.of(client, secret.getKey(), secret.getValue())).toList();
-  }
-
-  private boolean confirm(List<PlannedRotation> plan) throws CommandException {
-    long count = plan.stream().filter(PlannedRotation::isRotation).count();
+  private boolean confirm(RotationPlan plan) throws CommandException {
+    long count = plan.steps().stream().filter(PlannedRotation::isRotation).count();
     if (count == 0 || !console.isInteractive() || parsed.has("--yes"))
       return true;
     // Standard output is for the report, and may be redirected.
@@ -97,14 +88,14 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
     return Confirmation.confirm(parsed, screen, "Rotate " + count + (count == 1 ? " secret?" : " secrets?"));
   }
 
-  private static RowPrinter rows(Console output, Format format, List<PlannedRotation> plan) {
+  private static RowPrinter rows(Console output, Format format, RotationPlan plan) {
     RowPrinter rows = new RowPrinter(output.out(), format, 3, "path", "action", "detail");
-    plan.forEach(each -> rows.printRow(each.path(), each.isRotation() ? "rotate" : "skip", each.detail()));
+    plan.steps().forEach(each -> rows.printRow(each.path(), each.isRotation() ? "rotate" : "skip", plan.describe(each)));
     return rows;
   }
 
-  private void printAdvice(List<PlannedRotation> plan) {
-    if (plan.stream().anyMatch(each -> each.action() == PlannedRotation.Action.NO_RULE))
+  private void printAdvice(RotationPlan plan) {
+    if (plan.steps().stream().anyMatch(each -> each.action() == PlannedRotation.Action.NO_RULE))
       console.notice("a key from a provider or database must be replaced there, or needs a rule with a target; "
           + "a rule without one only stores random text");
   }

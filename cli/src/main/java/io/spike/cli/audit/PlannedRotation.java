@@ -10,14 +10,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code rotation-debt --rotate} does with one exposed secret. A rotation revokes a credential that applications use,
  * so it is planned only if it replaces an exposed value. The console's {@code rotation-plan.ts} has the same rules.
  *
  * @param detail the effect of the rotation, or why there is none
+ * @param rotation the rule to run; null unless the action is to rotate
+ * @param derivedKeys the keys that the rules of other secrets write, for a secret without a rule
  */
-record PlannedRotation(String path, Action action, String detail) {
+record PlannedRotation(String path, Action action, String detail, @Nullable Rotation rotation, List<String> derivedKeys) {
+
+  private PlannedRotation(String path, Action action, String detail) {
+    this(path, action, detail, null, List.of());
+  }
 
   enum Action {
     ROTATE, SKIP, NO_RULE
@@ -32,8 +39,7 @@ record PlannedRotation(String path, Action action, String detail) {
         return of(rotation, uses);
       return metadata.managedKeys().isEmpty()
           ? new PlannedRotation(path, Action.NO_RULE, "the secret has no rotation rule")
-          : new PlannedRotation(path, Action.SKIP, "it has no rule of its own; another secret's rotation updates "
-              + String.join(", ", metadata.managedKeys()));
+          : new PlannedRotation(path, Action.SKIP, "it has no rule of its own", null, metadata.managedKeys());
     } catch (SpikeException e) {
       return new PlannedRotation(path, Action.SKIP, "cannot read its rule: " + e.getMessage());
     }
@@ -53,7 +59,7 @@ record PlannedRotation(String path, Action action, String detail) {
     String managed = String.join(", ", rule.keys());
     return new PlannedRotation(rotation.path(), Action.ROTATE, rule.target().isEmpty()
         ? "store random text in " + managed + "; the rule has no target, so nothing is revoked"
-        : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials");
+        : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials", rotation, List.of());
   }
 
   private static boolean exposesManagedKey(SecretUse use, Rotation rotation) {

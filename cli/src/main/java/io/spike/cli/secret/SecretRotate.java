@@ -5,6 +5,7 @@ import io.spike.api.RotateSecretRequest;
 import io.spike.api.Rotation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.RevocationImpact;
 import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -51,7 +52,9 @@ public final class SecretRotate extends ClusterVerb {
     RotationWaiter waiter = RotationWaiter.of(parsed);
     return client -> {
       Rotation rotation = RotationGet.require(client, path);
-      if (!parsed.has(REVOKE) && !parsed.has(FORCE))
+      if (parsed.has(REVOKE))
+        RevocationImpact.find(client, rotation).warn(console, path, false);
+      else if (!parsed.has(FORCE))
         requireNoHolders(client, rotation);
       RotateSecretRequest request = new RotateSecretRequest(path, parsed.has(REVOKE),
           parsed.has(FORCE) && rotation.rule().window() != null);

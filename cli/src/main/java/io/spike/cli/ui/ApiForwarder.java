@@ -43,6 +43,7 @@ final class ApiForwarder {
       SecretEndpoints.WRITE_TYPED, SecretEndpoints.WRITE_METADATA, SecretEndpoints.DELETE_VERSIONS,
       SecretEndpoints.UNDELETE_VERSIONS, RotationEndpoints.ROTATE_SECRET, RotationEndpoints.ROTATION_HOLDERS,
       RotationEndpoints.LIST_ROTATIONS, RotationEndpoints.SET_ROTATION, RotationEndpoints.ROTATION_COPIES,
+      RotationEndpoints.REVOCATION_IMPACT,
       AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
       AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,

@@ -1,6 +1,5 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.DerivedKey;
 import io.spike.api.RotationRule;
 import io.spike.api.ShellWord;
 import io.spike.nexus.secret.SecretState;
@@ -28,19 +27,19 @@ record SecretRemedies(ScanContext scan) {
         .filter(each -> keys.isEmpty() || !Collections.disjoint(keys, SecretEvidence.managedKeys(each)));
     SortedMap<String, String> managed = secret.managedKeys(path);
     if (rule.isPresent()) {
-      return Stream.concat(takeoverCommands(path, path), rotationCommands(path).stream()).toList();
+      return Stream.concat(takeoverCommands(path), rotationCommands(path).stream()).toList();
     }
     Set<String> exposed = keys.isEmpty() ? keysOfCurrentVersion(path, secret) : Set.copyOf(keys);
     return Stream.concat(
         managed.entrySet().stream().filter(key -> exposed.isEmpty() || exposed.contains(key.getKey()))
             .map(Map.Entry::getValue).filter(source -> !source.equals(path)).distinct()
-            .flatMap(source -> Stream.concat(takeoverCommands(source, path), rotationCommands(source).stream())),
+            .flatMap(source -> Stream.concat(takeoverCommands(source), rotationCommands(source).stream())),
         patchCommand(path, exposed, managed.keySet()).stream()).toList();
   }
 
   /** A derived key is written on its author's authority, so no rotation updates one that the subject added. */
-  private Stream<String> takeoverCommands(String source, String path) {
-    return derivedKeys(source, path)
+  private Stream<String> takeoverCommands(String source) {
+    return derivedKeys(source)
         .filter(each -> scan.incident()
             .item((each.login().isEmpty()
                 ? Item.newFinding(Kind.SVID, each.author())
@@ -48,7 +47,7 @@ record SecretRemedies(ScanContext scan) {
             .isPresent())
         .flatMap(each -> Stream.of("spike secret rotation get " + ShellWord.of(source),
             "spike secret rotation set " + ShellWord.of(source) + " --derive "
-                + ShellWord.of(path + "#" + each.key().key() + "=TEMPLATE")));
+                + ShellWord.of(each.key().fullPath(source) + "#" + each.key().key() + "=TEMPLATE")));
   }
 
   private Set<String> keysOfCurrentVersion(String path, SecretState secret) {
@@ -83,9 +82,11 @@ record SecretRemedies(ScanContext scan) {
   }
 
   Stream<StoredDerivedKey> derivedKeys(String source, String path) {
-    return stateOf(source).metadata().rotation().stream().flatMap(rotation -> rotation.derivedKeys().stream())
-        .filter(each -> each.isActive()
-            && path.equals(each.key().path().isEmpty() ? source : DerivedKey.tenantRoot(source) + each.key().path()));
+    return derivedKeys(source).filter(each -> path.equals(each.key().fullPath(source)));
+  }
+
+  private Stream<StoredDerivedKey> derivedKeys(String source) {
+    return stateOf(source).metadata().rotation().stream().flatMap(rotation -> rotation.derivedKeys().stream()).filter(StoredDerivedKey::isActive);
   }
 
   Optional<RotationRule> rule(String path) {
