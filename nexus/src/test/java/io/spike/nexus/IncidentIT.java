@@ -13,6 +13,7 @@ import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
@@ -383,5 +384,16 @@ class IncidentIT {
     assertThat(t.responder.item(id, "secret", t.path("shared/key")).count()).isOne();
     assertThat(t.responder.uses("").getLast().uses()).as("she is not blocked").isNotEmpty()
         .allMatch(SecretUse::allowed);
+  }
+
+  @Test
+  void opaqueSubjectIsAcceptedOnceItHasLoggedIn() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "inc-opaque");
+    String subject = "00u1A2b3C4d5E6f7G8h9";
+    assertThat(t.pilot.post(IncidentEndpoints.OPEN_INCIDENT.target(), "{'subject':'" + subject + "'}").status()).isEqualTo(404);
+
+    t.logIn("default", subject);
+
+    assertThat(t.responder.item(t.responder.open(subject), "login", t.login("sso:" + subject)).commands()).isNotEmpty();
   }
 }

@@ -41,6 +41,7 @@ final class IncidentOpen extends ClusterVerb {
         """
             WHO is a login (ISSUER:SUBJECT), an address at any issuer, a SPIFFE ID, or the path of a secret or folder
             that has leaked. On a terminal, it offers to block the logins that it finds.
+            For a leaked value, store it in a new secret and name that path: the incident lists its copies.
 
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'

@@ -6,8 +6,9 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.issuer.KeySourceIds;
-import io.spike.store.incident.Finding.Kind;
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.incident.Finding;
+import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
@@ -135,11 +136,14 @@ final class Discovery {
 
   private void addLoginsOf(String address) {
     addPossibleLogins(address, activity.identities().stream().map(record -> record.access().login()));
-    // Where the subject is an opaque ID, only the SPIFFE ID has the address.
-    String segment = "/" + address.toLowerCase(Locale.ROOT);
-    activity.identities().stream().map(IndexedRecord::access).filter(access -> !access.login().isEmpty()
-        && address.contains("@") && EscapedIds.toReadable(access.actor()).toLowerCase(Locale.ROOT).endsWith(segment))
+    activity.identities().stream().map(IndexedRecord::access).filter(access -> hasAddressInId(access, address))
         .forEach(access -> addLogin(access.login()));
+  }
+
+  /** Where a login's subject is an opaque ID, only the SPIFFE ID has the address. */
+  static boolean hasAddressInId(AccessRecord access, String address) {
+    return !access.login().isEmpty() && address.contains("@")
+        && EscapedIds.toReadable(access.actor()).toLowerCase(Locale.ROOT).endsWith("/" + address.toLowerCase(Locale.ROOT));
   }
 
   private void addLoginsSeen() {

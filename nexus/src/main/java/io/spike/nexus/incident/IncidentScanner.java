@@ -33,6 +33,11 @@ final class IncidentScanner {
     this.journalFlush = journalFlush;
   }
 
+  /** Has the reachable nodes commit their pending audit records. */
+  void flushJournals() throws Exception {
+    var _ = journalFlush.await();
+  }
+
   /** Stores nothing. */
   IncidentScan.Result view(Supplier<StoredIncident> incident, Principal viewer, IncidentScan.Depth depth)
       throws Exception {
@@ -61,7 +66,7 @@ final class IncidentScanner {
       Function<Stream<IncidentScan.Result>, T> reduce) throws Exception {
     // One that was just opened has no items yet, and its subject's last requests may still be in a journal.
     if (records.list(scope).stream().anyMatch(records::isUnscanned)) {
-      var _ = journalFlush.await();
+      flushJournals();
     }
     return services.trail()
         .runAsNode((indexReader, view) -> reduce.apply(records.list(scope).stream().map(records::load)

@@ -78,12 +78,21 @@ public final class Incidents {
 
   public Result<OpenIncidentResponse> open(Call call, OpenIncidentRequest request) throws Exception {
     int tenant = requireTenant(call, request.tenant());
-    Opening opening = subjects.parse(request, names.tenantName(tenant));
+    Opening opening = parseSubject(request, tenant);
     return open(call, tenant, opening, request.reason(), id -> {
       Opening other = records.opening(id);
       return subjects.isSameSubject(opening, other) && other.since() == opening.since()
           && other.until() == opening.until() && isStillCollecting(id);
     });
+  }
+
+  private Opening parseSubject(OpenIncidentRequest request, int tenant) throws Exception {
+    Opening opening = subjects.parse(request, names.tenantName(tenant));
+    // With the prefix "*:", the caller has said that the word is a name.
+    if (opening.type() == SubjectType.ADDRESS && opening.name().equals(request.subject().strip())) {
+      new SubjectGuard(services, scanner).requireName(opening.name(), tenant == 0 ? null : tenant);
+    }
+    return opening;
   }
 
   /**
@@ -170,7 +179,7 @@ public final class Incidents {
 
   public Result<IncidentResponse> preview(Call call, OpenIncidentRequest request) throws Exception {
     int tenant = requireTenant(call, request.tenant());
-    Opening opening = subjects.parse(request, names.tenantName(tenant));
+    Opening opening = parseSubject(request, tenant);
     IncidentId id = records.id(tenant, 0);
     String job = ScanJobs.idOf(request.after());
     return respond(call, job,
@@ -322,6 +331,10 @@ public final class Incidents {
 
   private static Failure conflict(String message) {
     return Failure.of(ErrorCode.ENTITY_EXISTS, message);
+  }
+
+  public static boolean isId(String text) {
+    return ID.matcher(text).matches();
   }
 
   IncidentId require(Call call, String id) throws Exception {

@@ -26,7 +26,8 @@ public final class IncidentRoutes {
         route(IncidentEndpoints.ACKNOWLEDGE_GAPS, services.acknowledgments::add));
   }
 
+  /** Text that is no ID may be a pasted credential. */
   private static String subject(String id) {
-    return Routes.INCIDENTS + "?" + id;
+    return Routes.INCIDENTS + "?" + (Incidents.isId(id) ? id : "");
   }
 }
