@@ -6,6 +6,7 @@ import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -88,6 +89,40 @@ class IncidentCommandsIT {
     assertThat(nexus.run("incident list --all").out()).doesNotContain("tenants/dry/");
     assertThat(exitCode("incident open nobody@example.org --dry-run")).isEqualTo(ExitCode.INCOMPLETE);
     assertThat(exitCode("incident open tenants/dry/typo")).isEqualTo(ExitCode.NOT_FOUND);
+  }
+
+  @Test
+  void pastedKeyIsNeitherStoredNorPrinted() {
+    String key = "51HxQ7k3Jx9QmZ2pLw";
+    for (String command : List.of("open sk_live_%s", "open hvs.%s --dry-run", "open %s --block", "open P@%s", "open wJal/%s",
+        "open db://app:%s@db.example.org", "get %s", "close %s")) {
+      Shell.Result result = nexus.shell().run("incident " + command.formatted(key));
+      assertThat(result.exitCode()).as(command).isNotZero();
+      assertThat(result.out() + result.err()).as(command).doesNotContain(key);
+    }
+
+    // A scan commits the pending access records.
+    assertThat(nexus.shell().run("incident open *:00uUnused7 --dry-run").out()).contains("about 00uUnused7");
+    assertThat(nexus.run("incident list --all").out()).doesNotContain(key);
+    assertThat(nexus.run("audit query --limit 1000 -f json").out()).contains("incident").doesNotContain(key);
+  }
+
+  @Test
+  void printedStepDeletesOnlyItsTenantsPolicy() {
+    String leaver = "spike/pilot/scope/tenants/pay/role/pilot/lead";
+    Shell successor = nexus.shell("spike/pilot/scope/tenants/pay");
+    String create = "policy create --name ci --permissions read --path-pattern ^tenants/pay/ci$ --spiffe-id-pattern ^spiffe://spike\\.ist/tenant/pay/ci$";
+    nexus.run(create);
+    assertThat(nexus.shell(leaver).run(create).exitCode()).isZero();
+    String step = nexus.run("incident open spiffe://spike.ist/" + leaver + " --dry-run").out()
+        .replaceFirst("(?s).*\n  spike (policy delete [^\n]*).*", "$1 --yes");
+
+    Shell.Result asSuperuser = nexus.shell().run(step);
+
+    nexus.run("policy get ci");
+    assertThat(asSuperuser.err()).contains("pilot of tenant pay");
+    assertThat(successor.run(step).exitCode()).isZero();
+    assertThat(successor.run("policy get ci").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 
   /** Last, because the erasure is a gap in every later incident. */

@@ -7,6 +7,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import java.util.List;
 
 /** The flags that define a policy, and client-side validation. */
@@ -19,6 +20,7 @@ final class PolicyArguments {
   static final String EXCLUDE_PATTERN = "--exclude-pattern";
   static final String PERMISSIONS = "--permissions";
 
+  private static final String TENANT = "--tenant";
   private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
 
   private PolicyArguments() {}
@@ -77,5 +79,16 @@ final class PolicyArguments {
 
   static Command addName(Command command) {
     return command.with(Flag.value("NAME", "policy name", NAME));
+  }
+
+  static Command addTenant(Command command) {
+    return command.with(Flag.value("TENANT", "the tenant that owns the policy; fails unless you belong to that tenant", TENANT));
+  }
+
+  /** Nexus looks a name up in the caller's own tenant, which can have another policy of the same name. */
+  static void requireTenant(ParsedArguments parsed, SpikeClient client) throws CommandException {
+    String tenant = parsed.value(TENANT, "");
+    if (parsed.has(TENANT) && client.whoAmI().roles().stream().noneMatch(role -> (role + "/").startsWith("scope tenants/" + tenant + "/")))
+      throw new CommandException(ExitCode.DENIED, "Your identity does not manage this tenant's policies. Run the command as a pilot of tenant " + tenant + ".");
   }
 }

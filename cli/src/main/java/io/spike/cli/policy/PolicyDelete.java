@@ -19,15 +19,16 @@ public final class PolicyDelete extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Confirmation.addTo(PolicyArguments.addName(Command.named("delete", "[name]",
+    return Confirmation.addTo(PolicyArguments.addTenant(PolicyArguments.addName(Command.named("delete", "[name]",
         "Delete a policy. Prompts for confirmation.",
-        "The access that it granted is revoked immediately on all nodes.")));
+        "The access that it granted is revoked immediately on all nodes."))));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = PolicyArguments.name(parsed);
     return client -> {
+      PolicyArguments.requireTenant(parsed, client);
       PolicyDetails policy = client.policy(name);
       if (!Confirmation.confirm(parsed, console, "Are you sure you want to delete policy '" + name + "'?"))
         return ExitCode.OK;

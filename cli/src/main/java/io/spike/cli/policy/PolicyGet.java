@@ -31,7 +31,7 @@ public final class PolicyGet extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(VersionArgument.addTo(PolicyArguments.addName(
-        Command.named("get", "[name]", "Show a policy.")))));
+        PolicyArguments.addTenant(Command.named("get", "[name]", "Show a policy."))))));
   }
 
   @Override
@@ -45,6 +45,7 @@ public final class PolicyGet extends ClusterVerb {
     Format format = Format.of(parsed);
     long version = VersionArgument.of(parsed);
     return client -> {
+      PolicyArguments.requireTenant(parsed, client);
       print(console.out(), format, client.policy(name, version));
       return ExitCode.OK;
     };

@@ -18,7 +18,7 @@ import java.util.Set;
 final class IssuerChecks {
 
   private static final String CATEGORY = "login";
-  private static final String DETAILS_ADVICE = "; 'spike auth issuer get NAME' has the details";
+  private static final String DETAILS_ADVICE = "; 'spike auth issuer get NAME' has the details, with --tenant for a tenant's issuer";
 
   private final List<IssuerWarning> warnings = new ArrayList<>();
   /** The tenants, or the system, whose issuers could not be checked. */

@@ -98,7 +98,7 @@ enum StoreIsolationCheck {
   },
   /** No operator's policy grants access to a closed tenant. */
   OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
-      "as the tenant's pilot, run 'spike policy delete NAME', and recreate the policy if it is needed") {
+      "as the tenant's pilot, run 'spike policy delete NAME --tenant TENANT', and recreate the policy if it is needed") {
     @Override
     List<String> findViolations(StoreState store) {
       return store.findings("operator-written");

@@ -36,7 +36,7 @@ record GrantStatus(ScanContext scan) {
     return removal.isPresent() && !isBack
         ? Status.resolved(name, detail, removed("the issuer was deleted, with its tokens", removal.getAsLong()))
         : Status.exposed(name, detail + advice("what its logins did"),
-            "spike auth issuer delete " + newest.name() + tenantFlag(newest));
+            reviewCommand(newest), "spike auth issuer delete " + newest.name() + tenantFlag(newest));
   }
 
   private boolean trustsKeyOf(Issuer written, Issuer current) {
@@ -54,7 +54,7 @@ record GrantStatus(ScanContext scan) {
     // A role keeps its ID as long as it admits the same logins.
     if (current.isPresent() && written(item).stream().allMatch(each -> keptId(role.name(), each))) {
       return Status.exposed(name, "it changed this role's settings, but not whom it admits; review them, then confirm",
-          "spike auth issuer get " + newest.name() + tenantFlag(newest), scan.resolveCommand(item));
+          reviewCommand(newest), scan.resolveCommand(item));
     }
     OptionalLong removal = current.filter(each -> each.id() == role.id()).isPresent()
         ? OptionalLong.empty()
@@ -65,7 +65,7 @@ record GrantStatus(ScanContext scan) {
     return removal.isPresent() && !isBack
         ? Status.resolved(name, detail, removed("the role was deleted, with its tokens", removal.getAsLong()))
         : Status.exposed(name, detail + advice(newest.isAppRole() ? "" : "what its logins did"),
-            "spike auth role delete " + newest.name() + " " + role.name() + tenantFlag(newest));
+            reviewCommand(newest), "spike auth role delete " + newest.name() + " " + role.name() + tenantFlag(newest));
   }
 
   private boolean keptId(String role, Issuer written) {
@@ -93,9 +93,14 @@ record GrantStatus(ScanContext scan) {
     }
     // The policy commands act on the caller's own tenant.
     String author = tenant == 0 || scan.viewer().scope().isPresent() ? "" : ", as the tenant's pilot";
-    return Status.exposed(name, detail + " for " + current.text().spiffeIdPattern() + "; delete it" + author
+    String arguments = ShellWord.of(policy) + (tenant == 0 ? "" : " --tenant " + scan.names().tenantName(tenant));
+    return Status.exposed(name, detail + " for " + current.text().spiffeIdPattern() + "; review and delete it" + author
         + ", or resolve the item if it is legitimate; what others read through it is not listed here, but by"
-        + " 'spike audit query --policy " + ShellWord.of(policy) + "'", "spike policy delete " + ShellWord.of(policy));
+        + " 'spike audit query --policy " + arguments + "'", "spike policy get " + arguments, "spike policy delete " + arguments);
+  }
+
+  private static String reviewCommand(Issuer issuer) {
+    return "spike auth issuer get " + issuer.name() + tenantFlag(issuer);
   }
 
   private static String advice(String followed) {
