@@ -354,7 +354,7 @@ async function checkRotationPlan(page) {
   await page.goto(incident);
   await link(panel(page, "Left to rotate"), `${FOLDER}bystander`).waitFor();
   await button(page, "Rotate exposed secrets").click();
-  await awaitRow(page, /managed rotate change password at target db/);
+  await awaitRow(page, /managed rotate change password at target db.* breaks these copies.*bystander#host/);
   await awaitRow(page, /bystander skip .* exposed keys: host/);
   await inspect(page, "rotation-plan");
   // No controller runs, so a request that is sent must fail at once.

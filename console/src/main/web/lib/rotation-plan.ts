@@ -20,14 +20,19 @@ type Impact = Schema["RevocationImpactResponse"] & { derivedError: string };
 /** A failure makes the result incomplete, because it must not prevent the revocation. */
 export async function findImpact({ path, verification }: Schema["Rotation"], signal: AbortSignal): Promise<Impact> {
   const found = await api.impact({ path }, { signal }).catch((error: Error) => ({
-    copies: [], stalledKeys: [], syncedPaths: [], incomplete: `cannot check its copies and derived keys (${error.message})`,
+    copies: [],
+    stalledKeys: [],
+    syncedPaths: [],
+    incomplete: `cannot check its copies and derived keys (${error.message})`,
   }));
   return { ...found, derivedError: verification?.derivedError ?? "" };
 }
 
 /** Whether the derived keys of this secret stay out of date even after the takeovers. */
 function hasObstacle({ stalledKeys, derivedError }: Impact, path: string): boolean {
-  return stalledKeys.length ? stalledKeys.some((key) => key.path === path && key.obstacle) : derivedError.includes(path);
+  return stalledKeys.length
+    ? stalledKeys.some((key) => key.path === path && key.obstacle)
+    : derivedError.includes(path);
 }
 
 function takeovers(impact?: Impact): Impact["stalledKeys"] {
@@ -38,10 +43,15 @@ function takeovers(impact?: Impact): Impact["stalledKeys"] {
 export function describeImpact(impact: Impact, takesOver: boolean): string[] {
   const { stalledKeys, copies, syncedPaths, incomplete, derivedError } = impact;
   return [
-    ...stalledKeys.filter(({ path }) => !takesOver || hasObstacle(impact, path)).map(({ path, derivedKey, obstacle }) =>
-      `breaks the derived key ${path}#${derivedKey.key} (${obstacle || "its author has lost access"}), until someone reviews it and runs 'spike secret rotation set --derive'`),
+    ...stalledKeys
+      .filter(({ path }) => !takesOver || hasObstacle(impact, path))
+      .map(
+        ({ path, derivedKey, obstacle }) =>
+          `breaks the derived key ${path}#${derivedKey.key} (${obstacle || "its author has lost access"}), until someone reviews it and runs 'spike secret rotation set --derive'`,
+      ),
     !stalledKeys.length && derivedError && `may break derived keys: ${derivedError}`,
-    copies.length && `breaks these copies, which you must update: ${copies.map(({ path, key }) => `${path}#${key}`).join(", ")}`,
+    copies.length &&
+      `breaks these copies, which you must update: ${copies.map(({ path, key }) => `${path}#${key}`).join(", ")}`,
     syncedPaths.length && `breaks the pods that do not reload ${syncedPaths.join(", ")}`,
     incomplete && `may break more: ${incomplete}`,
   ].flatMap((phrase) => phrase || []);
@@ -54,12 +64,21 @@ function updates({ path: source, rule, impact }: PlannedRotation, path: string, 
 }
 
 /** The step's own detail, and how it affects or depends on other secrets. */
-export function describeStep({ path, detail, impact, derivedKeys = [] }: PlannedRotation, plan: PlannedRotation[]): string {
+export function describeStep(
+  { path, detail, impact, derivedKeys = [] }: PlannedRotation,
+  plan: PlannedRotation[],
+): string {
   return [
     detail,
-    ...takeovers(impact).map((each) => `take over the derived key ${each.path}#${each.derivedKey.key}=${each.derivedKey.template}`),
+    ...takeovers(impact).map(
+      (each) => `take over the derived key ${each.path}#${each.derivedKey.key}=${each.derivedKey.template}`,
+    ),
     ...(impact ? describeImpact(impact, true) : []).map((phrase) => `this ${phrase}`),
-    ...derivedKeys.map((key) => plan.some((source) => updates(source, path, key)) ? `another secret's rotation updates ${key}` : `this plan does not update ${key}`),
+    ...derivedKeys.map((key) =>
+      plan.some((source) => updates(source, path, key))
+        ? `another secret's rotation updates ${key}`
+        : `this plan does not update ${key}`,
+    ),
   ].join("; ");
 }
 

@@ -8,7 +8,7 @@ import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { leftUndone, needsAttention, rotate } from "../lib/rotation";
-import { type ExposedSecret, type PlannedRotation, planRotation, describeStep, takeOver } from "../lib/rotation-plan";
+import { describeStep, type ExposedSecret, type PlannedRotation, planRotation, takeOver } from "../lib/rotation-plan";
 import { count } from "../lib/text";
 import { RotationState } from "./rotation-status";
 
@@ -34,7 +34,9 @@ function PlanDialog(props: {
       const uses = props.uses.filter((use) => use.path === path);
       planned.push(await planRotation(path, uses, signal));
     });
-    return planned.map((step) => ({ ...step, detail: describeStep(step, planned) })).sort((a, b) => Number(b.rotates) - Number(a.rotates) || a.path.localeCompare(b.path));
+    return planned
+      .map((step) => ({ ...step, detail: describeStep(step, planned) }))
+      .sort((a, b) => Number(b.rotates) - Number(a.rotates) || a.path.localeCompare(b.path));
   });
   const run = async () => {
     if (!plan) throw new Error("nothing was rotated; review the plan first");
@@ -82,11 +84,13 @@ export function RotateExposed({
     const problems: string[] = [];
     let rotated = 0;
     await forEachConcurrently(plan, async (step) => {
- const { path, rotates, detail } = step;
+      const { path, rotates, detail } = step;
       try {
         if (!rotates) throw new Error(detail);
-        await takeOver(step).catch((error: Error) => problems.push(`Derived keys not taken over: ${path}: ${error.message}`));
-const done = await rotate(path, true);
+        await takeOver(step).catch((error: Error) =>
+          problems.push(`Derived keys not taken over: ${path}: ${error.message}`),
+        );
+        const done = await rotate(path, true);
         rotated++;
         problems.push(...leftUndone(done, true).map((warning) => `${path}: ${warning}`));
       } catch (error) {

@@ -1,5 +1,3 @@
-import { useLoad } from "../lib/load";
-import { describeImpact, findImpact } from "../lib/rotation-plan";
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Checkbox } from "../components/forms";
@@ -8,7 +6,9 @@ import { Notice } from "../components/states";
 import { Time } from "../components/values";
 import type { Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
+import { useLoad } from "../lib/load";
 import { leftUndone, rotate } from "../lib/rotation";
+import { describeImpact, findImpact } from "../lib/rotation-plan";
 import type { Params } from "../lib/route";
 import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
@@ -18,7 +18,13 @@ import type { SecretProps } from "./secret-context";
 function RevocationWarnings({ rotation }: { rotation: Schema["Rotation"] }) {
   const { data } = useLoad(rotation.path, (signal) => findImpact(rotation, signal));
   if (!data) return <p>Searching for copies of the credential…</p>;
-  return <>{describeImpact(data, false).map((phrase) => <p key={phrase}>Invalidating the credential {phrase}.</p>)}</>;
+  return (
+    <>
+      {describeImpact(data, false).map((phrase) => (
+        <p key={phrase}>Invalidating the credential {phrase}.</p>
+      ))}
+    </>
+  );
 }
 
 export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation: Schema["Rotation"] }) {
@@ -72,7 +78,7 @@ export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation
             <p>The rule has no target, so nothing is revoked.</p>
           )}
           {rule.target && <RevocationWarnings rotation={rotation} />}
-{rule.window && (
+          {rule.window && (
             <Checkbox label={`Also outside the maintenance window, ${rule.window}`} name="ignoreWindow" />
           )}
         </ActionDialog>

@@ -237,7 +237,7 @@ class RotatorIT extends DatabaseRotationCases {
 
       assertThat(rotated.err()).contains("rotated " + path, "did not rotate " + manual + ": ", "no rotation rule");
       assertThat(rotated.out()).contains(manual).doesNotContain(path);
-      assertThat(rotated.status()).isEqualTo(10);
+      assertThat(rotated.status()).as(rotated.out()).isEqualTo(10);
       assertThat(rotated.out()).contains(bystander);
       assertThat(database.accepts(unexposed)).isTrue();
       assertThat(database.accepts(leaked)).isFalse();
