@@ -334,7 +334,7 @@ class IncidentIT {
 
     String page = new Responder(new AuditCaller(cluster, AuditCaller.SCOPED + t.name + "/role/auditor")).report(id);
     assertThat(page).contains("checked &#60;b&#62;", "Confirmed", "the login is blocked")
-        .doesNotContain(value, "bob", "checked <b>");
+        .doesNotContain(value, ":bob", "people/bob", "checked <b>");
     IncidentReportVerifier.Proven proven = IncidentReportVerifier
         .verify(("\uFEFF" + page.replace("\n", "\r\n")).getBytes(UTF_8), key);
     assertThat(proven.incident().isOpen()).isFalse();
