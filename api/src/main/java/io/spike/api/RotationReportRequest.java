@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 @Json(required = {"path", "event"})
 public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Event event, @OmitEmpty String id,
     @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error,
-    @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation, @OmitEmpty List<String> affectedUsers) {
+    @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation,
+    @OmitEmpty List<String> affectedUsers) {
 
   /** From a controller that reports no affected users. */
   public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds,
@@ -38,11 +39,13 @@ public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Eve
 
   /** The same report from a controller that reports observations. */
   public RotationReportRequest observing(@Nullable RotationObservation found) {
-    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found, affectedUsers);
+    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found,
+        affectedUsers);
   }
 
   public RotationReportRequest withAffectedUsers(List<String> users) {
-    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, observes, observation, users);
+    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, observes,
+        observation, users);
   }
 
   public static RotationReportRequest start(Rotation seen, long currentVersion, Duration lease) {

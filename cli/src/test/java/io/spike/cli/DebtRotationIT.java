@@ -207,13 +207,17 @@ class DebtRotationIT {
     String path = create(root + "db", "password=Xq7-" + tenant + "-k3Jx9");
     nexus.run("secret put " + root + "env URL=db://app:Xq7-" + tenant + "-k3Jx9@db");
     allow(tenant, root + ".*", "read,write");
-    assertThat(nexus.shell(tenant).run("secret rotation set " + path + " --derive " + root + "env#URL=db://app:{{password|url}}@db").exitCode()).isZero();
+    assertThat(nexus.shell(tenant)
+        .run("secret rotation set " + path + " --derive " + root + "env#URL=db://app:{{password|url}}@db").exitCode())
+        .isZero();
     nexus.expose(tenant, path);
     return path;
   }
 
   private static void allow(String name, String paths, String permissions) {
-    nexus.run("policy create --name %1$s --spiffe-id-pattern ^spiffe://spike[.]ist/%1$s$ --path-pattern ^%2$s$ --permissions %3$s".formatted(name, paths, permissions));
+    nexus.run(
+        "policy create --name %1$s --spiffe-id-pattern ^spiffe://spike[.]ist/%1$s$ --path-pattern ^%2$s$ --permissions %3$s"
+            .formatted(name, paths, permissions));
   }
 
   private static boolean controllerMayWriteDerivedKey(String path) {
@@ -223,14 +227,17 @@ class DebtRotationIT {
   @Test
   void planNamesTakeoversAndCopiesThatBreak() {
     String path = createWithLeaversKey("lead");
-    nexus.run("secret put tenants/lead/worker .env=URL=db://app:Xq7-lead-k3Jx9@db", "secret put tenants/reports/db pass=Xq7-lead-k3Jx9");
+    nexus.run("secret put tenants/lead/worker .env=URL=db://app:Xq7-lead-k3Jx9@db",
+        "secret put tenants/reports/db pass=Xq7-lead-k3Jx9");
 
     assertThat(nexus.shell().run(ROTATE + " --path tenants/lead --dry-run").out()).contains(
-        "take over the derived key tenants/lead/env#URL=db://app:{{password|url}}@db", "tenants/lead/worker#.env", "tenants/reports/db#pass",
+        "take over the derived key tenants/lead/env#URL=db://app:{{password|url}}@db", "tenants/lead/worker#.env",
+        "tenants/reports/db#pass",
         "another secret's rotation updates URL");
     assertThat(controllerMayWriteDerivedKey(path)).isFalse();
 
-    assertThat(nexus.shell().run(ROTATE + " --path tenants/lead").err()).contains("took over", "tenants/lead/worker#.env");
+    assertThat(nexus.shell().run(ROTATE + " --path tenants/lead").err()).contains("took over",
+        "tenants/lead/worker#.env");
     assertThat(controllerMayWriteDerivedKey(path)).isTrue();
   }
 
@@ -240,7 +247,8 @@ class DebtRotationIT {
     allow("mover", "tenants/mover/env", "read");
 
     assertThat(nexus.shell().run(ROTATE + " --path tenants/mover --yes").err())
-        .contains("breaks the derived key tenants/mover/env#URL", "can still read").doesNotContain("rotation updates URL");
+        .contains("breaks the derived key tenants/mover/env#URL", "can still read")
+        .doesNotContain("rotation updates URL");
 
     assertThat(controllerMayWriteDerivedKey(path)).isFalse();
     assertThat(requests(path)).isOne();
@@ -249,11 +257,14 @@ class DebtRotationIT {
   @Test
   void revocationNamesOnlyCopiesThatCallerMayRead() {
     String path = createWithLeaversKey("single");
-    nexus.run("secret put tenants/single/copy pass=Xq7-single-k3Jx9", "secret put tenants/foreign/copy pass=Xq7-single-k3Jx9");
+    nexus.run("secret put tenants/single/copy pass=Xq7-single-k3Jx9",
+        "secret put tenants/foreign/copy pass=Xq7-single-k3Jx9");
     String revoke = "secret rotate " + path + " --revoke --wait 0";
 
-    assertThat(nexus.run(revoke).err()).contains("tenants/single/copy#pass", "tenants/foreign/copy#pass", "tenants/single/env#URL");
-    assertThat(nexus.shell("spike/pilot/scope/tenants/single").run(revoke).err()).contains("tenants/single/copy#pass", "may break more")
+    assertThat(nexus.run(revoke).err()).contains("tenants/single/copy#pass", "tenants/foreign/copy#pass",
+        "tenants/single/env#URL");
+    assertThat(nexus.shell("spike/pilot/scope/tenants/single").run(revoke).err())
+        .contains("tenants/single/copy#pass", "may break more")
         .doesNotContain("foreign");
   }
 }

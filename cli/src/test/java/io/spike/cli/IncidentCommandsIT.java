@@ -94,7 +94,8 @@ class IncidentCommandsIT {
   @Test
   void pastedKeyIsNeitherStoredNorPrinted() {
     String key = "51HxQ7k3Jx9QmZ2pLw";
-    for (String command : List.of("open sk_live_%s", "open hvs.%s --dry-run", "open %s --block", "open P@%s", "open wJal/%s",
+    for (String command : List.of("open sk_live_%s", "open hvs.%s --dry-run", "open %s --block", "open P@%s",
+        "open wJal/%s",
         "open db://app:%s@db.example.org", "get %s", "close %s")) {
       Shell.Result result = nexus.shell().run("incident " + command.formatted(key));
       assertThat(result.exitCode()).as(command).isNotZero();

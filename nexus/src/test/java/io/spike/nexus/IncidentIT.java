@@ -390,7 +390,8 @@ class IncidentIT {
   void opaqueSubjectIsAcceptedOnceItHasLoggedIn() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "inc-opaque");
     String subject = "00u1A2b3C4d5E6f7G8h9";
-    assertThat(t.pilot.post(IncidentEndpoints.OPEN_INCIDENT.target(), "{'subject':'" + subject + "'}").status()).isEqualTo(404);
+    assertThat(t.pilot.post(IncidentEndpoints.OPEN_INCIDENT.target(), "{'subject':'" + subject + "'}").status())
+        .isEqualTo(404);
 
     t.logIn("default", subject);
 

@@ -119,7 +119,8 @@ final class CheckCommand {
             report.addUnchecked(path, "cannot read its rule, versions or derived keys: " + e.getMessage());
           }
         }));
-        admin.ifPresent(values -> new DatabaseCheck(database, report, pathByUser, earlierUsersByPath).run(values, lengthByPath));
+        admin.ifPresent(
+            values -> new DatabaseCheck(database, report, pathByUser, earlierUsersByPath).run(values, lengthByPath));
       }
     }
   }

@@ -47,7 +47,8 @@ record DatabaseAccounts(DatabaseLogins logins, List<DatabaseLogins> others, List
   /** Whether an earlier {@link #server} is the present one, or differs only by hosts that were appended since. */
   boolean includesServer(String earlier) {
     List<String> hosts = logins.config().directRoute().hosts();
-    return IntStream.rangeClosed(1, hosts.size()).anyMatch(count -> hash(String.join(",", hosts.subList(0, count))).equals(earlier));
+    return IntStream.rangeClosed(1, hosts.size())
+        .anyMatch(count -> hash(String.join(",", hosts.subList(0, count))).equals(earlier));
   }
 
   private static String hash(String servers) {

@@ -55,6 +55,11 @@ final class DatabaseAdmin implements AutoCloseable {
     Connection session = connect(config, admins);
     try {
       DatabaseAdmin admin = new DatabaseAdmin(config, session, admins);
+      // MySQL would let the administrator change the password on this replica alone.
+      if (config.directRoute().hosts().size() > 1 && admin.server.isReadOnly()) {
+        throw new RotationException(
+            "the first reachable host of the target's url is read-only; repair the primary, or list it first");
+      }
       // The users of the administrator's own secret are other controllers.
       admin.lock(lockKey(path), path.equals(config.admin()) ? List.of() : users);
       admin.resumeSuspended(users);
@@ -195,7 +200,8 @@ final class DatabaseAdmin implements AutoCloseable {
       warnings.addAll(reset.warnings());
       boolean isCompleteOnPrimary = isComplete && !mayHavePooledClient;
       if (!endConnections) {
-        return new Reset(isCompleteOnPrimary && replicas.failures().isEmpty() && replicas.findUnlisted().isEmpty(), List.copyOf(warnings));
+        return new Reset(isCompleteOnPrimary && replicas.failures().isEmpty() && replicas.findUnlisted().isEmpty(),
+            List.copyOf(warnings));
       }
       Replicas.Coverage coverage = assess(replicas, user, warnings);
       return new Reset(isCompleteOnPrimary, coverage, List.copyOf(warnings));
@@ -210,7 +216,8 @@ final class DatabaseAdmin implements AutoCloseable {
       return Replicas.Coverage.FAILED;
     }
     Optional<String> unlisted = replicas.findUnlisted();
-    unlisted.ifPresent(cause -> warnings.add(cause + "; end the connections of " + user + " there, or list each replica in url and revoke again"));
+    unlisted.ifPresent(cause -> warnings
+        .add(cause + "; end the connections of " + user + " there, or list each replica in url and revoke again"));
     return unlisted.isPresent() ? Replicas.Coverage.LISTED_HOSTS : Replicas.Coverage.COMPLETE;
   }
 

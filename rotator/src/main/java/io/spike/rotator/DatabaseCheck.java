@@ -14,7 +14,8 @@ import java.util.Set;
  * @param pathByUser the secret of each server and user, shared by the checks of all targets
  * @param earlierUsersByPath the login names in the kept versions of each secret and of its derived keys
  */
-record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<List<String>, String> pathByUser, Map<String, Set<String>> earlierUsersByPath) {
+record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<List<String>, String> pathByUser,
+    Map<String, Set<String>> earlierUsersByPath) {
 
   /** @param lengthByPath the password length of each secret that has a rule */
   void run(Values admin, Map<String, Long> lengthByPath) {
@@ -66,7 +67,8 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<Lis
     try (Replicas replicas = new Replicas(config, server, List.of(admin))) {
       replicas.failures().forEach(failure -> report.add(new Problem(failure + "; a revocation needs every host")));
       if (replicas.failures().isEmpty()) {
-        replicas.findUnlisted().ifPresent(cause -> report.addWarning(cause + "; a revocation is verified only if url lists every replica"));
+        replicas.findUnlisted().ifPresent(
+            cause -> report.addWarning(cause + "; a revocation is verified only if url lists every replica"));
       }
     }
   }
@@ -115,11 +117,13 @@ record DatabaseCheck(TargetConfig.OfDatabase config, CheckReport report, Map<Lis
         // Fails if the server's views of connections have been restricted.
         server.pendingLogins(users.getFirst());
       }
-      report.add(missing.stream().map(server::withTransaction).toList(), "the administrator can rotate and revoke " + names);
+      report.add(missing.stream().map(server::withTransaction).toList(),
+          "the administrator can rotate and revoke " + names);
       settings.stream().map(server::withTransaction).forEach(report::add);
       // Their repair changes what there is to compare.
       if (users.size() > 1 && settings.isEmpty()) {
-        report.add(server.alternationProblems(users.getFirst(), users.getLast()).stream().map(server::withTransaction).toList(), names + " have the same access");
+        report.add(server.alternationProblems(users.getFirst(), users.getLast()).stream().map(server::withTransaction)
+            .toList(), names + " have the same access");
       }
       new OriginalUserCheck(config, server, report).run(path, users, earlierUsersByPath.getOrDefault(path, Set.of()));
     } catch (SQLException e) {

@@ -47,7 +47,8 @@ final class DatabaseTarget implements Target {
   }
 
   @Override
-  public List<String> affectedUsers(Values current, Values pending, CredentialList credentials) throws RotationException {
+  public List<String> affectedUsers(Values current, Values pending, CredentialList credentials)
+      throws RotationException {
     accounts.requireUser(current);
     String next = accepts(pending) ? accounts.userOf(pending) : nextUser(current, credentials);
     return rotation.revoke() ? accounts.users() : List.of(next);

@@ -6,7 +6,9 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
@@ -52,6 +54,19 @@ final class MySql implements Database {
 
   @Override
   public Connection connect(DatabaseUrl url, String loginName, String password) throws SQLException {
+    // The driver reports only the last host's failure, which would hide that an earlier host has no TLS.
+    List<SQLException> failures = new ArrayList<>();
+    for (DatabaseUrl host : url.splitByHost()) {
+      try {
+        return connectToHost(host, loginName, password);
+      } catch (SQLException e) {
+        failures.add(e);
+      }
+    }
+    throw failures.getFirst();
+  }
+
+  private Connection connectToHost(DatabaseUrl url, String loginName, String password) throws SQLException {
     Properties properties = Database.credentials(loginName, password);
     properties.setProperty("connectTimeout", "10000");
     properties.setProperty("socketTimeout", "60000");

@@ -26,7 +26,8 @@ final class MySqlAdminSql implements AdminSql {
 
   /** Access denied to a database, a thread, a table, a column, an operation or a procedure. */
   private static final Set<Integer> DENIED = Set.of(1044, 1095, 1142, 1143, 1227, 1370);
-  private static final MySqlGrants.Privilege RDS_KILL = new MySqlGrants.Privilege("EXECUTE", "", "PROCEDURE ", "`mysql`", "`rds_kill`");
+  private static final MySqlGrants.Privilege RDS_KILL = new MySqlGrants.Privilege("EXECUTE", "", "PROCEDURE ",
+      "`mysql`", "`rds_kill`");
   /** An account as a target names it. */
   private static final String ACCOUNT = "if(host = '%' and user not like '%@%', user, concat(user, '@', host))";
   private static final int NO_SUCH_THREAD = 1094;
@@ -74,12 +75,15 @@ final class MySqlAdminSql implements AdminSql {
         || Database.isTrue(session, "select current_role() <> 'NONE'");
     cannotRead = lack("read users and their privileges", "SELECT ON mysql.*");
     cannotList = lack("see connections", "PROCESS ON *.*");
-    boolean isRds = ownGrants.has("SELECT", "`mysql`") && Database.isTrue(session, "select 1 from mysql.user where user = 'rdsadmin'");
+    boolean isRds = ownGrants.has("SELECT", "`mysql`")
+        && Database.isTrue(session, "select 1 from mysql.user where user = 'rdsadmin'");
     usesRdsKill = isRds && !canKill() && ownGrants.has(RDS_KILL);
-    cannotEnd = isRds ? lack("end connections", "EXECUTE ON PROCEDURE mysql.rds_kill") : isMariaDb
-        ? lack("end connections", "CONNECTION ADMIN ON *.*")
-        : new Problem("the administrator needs a role to end connections", "CREATE ROLE IF NOT EXISTS rotator_role",
-            "GRANT CONNECTION_ADMIN ON *.* TO rotator_role", "GRANT rotator_role TO " + self);
+    cannotEnd = isRds
+        ? lack("end connections", "EXECUTE ON PROCEDURE mysql.rds_kill")
+        : isMariaDb
+            ? lack("end connections", "CONNECTION ADMIN ON *.*")
+            : new Problem("the administrator needs a role to end connections", "CREATE ROLE IF NOT EXISTS rotator_role",
+                "GRANT CONNECTION_ADMIN ON *.* TO rotator_role", "GRANT rotator_role TO " + self);
     cannotAlter = lack("change users", "CREATE USER ON *.*");
   }
 
@@ -253,7 +257,8 @@ final class MySqlAdminSql implements AdminSql {
       throw new MissingPrivilegeException(cannotEnd);
     }
     try {
-      change(cannotEnd, usesRdsKill ? "call mysql.rds_kill(" + Long.parseLong(id) + ")" : "kill connection " + Long.parseLong(id));
+      change(cannotEnd,
+          usesRdsKill ? "call mysql.rds_kill(" + Long.parseLong(id) + ")" : "kill connection " + Long.parseLong(id));
     } catch (SQLException e) {
       if (e.getErrorCode() != NO_SUCH_THREAD) {
         throw e;
@@ -279,7 +284,8 @@ final class MySqlAdminSql implements AdminSql {
     }
     String processes = "select 1 from information_schema.processlist where ";
     return new Topology(Database.column(session, processes + "command like 'Binlog Dump%'").size(),
-        Database.isTrue(session, processes + "user = 'system user' and command in ('Slave_IO', 'Connect')"), clusterSize());
+        Database.isTrue(session, processes + "user = 'system user' and command in ('Slave_IO', 'Connect')"),
+        clusterSize());
   }
 
   /** Counts the members of Aurora, Group Replication or Galera. */
@@ -293,7 +299,8 @@ final class MySqlAdminSql implements AdminSql {
   }
 
   private String show(String kind, String name) throws SQLException {
-    return Database.rows(session, "show global " + kind + " like '" + name + "'").stream().map(List::getLast).findFirst().orElse("");
+    return Database.rows(session, "show global " + kind + " like '" + name + "'").stream().map(List::getLast)
+        .findFirst().orElse("");
   }
 
   @Override
@@ -340,7 +347,8 @@ final class MySqlAdminSql implements AdminSql {
 
   @Override
   public List<String> peersOf(String user) throws SQLException {
-    return read("select " + ACCOUNT + " from mysql.db where db in (select db from mysql.db where user = ? and host = lower(?))",
+    return read(
+        "select " + ACCOUNT + " from mysql.db where db in (select db from mysql.db where user = ? and host = lower(?))",
         MySql.name(user), MySql.host(user)).stream().map(List::getFirst).toList();
   }
 

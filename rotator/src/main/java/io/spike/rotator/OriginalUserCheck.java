@@ -20,7 +20,8 @@ record OriginalUserCheck(TargetConfig.OfDatabase config, AdminSql server, CheckR
       groups.addAll(server.groupsOf(user));
       peers.addAll(server.peersOf(user));
     }
-    List<String> rotated = config.usersByPath().values().stream().flatMap(List::stream).map(config.database()::loginName).toList();
+    List<String> rotated = config.usersByPath().values().stream().flatMap(List::stream)
+        .map(config.database()::loginName).toList();
     for (String account : server.enabledUsers()) {
       String name = config.database().loginName(account);
       if (rotated.contains(name)) {
@@ -31,7 +32,8 @@ record OriginalUserCheck(TargetConfig.OfDatabase config, AdminSql server, CheckR
       } else if (earlierNames.contains(name)) {
         addProblem(account, "a version of " + path + " or of a derived key names it");
       } else if (peers.contains(account) && !server.isSelf(account)) {
-        report.addWarning(account + " can still log in to a database of " + path + ", and is not rotated; if the application used it before, run: " + disableSql(account));
+        report.addWarning(account + " can still log in to a database of " + path
+            + ", and is not rotated; if the application used it before, run: " + disableSql(account));
       }
     }
   }
@@ -41,10 +43,13 @@ record OriginalUserCheck(TargetConfig.OfDatabase config, AdminSql server, CheckR
     String problem = account + " can still log in and is not rotated, although " + evidence;
     report.add(new Problem(server.isSelf(account)
         ? problem + "; it is the administrator, so list its secret in the target, and rotate that with --revoke"
-        : problem + "; list it in the target with a secret of its own, or once nothing uses it, end its connections and run: " + disableSql(account)));
+        : problem
+            + "; list it in the target with a secret of its own, or once nothing uses it, end its connections and run: "
+            + disableSql(account)));
   }
 
   private String disableSql(String account) throws SQLException {
-    return server.loginStateSql(account, new LoginState(false, server.loginState(account).map(LoginState::limit).orElse(0L)));
+    return server.loginStateSql(account,
+        new LoginState(false, server.loginState(account).map(LoginState::limit).orElse(0L)));
   }
 }

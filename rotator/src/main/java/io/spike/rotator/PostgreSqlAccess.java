@@ -241,8 +241,10 @@ record PostgreSqlAccess(Connection session) {
     for (List<String> schema : schemas) {
       repair.add(joinRole(schema.getLast()));
     }
-    repair.add(schemas.isEmpty() ? reassign : "GRANT CREATE ON SCHEMA %1$s TO %2$s; %3$s; REVOKE CREATE ON SCHEMA %1$s FROM %2$s"
-        .formatted(String.join(", ", schemas.stream().map(List::getFirst).toList()), quote(group), reassign));
+    repair.add(schemas.isEmpty()
+        ? reassign
+        : "GRANT CREATE ON SCHEMA %1$s TO %2$s; %3$s; REVOKE CREATE ON SCHEMA %1$s FROM %2$s"
+            .formatted(String.join(", ", schemas.stream().map(List::getFirst).toList()), quote(group), reassign));
     Optional<String> path = searchPathToKeep(first);
     if (path.isEmpty()) {
       path = searchPathToKeep(second);
@@ -268,11 +270,15 @@ record PostgreSqlAccess(Connection session) {
   /** A statement that gives whoever runs it the role's privileges, or fails. It does nothing for a superuser. */
   private String joinRole(String role) throws SQLException {
     // The role pg_database_owner cannot be granted.
-    String body = Database.column(session, """
-        select format('BEGIN IF NOT pg_catalog.pg_has_role(%1$L, ''USAGE'') THEN GRANT %1$I TO CURRENT_USER%2$s; END IF; END',
-          coalesce(nullif(?::name, 'pg_database_owner'), pg_get_userbyid(datdba)), ?::text)
-        from pg_database where datname = current_database()""", role, inheritOption()).getFirst();
-    return "DO " + (body.contains("$") ? Database.column(session, "select quote_literal(?::text)", body).getFirst() : "$$" + body + "$$");
+    String body = Database.column(session,
+        """
+            select format('BEGIN IF NOT pg_catalog.pg_has_role(%1$L, ''USAGE'') THEN GRANT %1$I TO CURRENT_USER%2$s; END IF; END',
+              coalesce(nullif(?::name, 'pg_database_owner'), pg_get_userbyid(datdba)), ?::text)
+            from pg_database where datname = current_database()""",
+        role, inheritOption()).getFirst();
+    return "DO " + (body.contains("$")
+        ? Database.column(session, "select quote_literal(?::text)", body).getFirst()
+        : "$$" + body + "$$");
   }
 
   /** Not just any shared role: its other members would become owners too. */

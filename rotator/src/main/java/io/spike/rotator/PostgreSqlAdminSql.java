@@ -124,7 +124,8 @@ final class PostgreSqlAdminSql implements AdminSql {
     if (!Database.isTrue(session, "select pg_is_in_recovery()")) {
       throw new SQLException("the server is not a standby, so it does not get new passwords");
     }
-    return Database.isTrue(session, "select txid_visible_in_snapshot(?, txid_current_snapshot())", Long.parseLong(mark));
+    return Database.isTrue(session, "select txid_visible_in_snapshot(?, txid_current_snapshot())",
+        Long.parseLong(mark));
   }
 
   /** Logical replication copies no users, and backup tools serve no queries. An idle slot may be a disconnected standby's. */
@@ -160,7 +161,8 @@ final class PostgreSqlAdminSql implements AdminSql {
       if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
         throw e;
       }
-      List<String> user = Database.column(session, "select usename from pg_stat_activity where pid = ?", Integer.parseInt(id));
+      List<String> user = Database.column(session, "select usename from pg_stat_activity where pid = ?",
+          Integer.parseInt(id));
       if (!user.isEmpty()) {
         throw new MissingPrivilegeException(cannotEndConnections(user.getFirst()));
       }
@@ -186,8 +188,10 @@ final class PostgreSqlAdminSql implements AdminSql {
 
   @Override
   public Problem withTransaction(Problem problem) {
-    return problem.repair().isEmpty() ? problem
-        : new Problem(problem.description(), Stream.of(List.of("BEGIN"), problem.repair(), List.of("COMMIT")).flatMap(List::stream).toList());
+    return problem.repair().isEmpty()
+        ? problem
+        : new Problem(problem.description(),
+            Stream.of(List.of("BEGIN"), problem.repair(), List.of("COMMIT")).flatMap(List::stream).toList());
   }
 
   @Override
@@ -199,7 +203,8 @@ final class PostgreSqlAdminSql implements AdminSql {
   @Override
   public List<String> groupsOf(String user) throws SQLException {
     return Database.column(session,
-        "select g.rolname from pg_roles u, pg_roles g where u.rolname = ? and not u.rolsuper and pg_has_role(u.oid, g.oid, 'MEMBER')", user);
+        "select g.rolname from pg_roles u, pg_roles g where u.rolname = ? and not u.rolsuper and pg_has_role(u.oid, g.oid, 'MEMBER')",
+        user);
   }
 
   @Override

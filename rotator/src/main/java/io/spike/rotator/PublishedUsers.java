@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class PublishedUsers {
 
   /** The user of a URL, or of a connection string with named parameters. */
-  private static final Pattern USER = Pattern.compile("(?i)//([^:/@]+):[^@]*@|\\b(?:user(?:name| id)?|uid)=([^\\s&;]+)");
+  private static final Pattern USER = Pattern
+      .compile("(?i)//([^:/@]+):[^@]*@|\\b(?:user(?:name| id)?|uid)=([^\\s&;]+)");
 
   private PublishedUsers() {}
 
@@ -33,6 +34,7 @@ final class PublishedUsers {
 
   private static List<String> history(SpikeClient spike, String path, String key) {
     SecretVersions versions = new SecretVersions(spike, path);
-    return versions.all().stream().flatMap(version -> versions.valuesOf(version.number()).stream()).map(values -> values.get(key)).toList();
+    return versions.all().stream().flatMap(version -> versions.valuesOf(version.number()).stream())
+        .map(values -> values.get(key)).toList();
   }
 }

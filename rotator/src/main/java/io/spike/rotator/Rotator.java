@@ -64,13 +64,17 @@ final class Rotator {
     // Everything is read after this, because opening a database takes its lock.
     try (Target target = targets.open(seen)) {
       SecretVersions versions = new SecretVersions(spike, seen.path());
-      Values pending = seen.id().isEmpty() ? Values.NONE : pendingValues.find(seen).map(Pending::next).orElse(Values.NONE);
-      List<String> affected = target.affectedUsers(versions.current(), pending, new CredentialList(seen, target.accounts(), versions, ownId));
+      Values pending = seen.id().isEmpty()
+          ? Values.NONE
+          : pendingValues.find(seen).map(Pending::next).orElse(Values.NONE);
+      List<String> affected = target.affectedUsers(versions.current(), pending,
+          new CredentialList(seen, target.accounts(), versions, ownId));
       if (seen.id().isEmpty() && !seen.revoke()) {
         new DerivedKeys(spike, seen, target.accounts(), versions).requireWritable();
       }
       Rotation rotation = spike.rotations()
-          .report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null).withAffectedUsers(affected));
+          .report(RotationReportRequest.start(seen, versions.currentNumber(), target.lease()).observing(null)
+              .withAffectedUsers(affected));
       if (!rotation.rule().equals(seen.rule()) || rotation.revoke() != seen.revoke()) {
         throw new RotationException.BusyException();
       }

@@ -19,15 +19,14 @@ interface Target extends AutoCloseable {
     return Duration.ZERO;
   }
 
-  
-
   /**
    * Returns the users whose credentials this attempt may end. Rejects a secret that cannot be rotated, before anything
    * is changed.
    *
    * @param pending the values that an earlier attempt has stored, if any
    */
-  default List<String> affectedUsers(Values current, Values pending, CredentialList credentials) throws RotationException {
+  default List<String> affectedUsers(Values current, Values pending, CredentialList credentials)
+      throws RotationException {
     return List.of();
   }
 

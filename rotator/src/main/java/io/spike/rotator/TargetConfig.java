@@ -40,7 +40,8 @@ sealed interface TargetConfig {
 
     /** The hosts of {@code testUrl} that {@code url} does not list. */
     List<DatabaseUrl> proxies() {
-      return routes().getLast().splitByHost().stream().filter(host -> !directRoute().hosts().contains(host.servers())).toList();
+      return routes().getLast().splitByHost().stream().filter(host -> !directRoute().hosts().contains(host.servers()))
+          .toList();
     }
 
     @Override

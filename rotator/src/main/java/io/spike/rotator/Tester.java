@@ -91,7 +91,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     try {
       Login login = accounts.tryCurrent(versions);
       if (login.outcome() != Login.Outcome.UNREACHABLE || !credentials.isRejected(versions.current())) {
-        credentials.mark(versions.current(), DatabaseLogins.failedOnlyAtTestUrl(login.error()) ? State.WORKING : login.credentialState());
+        credentials.mark(versions.current(),
+            DatabaseLogins.failedOnlyAtTestUrl(login.error()) ? State.WORKING : login.credentialState());
       }
       return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
     } catch (RotationException e) {
@@ -106,7 +107,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     for (PublishedCredential each : credentials.replaced()) {
       if (hasWarnings ? each.state() == State.WORKING : CredentialList.hasWorked(each)) {
         credentials.mark(each, credentials.valuesOf(each)
-            .map(values -> credentials.isRejected(values) ? State.REJECTED : accounts.tryPrevious(values)).orElse(State.UNTESTED));
+            .map(values -> credentials.isRejected(values) ? State.REJECTED : accounts.tryPrevious(values))
+            .orElse(State.UNTESTED));
       }
     }
   }

@@ -86,7 +86,8 @@ abstract class DatabaseAdminCases {
   static String[] recipe(String heading, String name) throws Exception {
     String manual = Files.readString(Spike.root().resolve("docs/guides/rotation-databases.md"));
     String recipe = manual.substring(manual.indexOf("### " + heading)).split("```(sql\n)?", -1)[1];
-    return recipe.replace("shop", name).replace("rotator", name + "_admin").replace("...", OLD).lines().toArray(String[]::new);
+    return recipe.replace("shop", name).replace("rotator", name + "_admin").replace("...", OLD).lines()
+        .toArray(String[]::new);
   }
 
   void execute(String... statements) throws SQLException {
@@ -136,7 +137,8 @@ abstract class DatabaseAdminCases {
   List<String> check(String name, int exitCode) throws Exception {
     List<String> lines = new ArrayList<>();
     CheckReport report = new CheckReport(lines::add);
-    new DatabaseCheck(target(name, database.url, ""), report, new HashMap<>(), Map.of()).run(credential(name + "_admin", OLD),
+    new DatabaseCheck(target(name, database.url, ""), report, new HashMap<>(), Map.of()).run(
+        credential(name + "_admin", OLD),
         Map.of(PATH, 32L));
     assertThat(report.finish()).as(String.join("\n", lines)).isEqualTo(exitCode);
     return lines;
@@ -303,7 +305,8 @@ abstract class DatabaseAdminCases {
       TargetConfig.OfDatabase target = new TargetConfig.OfDatabase(database.database,
           plainUrl().replace("127.0.0.1", host), "",
           DatabaseUrl.Cleartext.ON_LOOPBACK, false, ADMIN, Map.of("db/" + host, List.of("twice_a")));
-      new DatabaseCheck(target, new CheckReport(lines::add), pathByUser, Map.of()).run(credential("twice_admin", OLD), Map.of());
+      new DatabaseCheck(target, new CheckReport(lines::add), pathByUser, Map.of()).run(credential("twice_admin", OLD),
+          Map.of());
     }
     assertThat(String.join("\n", lines)).containsOnlyOnce("has the same user twice_a");
   }
@@ -312,7 +315,8 @@ abstract class DatabaseAdminCases {
   void checkReportsUnverifiedTlsAndMissingUser() throws Exception {
     runRecipe("typo");
     List<String> lines = new ArrayList<>();
-    new DatabaseCheck(target("tpyo", plainUrl(), "allowCleartext: false"), new CheckReport(lines::add), new HashMap<>(), Map.of())
+    new DatabaseCheck(target("tpyo", plainUrl(), "allowCleartext: false"), new CheckReport(lines::add), new HashMap<>(),
+        Map.of())
         .run(credential("typo_admin", OLD), Map.of());
     assertThat(String.join("\n", lines)).contains("PROBLEM: url does not require TLS", "tpyo_a does not exist");
   }

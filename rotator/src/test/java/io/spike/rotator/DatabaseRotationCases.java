@@ -74,15 +74,17 @@ abstract class DatabaseRotationCases extends DatabaseFixture {
     String path = create("adopted", "adopted_a", "adopted_b");
     database.createUser("legacy", "legacy-password");
     spike.put("tenants/adopted/env", Map.of("URL", "db://legacy:legacy-password@db/shop"));
-    spike.admin.rotations().set(new SetRotationRequest(path, new RotationRule("adopted", List.of("password"), "username", 32, 0, 3600, null,
-        List.of(new DerivedKey("env", "URL", "db://{{username|url}}:{{password|url}}@db/shop"))), false));
+    spike.admin.rotations().set(
+        new SetRotationRequest(path, new RotationRule("adopted", List.of("password"), "username", 32, 0, 3600, null,
+            List.of(new DerivedKey("env", "URL", "db://{{username|url}}:{{password|url}}@db/shop"))), false));
     spike.rotate(path, true);
 
     String output = check("adopted");
 
     assertThat(output).contains("PROBLEM: legacy can still log in").doesNotContain("legacy-password");
     database.execute(output.replaceFirst("(?s).*legacy can still log in[^\n]*run: ([^\n]*).*", "$1"));
-    assertThatThrownBy(() -> database.database.connect(database.url, "legacy", "legacy-password")).isInstanceOf(SQLException.class);
+    assertThatThrownBy(() -> database.database.connect(database.url, "legacy", "legacy-password"))
+        .isInstanceOf(SQLException.class);
     assertThat(check("adopted")).doesNotContain("legacy");
   }
 }

@@ -20,8 +20,10 @@ class MariaDbReplicaIT extends ReplicaCases {
     started.execute("""
         change master to master_host = '127.0.0.1', master_port = %s, master_user = 'admin',
           master_password = '%s', master_log_file = '%s', master_log_pos = %s"""
-        .formatted(database.address().split(":", -1)[1], TestDatabase.ADMIN_PASSWORD, position.get(0), position.get(1)));
+        .formatted(database.address().split(":", -1)[1], TestDatabase.ADMIN_PASSWORD, position.get(0),
+            position.get(1)));
     started.execute("start replica");
+    started.execute("set global read_only = 1");
     return started;
   }
 

@@ -81,10 +81,12 @@ abstract class MySqlAdminCases extends DatabaseAdminCases {
   void rdsProcedureEndsConnections() throws Exception {
     runRecipe("rds");
     reducePrivileges("rds");
-    execute("grant process on *.* to rds_admin", "grant select on mysql.* to rds_admin", "create user rdsadmin@localhost identified by '" + NEW + "'",
+    execute("grant process on *.* to rds_admin", "grant select on mysql.* to rds_admin",
+        "create user rdsadmin@localhost identified by '" + NEW + "'",
         "create procedure mysql.rds_kill(thread bigint) kill connection thread");
     try (Connection leaver = connect("rds_a", OLD)) {
-      assertThat(check("rds", 10)).filteredOn(line -> !line.startsWith("--")).singleElement().asString().contains("mysql.rds_kill");
+      assertThat(check("rds", 10)).filteredOn(line -> !line.startsWith("--")).singleElement().asString()
+          .contains("mysql.rds_kill");
       repair("rds");
       try (DatabaseAdmin admin = open("rds")) {
         assertThat(admin.reset("rds_a", NEW, true).warnings()).isEmpty();

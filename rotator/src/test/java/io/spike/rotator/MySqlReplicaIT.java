@@ -20,8 +20,10 @@ class MySqlReplicaIT extends ReplicaCases {
     started.execute("""
         change replication source to source_host = '127.0.0.1', source_port = %s, source_user = 'admin',
           source_password = '%s', source_log_file = '%s', source_log_pos = %s, get_source_public_key = 1"""
-        .formatted(database.address().split(":", -1)[1], TestDatabase.ADMIN_PASSWORD, position.get(0), position.get(1)));
+        .formatted(database.address().split(":", -1)[1], TestDatabase.ADMIN_PASSWORD, position.get(0),
+            position.get(1)));
     started.execute("start replica");
+    started.execute("set global read_only = 1");
     return started;
   }
 

@@ -323,18 +323,25 @@ class PostgreSqlAdminIT extends DatabaseAdminCases {
 
   /** As on a managed service, NAME_master creates everything and is no superuser. NAME_a owns a table and a function. */
   private void createManagedUsers(String name) throws SQLException {
-    execute("create user %1$s_master createrole password '%2$s'; create schema %1$s authorization %1$s_master".formatted(name, OLD));
-    runAs(name + "_master", """
-        create user %1$s_a password '%2$s'; create user %1$s_b password '%2$s'; create user %1$s_admin createrole password '%2$s';
-        grant %1$s_a, %1$s_b to %1$s_admin with admin option; grant usage, create on schema %1$s to %1$s_a""".formatted(name, OLD));
-    runAs(name + "_a", "create table %1$s.orders(id serial); create function %1$s.f() returns int language sql as 'select 1'".formatted(name));
+    execute("create user %1$s_master createrole password '%2$s'; create schema %1$s authorization %1$s_master"
+        .formatted(name, OLD));
+    runAs(name + "_master",
+        """
+            create user %1$s_a password '%2$s'; create user %1$s_b password '%2$s'; create user %1$s_admin createrole password '%2$s';
+            grant %1$s_a, %1$s_b to %1$s_admin with admin option; grant usage, create on schema %1$s to %1$s_a"""
+            .formatted(name, OLD));
+    runAs(name + "_a",
+        "create table %1$s.orders(id serial); create function %1$s.f() returns int language sql as 'select 1'"
+            .formatted(name));
   }
 
   /** Returns the output of psql, which continues after an error. */
   private String repairAsMaster(String name) throws Exception {
     Path script = Files.write(home.resolve("repair.sql"), check(name, 10));
-    return TestDatabase.run(home, List.of(TestDatabase.run(home, List.of("pg_config", "--bindir")).strip() + "/psql", "-X", "-f", script.toString(),
-        "postgresql://" + name + "_master:" + OLD + "@" + database.address() + "/postgres"));
+    return TestDatabase.run(home,
+        List.of(TestDatabase.run(home, List.of("pg_config", "--bindir")).strip() + "/psql", "-X", "-f",
+            script.toString(),
+            "postgresql://" + name + "_master:" + OLD + "@" + database.address() + "/postgres"));
   }
 
   @Test

@@ -64,8 +64,13 @@ abstract class ReplicaCases extends DatabaseFixture {
   }
 
   private void addHost(String name, String address, String fields) throws Exception {
-    spike.defineTarget(name, "{kind: %2$s, url: '%3$s', admin: tenants/%1$s/db-admin, secrets: {tenants/%1$s/db: [%1$s_a, %1$s_b]}, %4$s}"
-        .formatted(name, database.kind, database.url.replace(database.address(), database.address() + "," + address), fields));
+    defineHosts(name, database.address() + "," + address, fields);
+  }
+
+  private void defineHosts(String name, String hosts, String fields) throws Exception {
+    spike.defineTarget(name,
+        "{kind: %2$s, url: '%3$s', admin: tenants/%1$s/db-admin, secrets: {tenants/%1$s/db: [%1$s_a, %1$s_b]}, %4$s}"
+            .formatted(name, database.kind, database.url.replace(database.address(), hosts), fields));
   }
 
   private Connection connectToReplica(String name) throws SQLException {
@@ -134,6 +139,16 @@ abstract class ReplicaCases extends DatabaseFixture {
     addHost("down", replica.address(), "");
     spike.admin.rotations().rotate(path, true);
     assertThat(firstCredential(spike.settle(path)).state()).isEqualTo(State.REVOKED);
+  }
+
+  @Test
+  void replicaIsNeverChangedInPlaceOfPrimary() throws Exception {
+    String path = createByRecipe("alone");
+    defineHosts("alone", "127.0.0.1:" + replicaPorts.next() + "," + replica.address(), "");
+
+    assertThat(spike.rotate(path, true).error()).contains("read-only; repair the primary");
+
+    assertThat(database.accepts(spike.read(path))).isTrue();
   }
 
   @Test

@@ -107,7 +107,8 @@ class RestoredCopyIT {
 
       assertProductionIsIntact();
       assertThat(Objects.requireNonNull(copy.status(FOLDER + "scheduled").verification()).credentials())
-          .as("the password that production has replaced").isNotEmpty().noneMatch(each -> each.state() == PublishedCredential.State.WORKING);
+          .as("the password that production has replaced").isNotEmpty()
+          .noneMatch(each -> each.state() == PublishedCredential.State.WORKING);
       Spike.Result rules = copy.cli("secret", "rotation", "list", "--check");
       assertThat(rules.status()).isEqualTo(10);
       assertThat(rules.out().lines()).filteredOn(line -> line.matches("\\S+ +waiting .*rotation resume.*"))

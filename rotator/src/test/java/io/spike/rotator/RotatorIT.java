@@ -89,7 +89,8 @@ class RotatorIT extends DatabaseRotationCases {
 
   @ParameterizedTest
   @CsvSource({"1, APPLIED, false, 0", "2, APPLIED, false, 1", "2, REVOKED, true, 0"})
-  void unfinishedRotationListsNoDeadCredentialAsWorking(int users, Step last, boolean revoke, int working) throws Exception {
+  void unfinishedRotationListsNoDeadCredentialAsWorking(int users, Step last, boolean revoke, int working)
+      throws Exception {
     String name = "dead" + users + revoke;
     String path = users == 1 ? create(name, name) : create(name, name + "_a", name + "_b");
     spike.rotate(path, false);

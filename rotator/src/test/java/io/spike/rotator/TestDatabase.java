@@ -73,8 +73,9 @@ final class TestDatabase implements AutoCloseable {
   TestDatabase startStandby(Path home, int port) throws IOException, InterruptedException {
     String bin = run(home, List.of("pg_config", "--bindir")).strip();
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
-    run(home, unprivileged(bin + "/pg_basebackup", "--no-sync", "--checkpoint=fast", "--write-recovery-conf", "-D", "data",
-        "-d", "postgresql://admin:" + ADMIN_PASSWORD + "@" + address()));
+    run(home,
+        unprivileged(bin + "/pg_basebackup", "--no-sync", "--checkpoint=fast", "--write-recovery-conf", "-D", "data",
+            "-d", "postgresql://admin:" + ADMIN_PASSWORD + "@" + address()));
     return startPostgreSql(bin, home, port, "", List.of());
   }
 
@@ -100,7 +101,8 @@ final class TestDatabase implements AutoCloseable {
 
   /** @param program {@code mariadbd}, or the path of MySQL's {@code mysqld} */
   static TestDatabase mySql(Path home, int port, String program) throws IOException, InterruptedException {
-    return mySql(home, port, program, "?allowPublicKeyRetrieval=true", List.of("--log-bin=binlog", "--server-id=" + port));
+    return mySql(home, port, program, "?allowPublicKeyRetrieval=true",
+        List.of("--log-bin=binlog", "--server-id=" + port));
   }
 
   /** Requires TLS, and validates passwords. MariaDB then logs no statements. */

@@ -250,7 +250,8 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.settle(path);
     Values leaked = spike.read(path);
     spike.admin.deletePolicy("ann", OptionalLong.empty());
-    String id = spike.admin.call(IncidentEndpoints.OPEN_INCIDENT, new OpenIncidentRequest(path, "", null, null, "", "")).id();
+    String id = spike.admin.call(IncidentEndpoints.OPEN_INCIDENT, new OpenIncidentRequest(path, "", null, null, "", ""))
+        .id();
 
     spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
     spike.settle(path);

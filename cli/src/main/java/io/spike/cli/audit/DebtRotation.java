@@ -90,7 +90,8 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
 
   private static RowPrinter rows(Console output, Format format, RotationPlan plan) {
     RowPrinter rows = new RowPrinter(output.out(), format, 3, "path", "action", "detail");
-    plan.steps().forEach(each -> rows.printRow(each.path(), each.isRotation() ? "rotate" : "skip", plan.describe(each)));
+    plan.steps()
+        .forEach(each -> rows.printRow(each.path(), each.isRotation() ? "rotate" : "skip", plan.describe(each)));
     return rows;
   }
 

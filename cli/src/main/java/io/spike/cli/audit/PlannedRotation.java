@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param rotation the rule to run; null unless the action is to rotate
  * @param derivedKeys the keys that the rules of other secrets write, for a secret without a rule
  */
-record PlannedRotation(String path, Action action, String detail, @Nullable Rotation rotation, List<String> derivedKeys) {
+record PlannedRotation(String path, Action action, String detail, @Nullable Rotation rotation,
+    List<String> derivedKeys) {
 
   private PlannedRotation(String path, Action action, String detail) {
     this(path, action, detail, null, List.of());
@@ -59,7 +60,8 @@ record PlannedRotation(String path, Action action, String detail, @Nullable Rota
     String managed = String.join(", ", rule.keys());
     return new PlannedRotation(rotation.path(), Action.ROTATE, rule.target().isEmpty()
         ? "store random text in " + managed + "; the rule has no target, so nothing is revoked"
-        : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials", rotation, List.of());
+        : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials", rotation,
+        List.of());
   }
 
   private static boolean exposesManagedKey(SecretUse use, Rotation rotation) {

@@ -51,7 +51,8 @@ final class RotationPlan {
       impactOf(rotation).takeovers().forEach(key -> phrases.add("take over " + describeTakeover(key)));
       impactOf(rotation).describe(true).forEach(phrase -> phrases.add("this " + phrase));
     }
-    step.derivedKeys().forEach(key -> phrases.add(updates(step.path(), key) ? "another secret's rotation updates " + key : "this plan does not update " + key));
+    step.derivedKeys().forEach(key -> phrases.add(
+        updates(step.path(), key) ? "another secret's rotation updates " + key : "this plan does not update " + key));
     return String.join("; ", phrases);
   }
 
@@ -62,7 +63,8 @@ final class RotationPlan {
 
   private boolean updates(String path, String key) {
     return steps.stream().flatMap(step -> Stream.ofNullable(step.rotation()))
-        .anyMatch(source -> source.rule().derivedKeys().stream().anyMatch(each -> each.key().equals(key) && each.fullPath(source.path()).equals(path))
+        .anyMatch(source -> source.rule().derivedKeys().stream()
+            .anyMatch(each -> each.key().equals(key) && each.fullPath(source.path()).equals(path))
             && !impactOf(source).hasObstacle(path));
   }
 
@@ -82,8 +84,11 @@ final class RotationPlan {
         console.notice(failure + "its rule has changed since the plan");
         return false;
       }
-      client.rotations().set(new SetRotationRequest(planned.path(), new RotationRule(rule.target(), rule.keys(), rule.userKey(), rule.length(),
-          rule.everySeconds(), rule.maxWaitSeconds(), null, keys.stream().map(StalledKey::derivedKey).toList()), false));
+      client.rotations()
+          .set(new SetRotationRequest(planned.path(),
+              new RotationRule(rule.target(), rule.keys(), rule.userKey(), rule.length(),
+                  rule.everySeconds(), rule.maxWaitSeconds(), null, keys.stream().map(StalledKey::derivedKey).toList()),
+              false));
       keys.forEach(key -> console.notice("took over " + describeTakeover(key)));
       return true;
     } catch (SpikeException e) {

@@ -25,7 +25,8 @@ public record RevocationImpact(RevocationImpactResponse found, String derivedErr
     RotationVerification verification = rotation.verification();
     String derivedError = verification == null ? "" : verification.derivedError();
     try {
-      return new RevocationImpact(client.call(RotationEndpoints.REVOCATION_IMPACT, new ReadMetadataRequest(rotation.path())), derivedError);
+      return new RevocationImpact(
+          client.call(RotationEndpoints.REVOCATION_IMPACT, new ReadMetadataRequest(rotation.path())), derivedError);
     } catch (SpikeException e) {
       return new RevocationImpact(new RevocationImpactResponse(List.of(), List.of(), List.of(),
           "cannot check its copies and derived keys (" + e.getMessage() + ")", null), derivedError);
@@ -50,7 +51,8 @@ public record RevocationImpact(RevocationImpactResponse found, String derivedErr
     List<String> phrases = new ArrayList<>();
     for (StalledKey key : found.stalledKeys()) {
       if (!takesOver || hasObstacle(key.path()))
-        phrases.add("breaks the derived key " + nameOf(key) + " (" + (key.obstacle().isEmpty() ? "its author has lost access" : key.obstacle())
+        phrases.add("breaks the derived key " + nameOf(key) + " ("
+            + (key.obstacle().isEmpty() ? "its author has lost access" : key.obstacle())
             + "), until someone reviews it and runs 'spike secret rotation set --derive'");
     }
     if (found.stalledKeys().isEmpty() && !derivedError.isEmpty())

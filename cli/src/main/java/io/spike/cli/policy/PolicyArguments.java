@@ -82,13 +82,16 @@ final class PolicyArguments {
   }
 
   static Command addTenant(Command command) {
-    return command.with(Flag.value("TENANT", "the tenant that owns the policy; fails unless you belong to that tenant", TENANT));
+    return command
+        .with(Flag.value("TENANT", "the tenant that owns the policy; fails unless you belong to that tenant", TENANT));
   }
 
   /** Nexus looks a name up in the caller's own tenant, which can have another policy of the same name. */
   static void requireTenant(ParsedArguments parsed, SpikeClient client) throws CommandException {
     String tenant = parsed.value(TENANT, "");
-    if (parsed.has(TENANT) && client.whoAmI().roles().stream().noneMatch(role -> (role + "/").startsWith("scope tenants/" + tenant + "/")))
-      throw new CommandException(ExitCode.DENIED, "Your identity does not manage this tenant's policies. Run the command as a pilot of tenant " + tenant + ".");
+    if (parsed.has(TENANT)
+        && client.whoAmI().roles().stream().noneMatch(role -> (role + "/").startsWith("scope tenants/" + tenant + "/")))
+      throw new CommandException(ExitCode.DENIED,
+          "Your identity does not manage this tenant's policies. Run the command as a pilot of tenant " + tenant + ".");
   }
 }

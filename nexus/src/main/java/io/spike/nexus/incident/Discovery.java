@@ -143,7 +143,8 @@ final class Discovery {
   /** Where a login's subject is an opaque ID, only the SPIFFE ID has the address. */
   static boolean hasAddressInId(AccessRecord access, String address) {
     return !access.login().isEmpty() && address.contains("@")
-        && EscapedIds.toReadable(access.actor()).toLowerCase(Locale.ROOT).endsWith("/" + address.toLowerCase(Locale.ROOT));
+        && EscapedIds.toReadable(access.actor()).toLowerCase(Locale.ROOT)
+            .endsWith("/" + address.toLowerCase(Locale.ROOT));
   }
 
   private void addLoginsSeen() {

@@ -96,7 +96,8 @@ record GrantStatus(ScanContext scan) {
     String arguments = ShellWord.of(policy) + (tenant == 0 ? "" : " --tenant " + scan.names().tenantName(tenant));
     return Status.exposed(name, detail + " for " + current.text().spiffeIdPattern() + "; review and delete it" + author
         + ", or resolve the item if it is legitimate; what others read through it is not listed here, but by"
-        + " 'spike audit query --policy " + arguments + "'", "spike policy get " + arguments, "spike policy delete " + arguments);
+        + " 'spike audit query --policy " + arguments + "'", "spike policy get " + arguments,
+        "spike policy delete " + arguments);
   }
 
   private static String reviewCommand(Issuer issuer) {

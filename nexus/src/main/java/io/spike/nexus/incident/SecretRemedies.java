@@ -86,7 +86,8 @@ record SecretRemedies(ScanContext scan) {
   }
 
   private Stream<StoredDerivedKey> derivedKeys(String source) {
-    return stateOf(source).metadata().rotation().stream().flatMap(rotation -> rotation.derivedKeys().stream()).filter(StoredDerivedKey::isActive);
+    return stateOf(source).metadata().rotation().stream().flatMap(rotation -> rotation.derivedKeys().stream())
+        .filter(StoredDerivedKey::isActive);
   }
 
   Optional<RotationRule> rule(String path) {

@@ -67,7 +67,8 @@ record SettingsImport(ChunkImport run) {
       run.report(what, conflict(localDays, exportedDays));
     } else if (wouldExpireRecords(tenant, exported)) {
       run.report("audit retention",
-          "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike audit retention " + run.chunk.source().tenant() + "'");
+          "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike audit retention "
+              + run.chunk.source().tenant() + "'");
     } else if (provenance == Provenance.IMPORTED) {
       run.change(what, "set it to " + exportedDays, write);
     } else {

@@ -82,7 +82,8 @@ final class RotationStatus {
         && block != RotationBlock.REHEARSAL;
     return new RotationVerification(login, time(login == null ? 0 : test.time()),
         time(mayTest ? due : 0), test.requestedAt() != 0,
-        login == null ? "" : test.derivedError(), credentials.examinedVersion(), isReadOnly ? inheritedCredentials(login) : stored.credentials(),
+        login == null ? "" : test.derivedError(), credentials.examinedVersion(),
+        isReadOnly ? inheritedCredentials(login) : stored.credentials(),
         stored.warnings(),
         !rule.target().isEmpty() && Math.max(stored.createdAt(), stored.revokedAt()) < restoreTime, isReadOnly);
   }
@@ -90,9 +91,11 @@ final class RotationStatus {
   /** The cluster that tested these credentials may have ended them since, so only a test in this cluster counts. */
   private List<PublishedCredential> inheritedCredentials(@Nullable LoginResult login) {
     long accepted = login != null && login.outcome() == LoginResult.Outcome.ACCEPTED ? login.version() : 0;
-    return stored.credentials().stream().map(each -> each.state() == PublishedCredential.State.WORKING && !each.covers(accepted)
-        ? each.withState(PublishedCredential.State.UNTESTED, "")
-        : each).toList();
+    return stored.credentials().stream()
+        .map(each -> each.state() == PublishedCredential.State.WORKING && !each.covers(accepted)
+            ? each.withState(PublishedCredential.State.UNTESTED, "")
+            : each)
+        .toList();
   }
 
   private Summary summarize(@Nullable RotationVerification verification) {

@@ -60,7 +60,9 @@ public final class RotationRoutes {
         SpikeRoute.route(RotationEndpoints.DERIVED_KEY_GRANTS, (call, request) -> grants.find(call, request.path()))
             .authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
-        SpikeRoute.route(RotationEndpoints.REVOCATION_IMPACT, (call, request) -> copies.findImpact(call, request.path(), grants))
+        SpikeRoute
+            .route(RotationEndpoints.REVOCATION_IMPACT,
+                (call, request) -> copies.findImpact(call, request.path(), grants))
             .authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.ROTATION_COPIES, (call, request) -> copies.find(call, request.path()))

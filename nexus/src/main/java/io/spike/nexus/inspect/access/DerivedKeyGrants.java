@@ -46,7 +46,8 @@ public record DerivedKeyGrants(LogReader reader, AccessRules rules, MetadataRead
     List<StalledKey> stalled = new ArrayList<>();
     for (StoredDerivedKey stored : secret.metadata().rotation().map(StoredRotation::derivedKeys).orElse(List.of())) {
       DerivedKey key = stored.key();
-      if (!stored.isActive() || key.path().isEmpty() || (isOwner(secret, path, key) && isAuthorAllowed(access, stored, path))) {
+      if (!stored.isActive() || key.path().isEmpty()
+          || (isOwner(secret, path, key) && isAuthorAllowed(access, stored, path))) {
         continue;
       }
       String destination = key.fullPath(path);
@@ -74,13 +75,15 @@ public record DerivedKeyGrants(LogReader reader, AccessRules rules, MetadataRead
 
   private boolean isAuthorAllowed(AccessEvaluator access, StoredDerivedKey stored, String path) {
     return isGrantedToAuthor(access, stored, AccessRequest.read(path))
-        && isGrantedToAuthor(access, stored, AccessRequest.of(Operation.SECRET_METADATA_UPDATE, stored.key().fullPath(path)));
+        && isGrantedToAuthor(access, stored,
+            AccessRequest.of(Operation.SECRET_METADATA_UPDATE, stored.key().fullPath(path)));
   }
 
   private boolean isGrantedToAuthor(AccessEvaluator access, StoredDerivedKey stored, AccessRequest request) {
     return KnownIdentities.parseId(stored.author())
         .map(id -> rules.callers().ofRecord(id, stored.login(), rules.store().state().sequence()))
         .filter(author -> author.canAuthenticate()
-            && access.decide(author.principal(), request).isGranted()).isPresent();
+            && access.decide(author.principal(), request).isGranted())
+        .isPresent();
   }
 }

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataReader metadata, ValueSplitter splitter) {
   private static final int MAX_COPIES = 100;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
-  private static final String STOPPED = "the search stopped after " + MAX_COPIES + " copies or " + TIME_LIMIT.toSeconds() + " seconds";
+  private static final String STOPPED = "the search stopped after " + MAX_COPIES + " copies or "
+      + TIME_LIMIT.toSeconds() + " seconds";
   private static final int MAX_SOUGHT_VERSIONS = 32;
 
   public Result<RotationCopiesResponse> find(Call call, String path) throws Exception {
@@ -54,7 +55,8 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
             ? "only your tenant was searched"
             : searchOtherTenants(call, view, at, requireCredentials(secret), copies);
       }
-      return new RevocationImpactResponse(copies.stream().limit(MAX_COPIES).toList(), grants.findStalled(call, view, path, secret),
+      return new RevocationImpactResponse(copies.stream().limit(MAX_COPIES).toList(),
+          grants.findStalled(call, view, path, secret),
           own.syncedPaths(), incomplete, null);
     });
   }
@@ -85,21 +87,21 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
   }
 
   private RotationCopiesResponse findInTenant(Call call, ReadView view, String path) throws Failure {
-      if (view.isPast()) {
-        throw Failure.badRequest("copies can be listed only for the present");
-      }
-      TenantPath at = TenantPath.parse(path);
-      SecretState secret = secretAt(view, at);
-      LiveCredentials credentials = requireCredentials(secret);
-      List<String> synced = Stream.concat(Stream.of(at.path()), credentials.stored().rule().derivedPaths().stream())
-          .filter(each -> secret.related().secret(each).attributes().type() == SecretType.KUBERNETES)
-          .map(each -> new TenantPath(at.tenant(), each).fullPath()).toList();
-      if (!mayRead(call, path, secret)) {
-        return new RotationCopiesResponse(List.of(), synced, "you cannot read the secret's values", null);
-      }
-      Set<UnmanagedCopy> copies = new LinkedHashSet<>();
-      String incomplete = new Search(call, view, at, credentials, copies).run(at.tenant());
-      return new RotationCopiesResponse(copies.stream().limit(MAX_COPIES).toList(), synced, incomplete, null);
+    if (view.isPast()) {
+      throw Failure.badRequest("copies can be listed only for the present");
+    }
+    TenantPath at = TenantPath.parse(path);
+    SecretState secret = secretAt(view, at);
+    LiveCredentials credentials = requireCredentials(secret);
+    List<String> synced = Stream.concat(Stream.of(at.path()), credentials.stored().rule().derivedPaths().stream())
+        .filter(each -> secret.related().secret(each).attributes().type() == SecretType.KUBERNETES)
+        .map(each -> new TenantPath(at.tenant(), each).fullPath()).toList();
+    if (!mayRead(call, path, secret)) {
+      return new RotationCopiesResponse(List.of(), synced, "you cannot read the secret's values", null);
+    }
+    Set<UnmanagedCopy> copies = new LinkedHashSet<>();
+    String incomplete = new Search(call, view, at, credentials, copies).run(at.tenant());
+    return new RotationCopiesResponse(copies.stream().limit(MAX_COPIES).toList(), synced, incomplete, null);
   }
 
   private boolean mayRead(Call call, String path, SecretState secret) {
@@ -137,33 +139,33 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
 
     /** Returns why the search of this tenant is incomplete; empty if it is not. */
     String run(String tenant) throws Failure {
-    String root = tenant.isEmpty() ? "" : "tenants/" + tenant + "/";
-    Optional<String> next = view.firstPath(root, root);
-    while (next.isPresent()) {
-      String path = next.get();
-      if (copies.size() >= MAX_COPIES || System.nanoTime() - deadline > 0) {
-        return STOPPED;
+      String root = tenant.isEmpty() ? "" : "tenants/" + tenant + "/";
+      Optional<String> next = view.firstPath(root, root);
+      while (next.isPresent()) {
+        String path = next.get();
+        if (copies.size() >= MAX_COPIES || System.nanoTime() - deadline > 0) {
+          return STOPPED;
+        }
+        TenantPath at = TenantPath.parse(path);
+        if (!at.tenant().equals(tenant)) {
+          // The first name after that tenant's paths.
+          next = view.firstPath(root, "tenants/" + at.tenant() + "0");
+          continue;
+        }
+        SecretState other = secretAt(view, at);
+        if (mayRead(call, path, other) && !at.path().startsWith(PendingPaths.FOLDER)) {
+          fingerprints.of(other.version(VersionSelection.CURRENT, 0).orElseThrow().stored().sequence()).stream()
+              .flatMap(values -> new ValueMatch(sought, new Side(values, Set.of()), true, false).keys(false).ofHolder()
+                  .stream())
+              .filter(key -> !source.fullPath().equals(other.managedKeys(path).get(key)))
+              .forEach(key -> copies.add(new UnmanagedCopy(path, key)));
+        }
+        next = view.firstPath(root, path + "\0");
       }
-      TenantPath at = TenantPath.parse(path);
-      if (!at.tenant().equals(tenant)) {
-        // The first name after that tenant's paths.
-        next = view.firstPath(root, "tenants/" + at.tenant() + "0");
-        continue;
-      }
-      SecretState other = secretAt(view, at);
-      if (mayRead(call, path, other) && !at.path().startsWith(PendingPaths.FOLDER)) {
-        fingerprints.of(other.version(VersionSelection.CURRENT, 0).orElseThrow().stored().sequence()).stream()
-            .flatMap(values -> new ValueMatch(sought, new Side(values, Set.of()), true, false).keys(false).ofHolder()
-                .stream())
-            .filter(key -> !source.fullPath().equals(other.managedKeys(path).get(key)))
-            .forEach(key -> copies.add(new UnmanagedCopy(path, key)));
-      }
-      next = view.firstPath(root, path + "\0");
+      return call.principal().isAdministrator()
+          && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
+              ? ""
+              : "only the secrets that you may read were searched";
     }
-    return call.principal().isAdministrator()
-        && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
-            ? ""
-            : "only the secrets that you may read were searched";
   }
-}
 }
