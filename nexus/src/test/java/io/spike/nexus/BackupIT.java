@@ -202,7 +202,7 @@ class BackupIT {
       assertThat(copy.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(1)).status())
           .as("resumed without the flag").isEqualTo(409);
       assertThat(restore(copy, Routes.BACKUP_REHEARSE, chunks, shards(old))).doesNotContain("needsKeepers");
-      copy.awaitFeatureLevel(FeatureLevel.NEWEST);
+      copy.awaitFeatureLevel(FeatureLevel.REHEARSALS);
 
       copy.stop(0);
       copy.restart(0);
