@@ -144,6 +144,7 @@ class PointInTimeRestoreIT {
     logIn(nexus, "default", "ann", "ann", "other");
     logIn(nexus, "default", "bob", "bob", "pay");
     nexus.admin.destroy("tenants/acme/leaked", List.of(1L));
+    nexus.run("auth role update approle used --token-creation deny", "auth issuer update sso --expiry-claim warnafter");
     nexus.run("auth block approle:blocked", "auth block sso:bob@example.org", "auth revoke-tokens approle:cutoff",
         "auth revoke-tokens spiffe://spike.ist/leaver", "tenant suspend paused",
         "secret put tenants/acme/bound password=new --type workload --spiffe-id spiffe://spike.ist/narrowed");
@@ -178,6 +179,8 @@ class PointInTimeRestoreIT {
       assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(403);
       assertThatThrownBy(() -> logIn(nexus, "default", "bob", "robert", "pay")).hasMessageContaining("blocked");
       assertThat(nexus.run("auth issuer list").out()).doesNotContain("retired");
+      assertThat(nexus.sendVault("POST", "auth/token/create", "{}", token("used")).statusCode()).isEqualTo(403);
+      assertThat(nexus.run("auth issuer get sso").out()).contains("warnafter");
       assertThat(nexus.shell().run("secret get tenants/paused/db").err()).contains("suspended");
       assertThat(nexus.shell().run("secret get tenants/gone/db").err()).contains("erased");
       assertThat(nexus.shell().run("secret get tenants/acme/leaked").exitCode()).isEqualTo(ExitCode.NOT_FOUND);

@@ -240,7 +240,7 @@ public final class Issuers {
     return planWrite(Optional.empty(), call, tenant, head, old, withVaultFields(old).with(requested));
   }
 
-  /** @param issuer what {@link #put} would return, with the old version */
+  /** The issuer that {@link #put} would return, with the old version, and the changes to review. */
   public record DryRun(Issuer issuer, List<IssuerChange> changes) {}
 
   /** Fetches nothing, because an auditor may call it. */
