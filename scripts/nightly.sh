@@ -12,7 +12,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup recovery maintenance growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults arm64 release image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks site-lost audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read backup recovery maintenance growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults arm64 release image x86-64-v2 kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -116,6 +116,12 @@ release() {
   scripts/release.sh --trial "${arm[@]}" "$work/release" && CLIENT_JAVA_HOME=$jdk deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
 }
 
+# Also tests the image of the step image, if that ran.
+oldest_processor() {
+  ./spike package "$work/package" && scripts/test/x86-64-v2.sh "$work"/package/spike-*-linux-*.tar.gz &&
+    { [ ! -s "$work/image.tar" ] || scripts/test/x86-64-v2.sh "$work/image.tar"; }
+}
+
 spire() {
   if [ -n "${SPIRE_BIN-}" ]; then scripts/spire.sh; else echo 'SPIRE was not run: SPIRE_BIN is not set'; fi
 }
@@ -156,13 +162,14 @@ step upgrade-faults scripts/chaos.sh --scenario upgrade --upgrade-from 4454067 -
 step arm64 scripts/test/arm64.sh "$work/arm64"
 step release release
 step image scripts/release/image.sh "$work/image.tar"
+step x86-64-v2 oldest_processor
 step kubernetes kubernetes
 step what-happens examples/what-happens-when.sh all
 step spire spire
 
 grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,long-tests,histories,raft-files,reads,tenant-matrix,bench-commands,kubernetes}.txt > "$work/tests.txt" || true
 grep -s -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
-grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
+grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,x86-64-v2,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
 {
   echo '# The last nightly run'
   echo
