@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.AsOf;
 import io.spike.api.Consistency;
 import io.spike.api.Position;
+import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Access;
@@ -19,6 +20,7 @@ import io.spike.nexus.secret.SecretNames;
 import io.spike.store.log.LogPosition;
 import io.spike.store.policy.ReservedPaths;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -235,10 +237,27 @@ class SecretEditRoutesIT {
       SecretNames.Page page = names.find(call, new SecretNames.Query("canary", true, "", false, after, 10)).value();
       assertThat(page.names()).isEmpty();
       assertThat(page.next()).doesNotContain("canary");
+      if (!page.next().isEmpty()) {
+        assertCipherRejects(node, page.next().replaceFirst("^[^\\w-]+", ""));
+      }
       after = page.next();
       pages++;
     } while (!after.isEmpty());
     assertThat(pages).isEqualTo(3);
+  }
+
+  @Test
+  void cipherAndAuditCursorsShareNoKey(TestCluster cluster) throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    AuditCaller auditor = new AuditCaller(cluster, TestCluster.SUPERUSER);
+    assertCipherRejects(node, auditor.query("{'limit':1}").next());
+    String forged = Base64.getUrlEncoder().encodeToString(node.store().keys().cipherKeys(0).encrypt(new byte[20]));
+    assertThat(auditor.post(AuditEndpoints.AUDIT_QUERY.target(), "{'after':'" + forged + "'}").status()).isEqualTo(400);
+  }
+
+  private static void assertCipherRejects(NexusNode node, String cursor) {
+    assertThat(cursor).isNotEmpty();
+    assertThat(node.store().keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(cursor), 0)).isEmpty();
   }
 
   @Test

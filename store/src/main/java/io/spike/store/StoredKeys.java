@@ -49,6 +49,10 @@ public final class StoredKeys {
     }
   }
 
+  public PageCursors cursors() {
+    return new PageCursors(log, sealManager, this);
+  }
+
   /** The cipher keys of an existing tenant; still owned by the store. */
   public CipherKeys cipherKeys(int tenant) {
     return sealManager.requireUnsealed().keys().cipherKeysOf(tenant)

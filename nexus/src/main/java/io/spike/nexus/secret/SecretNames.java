@@ -15,12 +15,12 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
+import io.spike.store.PageCursors;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -324,21 +324,17 @@ public final class SecretNames {
   /** Hides the cursor, which may name a secret that the caller must not see. */
   private String encryptCursor(String path) {
     return ENCRYPTED_CURSOR_PREFIX
-        + Base64.getUrlEncoder().withoutPadding()
-            .encodeToString(store.keys().cipherKeys(0).encrypt(path.getBytes(UTF_8)));
+        + store.keys().cursors().encrypt(PageCursors.Purpose.SECRET_NAMES, path.getBytes(UTF_8));
   }
 
   private String decryptCursor(String after) throws Failure {
     if (!after.startsWith(ENCRYPTED_CURSOR_PREFIX)) {
       return after;
     }
-    try {
-      return store.keys().cipherKeys(0)
-          .decrypt(Base64.getUrlDecoder().decode(after.substring(ENCRYPTED_CURSOR_PREFIX.length())), 0)
-          .map(path -> new String(path, UTF_8)).orElseThrow(IllegalArgumentException::new);
-    } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("after must be the 'next' value from a previous response");
-    }
+    return store.keys().cursors()
+        .decrypt(PageCursors.Purpose.SECRET_NAMES, after.substring(ENCRYPTED_CURSOR_PREFIX.length()))
+        .map(path -> new String(path, UTF_8))
+        .orElseThrow(() -> Failure.badRequest("after must be the 'next' value from a previous response"));
   }
 
   /** The failure for a missing secret; names an existing one that the caller probably meant. */

@@ -46,6 +46,10 @@ public final class FeatureLevel {
   public static final int LOGIN_ACCOUNTS = 6;
   /** From this level on, all nodes reject the tokens from before an identity's cutoff, and read tokens that name one. */
   public static final int TOKEN_CUTOFFS = 6;
+  /** From this level on, a revocation can refuse a login's earlier JWTs. */
+  public static final int JWT_CUTOFFS = 7;
+  /** From this level on, page cursors have a key of their own. */
+  public static final int CURSOR_KEY = 7;
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
   /** From this level on, an issuer can name its default role, honor warnafter, do without iss, and deny token creation. */

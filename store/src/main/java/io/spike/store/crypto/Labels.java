@@ -36,6 +36,8 @@ public enum Labels {
   OIDC_LOGIN("spike/v1/oidc-login"),
   /** HMAC, name key: names and the key of rows in a node's own index; not part of the log. */
   INDEX("spike/v1/index"),
+  /** HMAC, name key of the system tenant: the key of page cursors; not part of the log. */
+  CURSOR("spike/v1/cursor"),
   /** HPKE info, with the cluster ID: records of a sealed node; not part of the log. */
   SEAL_TIME("spike/v1/seal-time"),
   /** HPKE info and signature prefix: tenant export chunks; not part of the log. */

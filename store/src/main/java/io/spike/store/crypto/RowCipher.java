@@ -1,7 +1,7 @@
 package io.spike.store.crypto;
 
 /**
- * Encrypts the rows that a node derives from the log and stores locally. Not thread-safe. The key stays on the heap as
+ * Encrypts what a node derives from the log: index rows and page cursors. Not thread-safe. The key stays on the heap as
  * long as this object is reachable, so keep it short-lived.
  */
 public final class RowCipher {

@@ -139,7 +139,16 @@ public final class TenantKeys implements AutoCloseable {
 
   /** A cipher for the rows of a local index; use it for one batch or one query. */
   public RowCipher indexRowCipher() {
-    byte[] key = Crypto.hmac(nameKey, Labels.INDEX.bytes());
+    return derivedCipher(Labels.INDEX);
+  }
+
+  /** A cipher for one page cursor. */
+  public RowCipher cursorCipher() {
+    return derivedCipher(Labels.CURSOR);
+  }
+
+  private RowCipher derivedCipher(Labels label) {
+    byte[] key = Crypto.hmac(nameKey, label.bytes());
     try {
       return new RowCipher(key);
     } finally {

@@ -18,6 +18,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
+import io.spike.store.PageCursors;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
@@ -31,7 +32,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -313,19 +313,15 @@ public final class AuditTrail {
     }
     byte[] bytes = ByteBuffer.allocate(8 + 8 + 4).putLong(last.time()).putLong(last.sequence()).putInt(last.ordinal())
         .array();
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(bytes));
+    return store.keys().cursors().encrypt(PageCursors.Purpose.AUDIT_RECORDS, bytes);
   }
 
   public IndexedRecord.@Nullable Position decodeCursor(String next) throws Failure {
     if (next.isEmpty()) {
       return null;
     }
-    try {
-      ByteBuffer bytes = ByteBuffer.wrap(store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
-          .orElseThrow(IllegalArgumentException::new));
-      return new IndexedRecord.Position(bytes.getLong(), bytes.getLong(), bytes.getInt());
-    } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("after must be the 'next' value from a previous response");
-    }
+    ByteBuffer bytes = ByteBuffer.wrap(store.keys().cursors().decrypt(PageCursors.Purpose.AUDIT_RECORDS, next)
+        .orElseThrow(() -> Failure.badRequest("after must be the 'next' value from a previous response")));
+    return new IndexedRecord.Position(bytes.getLong(), bytes.getLong(), bytes.getInt());
   }
 }
