@@ -11,7 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param otherSubjects the other subjects that the login's account has used, whose tokens are revoked too
  * @param warnings why some tokens of the account may not be covered
  * @param err null on success
+ * @param jwtsRefusedUntil JWTs issued up to this time no longer log in; null unless the request refused them
  */
 @Json
 public record RevokeTokensResponse(Instant revokedUntil, @OmitEmpty List<String> otherSubjects,
-    @OmitEmpty List<String> warnings, @Nullable ErrorCode err) {}
+    @OmitEmpty List<String> warnings, @Nullable ErrorCode err, @OmitEmpty @Nullable Instant jwtsRefusedUntil) {
+
+  /** The result of revoking only tokens. */
+  public RevokeTokensResponse(Instant revokedUntil, List<String> otherSubjects, List<String> warnings,
+      @Nullable ErrorCode err) {
+    this(revokedUntil, otherSubjects, warnings, err, null);
+  }
+}

@@ -127,6 +127,10 @@ final class LifecycleCases {
         t.keep("Dan's", t.logIn("pilot", "dan", "dan@x", 0), "token");
         t.pilot().ok(AuthEndpoints.REVOKE_TOKENS.target(), "{'tenant':'life','issuer':'sso','subject':'dan@x'}");
       }, t -> isRevoked(t, "Dan's"), Suspended.IN_EFFECT, "", "");
+      case RecordKind.JwtCutoff _ -> new Expectation(
+          t -> t.pilot().ok(AuthEndpoints.REVOKE_TOKENS.target(),
+              "{'tenant':'life','issuer':'sso','subject':'pod@x','refuseEarlierJwts':true}"),
+          t -> says(t.logIn("people", "pod", "pod@x", 0), "get a new JWT"), Suspended.IN_EFFECT, "", "JWT cutoff");
       case RecordKind.LoginRoles _ -> new Expectation(t -> {
         t.superuser().ok(Routes.ISSUERS, t.provider().definition("life", "teams",
             "{'name':'default','spiffeId':'/tenant/life/all/{sub}'},{'name':'sre','spiffeId':'/tenant/life/sre/{sub}',"

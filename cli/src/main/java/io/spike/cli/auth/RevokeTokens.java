@@ -12,13 +12,17 @@ import io.spike.cli.command.LoginArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** The {@code spike auth revoke-tokens} command. */
 final class RevokeTokens extends ClusterVerb {
 
   private static final String SCHEME = "spiffe:/";
+  private static final String REFUSE_JWTS = "--refuse-earlier-jwts";
 
   RevokeTokens() {
     super(/* write= */ true);
@@ -33,15 +37,20 @@ final class RevokeTokens extends ClusterVerb {
 
             Examples:
               spike auth revoke-tokens approle:web
-              spike auth revoke-tokens spiffe://example.org/workload/web""");
+              spike auth revoke-tokens spiffe://example.org/workload/web
+              spike auth revoke-tokens kubernetes:system:serviceaccount:shop:web --refuse-earlier-jwts""")
+        .with(Flag.toggle("also refuse the login's JWTs issued so far; healthy pods then wait for their next one",
+            REFUSE_JWTS));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String who = parsed.arguments(1, 1).getFirst();
-    return who.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-        ? revokeById(who, console)
-        : revokeByLogin(who, console);
+    if (!who.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+      return revokeByLogin(who, parsed.has(REFUSE_JWTS), console);
+    if (parsed.has(REFUSE_JWTS))
+      throw CommandException.usage(REFUSE_JWTS + " requires a login, as ISSUER:SUBJECT.");
+    return revokeById(who, console);
   }
 
   private static Call revokeById(String who, Console console) throws CommandException {
@@ -61,9 +70,10 @@ final class RevokeTokens extends ClusterVerb {
     };
   }
 
-  private static Call revokeByLogin(String login, Console console) throws CommandException {
+  private static Call revokeByLogin(String login, boolean refusesJwts, Console console) throws CommandException {
     BlockLoginRequest names = LoginArgument.parse(login);
-    RevokeTokensRequest request = new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject());
+    RevokeTokensRequest request = new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject(),
+        refusesJwts);
     String issuer = login.substring(0, login.indexOf(':') + 1);
     return client -> {
       RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, request);
@@ -72,8 +82,20 @@ final class RevokeTokens extends ClusterVerb {
         console.out().println("The same account has used '" + issuer + subject
             + "', whose tokens are revoked too.");
       response.warnings().forEach(warning -> console.notice("warning: " + warning));
-      console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
-          + ShellWord.of(login) + "'.");
+      Instant refusedUntil = response.jwtsRefusedUntil();
+      if (refusedUntil != null) {
+        console.out().println(
+            "Its JWTs issued up to " + refusedUntil.truncatedTo(ChronoUnit.SECONDS) + " no longer log in.");
+        console.out().println("Healthy pods with this login now wait for their next JWT, by default for up to 48"
+            + " minutes; restart them to get one at once.");
+      } else if (refusesJwts) {
+        throw new CommandException(ExitCode.NOT_READY, "Earlier JWTs still log in, because the node does not support "
+            + REFUSE_JWTS + ". Upgrade the cluster, or run 'spike auth block " + ShellWord.of(login) + "'.");
+      } else {
+        console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
+            + ShellWord.of(login) + "'.");
+        console.out().println("If a JWT has leaked, repeat this command with " + REFUSE_JWTS + ".");
+      }
       console.out().println(spellingAdvice("login"));
       return ExitCode.OK;
     };

@@ -4,6 +4,8 @@ import io.spike.api.ErrorCode;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Authenticator;
@@ -23,7 +25,9 @@ import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.metadata.TokenCutoff;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -59,9 +63,11 @@ public final class Logins {
    * @param resource what the audit trail shows as the subject of the login
    * @param identity null for a secret ID
    * @param secretId null for a JWT
+   * @param jwtIssuedAt null for a secret ID, and for a JWT without {@code iat}
    */
   public record VerifiedLogin(Credential credential, IssuerRole role, String resource,
-      TrustedIssuer.@Nullable Identity identity, SecretIds.@Nullable Accepted secretId) {}
+      TrustedIssuer.@Nullable Identity identity, SecretIds.@Nullable Accepted secretId,
+      @Nullable Instant jwtIssuedAt) {}
 
   public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, AccountDirectory accounts,
       RoleDirectory roles, SecretIds secretIds, LogReader reader, InstantSource clock) {
@@ -116,12 +122,18 @@ public final class Logins {
           clock.instant());
       accounts.requireAdmitted(issuer, identity);
       roles.requireAdmitted(issuer, identity);
+      Instant issuedAt = UnverifiedJwt.issuedAt(jwt.strip()).orElse(null);
+      Optional<String> refusal = findJwtRefusal(
+          new IssuerScopedName(definition.tenant(), definition.name(), identity.subject()), issuedAt);
+      if (refusal.isPresent()) {
+        throw rejection(request, definition, identity.subject(), true, refusal.get(), refusal.get());
+      }
       return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
           identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
               + identity.role().name(),
-          identity, null);
+          identity, null, issuedAt);
     } catch (InvalidJwtException e) {
       if (e.claimed().isPresent()) {
         roles.recordRejection(definition, e.claimed().get(), request.address());
@@ -151,7 +163,7 @@ public final class Logins {
               new Credential.Login(definition.name(), accepted.role().id(), accepted.role().name())),
           accepted.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
               + accepted.role().name() + IndexedRecord.ACCESSOR_SEGMENT + accepted.details().accessor(),
-          null, accepted);
+          null, accepted, null);
       case SecretIds.Rejected rejected -> throw rejection(request, definition, rejected.role(), rejected.isAuthentic(),
           rejected.reason(), rejected.clientMessage());
     };
@@ -177,8 +189,9 @@ public final class Logins {
   /** Issues the token; {@code type} applies if the role sets none. */
   public Tokens.IssuedToken issue(Call call, VerifiedLogin login, Token.Type type) throws Exception {
     issuers.requireNewTokenAllowed(login.credential());
-    // Before the secret ID is checked again, so that no login slips between its revocation and that of the tokens.
+    // Before the JWT or secret ID is checked again, so that no login slips between its revocation and that of the tokens.
     TokenCutoff cutoff = tokens.currentCutoff(login.credential());
+    requireJwtStillAccepted(login);
     TokenCutoff roleCutoff = login.identity() == null ? TokenCutoff.NONE : record(call, login.identity());
     if (login.secretId() != null && !secretIds.consumeUse(call, login.secretId())) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + SecretIds.INVALID);
@@ -202,5 +215,24 @@ public final class Logins {
     } catch (InvalidJwtException e) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + e.getMessage());
     }
+  }
+
+  private void requireJwtStillAccepted(VerifiedLogin verified) throws Failure, TenantClosedException {
+    Credential.Login login = verified.credential().login();
+    Optional<String> refusal = login == null || verified.identity() == null
+        ? Optional.empty()
+        : findJwtRefusal(new IssuerScopedName(verified.credential().tenant(), login.issuer(), login.subject()),
+            verified.jwtIssuedAt());
+    if (refusal.isPresent()) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + refusal.get());
+    }
+  }
+
+  /** Why a revocation refuses the login's JWT of that time; empty if none does. */
+  private Optional<String> findJwtRefusal(IssuerScopedName login, @Nullable Instant issuedAt)
+      throws TenantClosedException {
+    return tokens.jwtsRefusedUntil(login).filter(cutoff -> issuedAt == null || !issuedAt.isAfter(cutoff))
+        .map(cutoff -> "this login's JWTs issued up to " + cutoff.truncatedTo(ChronoUnit.SECONDS) + " are revoked"
+            + (issuedAt == null ? ", and claim 'iat' is missing; have the provider add it" : "; get a new JWT"));
   }
 }

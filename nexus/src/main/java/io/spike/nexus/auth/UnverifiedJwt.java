@@ -18,6 +18,10 @@ final class UnverifiedJwt {
     return claims(jwt).map(JWTClaimsSet::getExpirationTime).map(Date::toInstant);
   }
 
+  static Optional<Instant> issuedAt(String jwt) {
+    return claims(jwt).map(JWTClaimsSet::getIssueTime).map(Date::toInstant);
+  }
+
   static Optional<String> subject(String jwt) {
     return claims(jwt).map(JWTClaimsSet::getSubject);
   }

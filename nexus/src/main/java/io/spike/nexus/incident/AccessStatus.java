@@ -7,6 +7,7 @@ import io.spike.api.LoginBlock;
 import io.spike.api.ShellWord;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.token.Tokens;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
 record AccessStatus(ScanContext scan) {
@@ -139,12 +141,14 @@ record AccessStatus(ScanContext scan) {
     }
     Issuer issuer = login == null ? null : issuerOf(login).orElse(null);
     LoginBlock block = login == null || issuer == null ? null : blockOf(issuer, login).orElse(null);
-    Tokens tokens = scan.services().tokens();
-    long revoked = LongStream
-        .of((login == null ? tokens.revokedUntil(SpiffeId.parse(name)) : tokens.revokedUntil(login)).map(Clocks::nanos)
-            .orElse(0L), block == null ? 0 : unblockedAt(block))
-        .filter(time -> time >= issuedUntil).min().orElse(Long.MAX_VALUE);
-    long expiry = login != null && issuer != null && mayRenewForever(issuer, login)
+    boolean usesJwts = issuer != null && !issuer.isAppRole();
+    long revoked = login != null && usesJwts
+        ? revokedWithJwtsAt(login, issuedUntil)
+        : LongStream.of(tokensRevokedAt(name, login), block == null ? 0 : unblockedAt(block))
+            .filter(time -> time >= issuedUntil).min().orElse(Long.MAX_VALUE);
+    // A subject that presented such a token itself may also have the JWT, and get new tokens with it.
+    boolean mayHoldJwt = usesJwts && item.finding.origins().contains(Finding.DIRECT);
+    long expiry = mayHoldJwt || (login != null && issuer != null && mayRenewForever(issuer, login))
         ? Long.MAX_VALUE
         : issuedUntil + Tokens.MAX_TTL.toNanos() + ScanContext.CLOCK_SKEW_NANOS;
     if (expiry < Math.min(revoked, scan.now())) {
@@ -156,12 +160,42 @@ record AccessStatus(ScanContext scan) {
     if (login != null && (issuer == null || (block != null && block.unblockedAt() == null))) {
       return Status.resolved(name, detail, scan.evidence("the tokens' login is blocked or deleted", scan.now()));
     }
-    return Status.exposed(name, detail, "spike auth revoke-tokens " + ShellWord.of(name));
+    String command = "spike auth revoke-tokens " + ShellWord.of(name);
+    return usesJwts
+        ? Status.exposed(name, detail + "; an earlier JWT of this login may still get new ones",
+            command + " --refuse-earlier-jwts")
+        : Status.exposed(name, detail, command);
   }
 
-  /** No token becomes valid again, but the subject may have got later ones. */
-  static boolean coversTokens(Evidence evidence, Finding tokens) {
-    return evidence.endedAt() >= tokens.last() + (evidence.text().equals(EXPIRED) ? Tokens.MAX_TTL.toNanos() : 0);
+  /** 0 if they were never revoked. */
+  private long tokensRevokedAt(String name, @Nullable IssuerScopedName login) {
+    Tokens tokens = scan.services().tokens();
+    return (login == null ? tokens.revokedUntil(SpiffeId.parse(name)) : tokens.revokedUntil(login)).map(Clocks::nanos)
+        .orElse(0L);
+  }
+
+  /** When a revocation ended both the JWTs of that time and their tokens; {@code Long.MAX_VALUE} if none has. */
+  private long revokedWithJwtsAt(IssuerScopedName login, long issuedUntil) {
+    long revoked = tokensRevokedAt(login.toString(), login);
+    try {
+      long refused = scan.services().tokens().jwtsRefusedUntil(login).map(Clocks::nanos).orElse(0L);
+      return refused >= issuedUntil && revoked >= refused ? revoked : Long.MAX_VALUE;
+    } catch (TenantClosedException _) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  /**
+   * Whether an item's stored evidence still covers its tokens. No token becomes valid again, but the subject may have got
+   * later ones, and a JWT logs in again once its block is lifted.
+   */
+  boolean coversTokens(Item item, Status current) {
+    Evidence evidence = item.evidence().orElseThrow();
+    boolean acceptsEarlierJwt = current.state() == State.EXPOSED && !item.finding.name().startsWith("spiffe://")
+        && IssuerScopedName.parse(item.finding.name()).flatMap(this::issuerOf).filter(issuer -> !issuer.isAppRole())
+            .isPresent();
+    return !acceptsEarlierJwt && evidence.endedAt() >= item.finding.last()
+        + (evidence.text().equals(EXPIRED) ? Tokens.MAX_TTL.toNanos() : 0);
   }
 
   /** A token keeps its type when its role changes. */

@@ -67,7 +67,7 @@ final class ItemAssessor {
     Item.Decision decision = item.decision().orElse(null);
     if (decision == null) {
       return item.kind() == Kind.TOKENS
-          ? AccessStatus.coversTokens(item.evidence().orElseThrow(), item.finding)
+          ? new AccessStatus(scan).coversTokens(item, status)
           : status.state() != State.EXPOSED && !gaps.isPresent(item);
     }
     if (isSubjectsDecision.test(decision)) {

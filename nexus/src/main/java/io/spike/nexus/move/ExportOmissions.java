@@ -97,6 +97,8 @@ final class ExportOmissions {
       case RecordKind.Token _ -> List.of(new Loss("tokens", "clients must log in to the new cluster"));
       // No token of this cluster works there.
       case RecordKind.IdCutoff _,RecordKind.LoginCutoff _ -> List.of();
+      case RecordKind.JwtCutoff _ -> ofIssuers.apply("the new cluster accepts the JWTs that 'spike auth revoke-tokens"
+          + " --refuse-earlier-jwts' refused; repeat it there for the logins in 'spike audit query --prefix jwt-cutoffs/'");
       case RecordKind.LoginRoles _ ->
         ofIssuers.apply("the new cluster learns that a person lacks a role's group at their first login");
       case RecordKind.Groups _ -> ofIssuers.apply("the new cluster records a person's groups at their first login");

@@ -32,10 +32,15 @@ record StoredCutoff(int tenant, StoredRecord<TokenCutoff> record) {
   }
 
   static StoredCutoff read(EventStore store, IssuerScopedName login) throws TenantClosedException {
+    return read(store, RecordKind.LOGIN_CUTOFF, login);
+  }
+
+  static StoredCutoff read(EventStore store, RecordKind<TokenCutoff> kind, IssuerScopedName login)
+      throws TenantClosedException {
     Tenant tenant = store.tenants().number(login.tenant()).map(store.state().tenants()::get)
         .orElseThrow(() -> new TenantClosedException(Tenant.State.ERASED));
     TenantClosedException.requireKeys(tenant.state());
-    return new StoredCutoff(tenant.number(), store.metadata().read(tenant.number(), RecordKind.LOGIN_CUTOFF,
+    return new StoredCutoff(tenant.number(), store.metadata().read(tenant.number(), kind,
         TokenCutoff.loginKey(login.issuer(), login.name())));
   }
 

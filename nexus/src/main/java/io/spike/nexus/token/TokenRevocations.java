@@ -24,6 +24,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.TokenCutoff;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Revokes all tokens of an identity by giving it a new {@link TokenCutoff}. Thread-safe. */
 public final class TokenRevocations {
@@ -90,7 +92,8 @@ public final class TokenRevocations {
   }
 
   /** Revokes the tokens of this login, and those from under the other subjects that its account has used. */
-  public Result<RevokeTokensResponse> revoke(Call call, IssuerScopedName login) throws Exception {
+  public Result<RevokeTokensResponse> revoke(Call call, IssuerScopedName login, boolean refusesEarlierJwts)
+      throws Exception {
     prepare(call, login.tenant(),
         "a pilot can revoke only the tokens of its tenant's issuers; write tenants/TENANT/ISSUER:SUBJECT");
     countRequest(call, login.tenant());
@@ -102,14 +105,32 @@ public final class TokenRevocations {
     List<String> others = accounts.otherSubjects(issuer.definition(), login.name()).stream()
         .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER))).stream()
         .limit(MAX_OTHER_SUBJECTS).toList();
+    List<IssuerScopedName> logins = Stream.concat(Stream.of(login.name()), others.stream())
+        .map(subject -> new IssuerScopedName(login.tenant(), login.issuer(), subject)).toList();
+    // The JWTs are refused first, so that none of them gets a token after the tokens' cutoff.
+    Instant jwtsRefusedUntil = refusesEarlierJwts ? refuseEarlierJwts(call, issuer, logins) : null;
+    return advance(call, RecordKind.LOGIN_CUTOFF, logins).map(time -> new RevokeTokensResponse(time, others,
+        accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null, jwtsRefusedUntil));
+  }
+
+  private Instant refuseEarlierJwts(Call call, TrustedIssuer issuer, List<IssuerScopedName> logins) throws Exception {
+    if (issuer.definition().isAppRole()) {
+      throw Failure.badRequest("an AppRole login has no JWTs to refuse; use 'spike auth secret-id revoke', and then"
+          + " revoke only its tokens");
+    }
+    writer.awaitFeatureLevel(FeatureLevel.JWT_CUTOFFS, call.deadline());
+    return advance(call, RecordKind.JWT_CUTOFF, logins).value();
+  }
+
+  private Result<Instant> advance(Call call, RecordKind<TokenCutoff> kind, List<IssuerScopedName> logins)
+      throws Exception {
     return advance(call, () -> {
-      List<StoredCutoff> all = new ArrayList<>(List.of(StoredCutoff.read(store, login)));
-      for (String subject : others) {
-        all.add(StoredCutoff.read(store, new IssuerScopedName(login.tenant(), login.issuer(), subject)));
+      List<StoredCutoff> all = new ArrayList<>();
+      for (IssuerScopedName login : logins) {
+        all.add(StoredCutoff.read(store, kind, login));
       }
       return all;
-    }, EntryLifetime.PERMANENT).map(time -> new RevokeTokensResponse(time, others,
-        accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null));
+    }, EntryLifetime.PERMANENT);
   }
 
   private void prepare(Call call, String tenant, String reasonForOtherTenant) throws Exception {

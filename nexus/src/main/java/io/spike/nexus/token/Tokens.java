@@ -143,6 +143,11 @@ public final class Tokens {
     }
   }
 
+  /** The time of issue up to which the login's JWTs are refused, in this node's state. */
+  public Optional<Instant> jwtsRefusedUntil(IssuerScopedName login) throws TenantClosedException {
+    return StoredCutoff.read(store, RecordKind.JWT_CUTOFF, login).time();
+  }
+
   /**
    * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #MAX_TTL} at most,
    * unless it is a periodic token straight from a login through an issuer, whose removal would revoke it.

@@ -38,6 +38,7 @@ public abstract sealed class RecordKind<T> {
   public static final Token TOKEN = new Token();
   public static final IdCutoff ID_CUTOFF = new IdCutoff();
   public static final LoginCutoff LOGIN_CUTOFF = new LoginCutoff();
+  public static final JwtCutoff JWT_CUTOFF = new JwtCutoff();
   public static final LoginRoles LOGIN_ROLES = new LoginRoles();
   public static final SecretIds SECRET_IDS = new SecretIds();
   public static final SecretIdCreator SECRET_ID_CREATOR = new SecretIdCreator();
@@ -52,7 +53,7 @@ public abstract sealed class RecordKind<T> {
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
-      TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, LOGIN_ROLES,
+      TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, JWT_CUTOFF, LOGIN_ROLES,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
       ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING);
 
@@ -188,6 +189,15 @@ public abstract sealed class RecordKind<T> {
     private LoginCutoff() {
       super("login cutoff", "login-cutoffs/", FeatureLevel.TOKEN_CUTOFFS, TOKEN_CHANGE, Quota.STORED_BYTES,
           Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          TokenCutoff::decode, TokenCutoff::encode);
+    }
+  }
+
+  /** Refuses the JWTs that a login's provider issued up to the cutoff's time, by {@link TokenCutoff#loginKey}. */
+  public static final class JwtCutoff extends RecordKind<TokenCutoff> {
+    private JwtCutoff() {
+      super("JWT cutoff", "jwt-cutoffs/", FeatureLevel.JWT_CUTOFFS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.OMITTED, CreatorLeaves.GRANTS_NOTHING,
           TokenCutoff::decode, TokenCutoff::encode);
     }
   }
@@ -361,7 +371,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,JwtCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -20,7 +20,8 @@ public final class TokenRoutes {
   public static List<SpikeRoute<?>> of(TokenRevocations revocations) {
     return List.of(route(AuthEndpoints.REVOKE_TOKENS,
         (call, request) -> request.spiffeId().isEmpty()
-            ? revocations.revoke(call, new IssuerScopedName(request.tenant(), request.issuer(), request.subject()))
+            ? revocations.revoke(call, new IssuerScopedName(request.tenant(), request.issuer(), request.subject()),
+                request.refuseEarlierJwts())
             : revocations.revoke(call, SpiffeId.parse(request.spiffeId())))
         .authorizedOn(request -> parseId(request).map(revocations::resource)
             .orElseGet(() -> IssuerNames.resource(request.tenant(), request.issuer())))
@@ -39,6 +40,9 @@ public final class TokenRoutes {
     boolean hasLogin = !(request.tenant() + request.issuer() + request.subject()).isEmpty();
     if (hasLogin != request.spiffeId().isEmpty()) {
       return "set either spiffeId, or issuer and subject";
+    }
+    if (!hasLogin && request.refuseEarlierJwts()) {
+      return "earlier JWTs can be refused only for a login; name it as ISSUER:SUBJECT";
     }
     if (!hasLogin) {
       return parseId(request).isPresent() ? null : "spiffeId is not a valid SPIFFE ID";

@@ -73,7 +73,7 @@ final class RecordChanges {
       case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _ ->
         List.of();
       // Sessions and bookkeeping.
-      case RecordKind.Token _,RecordKind.IdCutoff _,RecordKind.LoginCutoff _,RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.ImportReceipts _,RecordKind.Pruning _ ->
+      case RecordKind.Token _,RecordKind.IdCutoff _,RecordKind.LoginCutoff _,RecordKind.JwtCutoff _,RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.ImportReceipts _,RecordKind.Pruning _ ->
         List.of();
     };
   }
