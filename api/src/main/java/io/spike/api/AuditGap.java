@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
  *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY},
- *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED},
+ *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED}, {@link #KEYS_EXPOSED},
  *     {@link #VALUES_NOT_COMPARED}, {@link #TEXT_NOT_SEARCHED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
@@ -51,6 +51,8 @@ public record AuditGap(String reason, String tenant, String message, @OmitEmpty 
   public static final String VALUES_REMOVED = "values_removed";
   /** Only some copies of a value are listed. */
   public static final String COPIES_TRUNCATED = "copies_truncated";
+  /** The identity held a key with which it can decrypt secrets without a request. */
+  public static final String KEYS_EXPOSED = "keys_exposed";
   /** No record names the identity. */
   public static final String IDENTITY_UNKNOWN = "identity_unknown";
 

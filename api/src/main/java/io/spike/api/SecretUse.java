@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param actor the identity's SPIFFE ID
  * @param read true for a read, false for a write
  * @param exported whether it read by exporting the tenant
- * @param version the secret version; 0 for a whole tenant
+ * @param version the secret version; 0 for a whole tenant, and for the use of a transit key or the cipher
  * @param count the number of uses
  * @param first the time of the first use
  * @param last the time of the last use

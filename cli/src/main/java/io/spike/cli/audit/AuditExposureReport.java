@@ -90,7 +90,9 @@ public final class AuditExposureReport extends ClusterVerb {
     return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("who-read", "<path>",
         "Show who read a secret: which version, how often and under which policy.",
         "The GRANT column is the log position at which the policy was written; 'spike operator log' shows its author."
-            + "\n\nExample:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d")),
+            + "\nWith the policy path of a transit action or of the cipher, it shows who used that."
+            + "\n\nExamples:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d"
+            + "\n  spike audit who-read tenants/acme/spike/system/transit/decrypt/orders")),
         1,
         "no reads of this secret are recorded",
         AuditExposureReport::readers);
@@ -188,7 +190,7 @@ public final class AuditExposureReport extends ClusterVerb {
         .count();
     if (secrets > 0) {
       console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
-    } else if (usesToRotate.isEmpty()) {
+    } else if (usesToRotate.isEmpty() && !(complete && context.notes.hasNotes())) {
       console.notice(complete
           ? "no secrets need rotation"
           : "cannot determine whether secrets need rotation: the records are incomplete");
@@ -306,10 +308,13 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
+    Set<String> notes = new LinkedHashSet<>();
     AuditGapCollector gaps = new AuditGapCollector();
     List<SecretUse> uses = fetch(gaps.listenTo(client.audit()), console,
-        new SecretUsesRequest("", "", null, null, "", List.of(), login), _ -> {});
-    return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
+        new SecretUsesRequest("", "", null, null, "", List.of(), login), page -> notes.addAll(page.notes()));
+    int exitCode = print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
+    notes.forEach(console::notice);
+    return exitCode;
   }
 
   private static int print(Console console, Format format, List<SecretUse> uses, String emptyMessage,

@@ -18,6 +18,10 @@ final class ReportNotes implements Consumer<SecretUsesAnswer> {
     notes.addAll(page.notes());
   }
 
+  boolean hasNotes() {
+    return !notes.isEmpty();
+  }
+
   boolean hasOpenIncidents() {
     return !openIncidents.isEmpty();
   }

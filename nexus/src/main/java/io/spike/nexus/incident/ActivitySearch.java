@@ -2,6 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.api.EscapedIds;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.inspect.exposure.Exposure;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the served requests of some trails, in the index, the summary and, where that lacks them, the segments. Not thread-safe. */
@@ -48,9 +48,6 @@ final class ActivitySearch {
       return Math.min(uses.newestRecord().position().time(), trail.until());
     }
   }
-
-  private static final Map<String, Operation> OPERATIONS = Stream.of(Operation.values())
-      .collect(Collectors.toUnmodifiableMap(Operation::auditName, operation -> operation));
 
   private final ScanContext scan;
   private final boolean readsSegments;
@@ -81,7 +78,7 @@ final class ActivitySearch {
     scan.indexReader().forEachActivity(scan.recordScope(), ids, subjects, visitor);
     if (scan.isAboutOwnId() && ids.contains(scan.opening().name())) {
       scan.indexReader().forEachActivity(0, Set.of(scan.opening().name()), Set.of(), uses -> {
-        if (operationOf(uses.newestRecord()) == Operation.LOGIN && uses.newestRecord().access().login().isEmpty()) {
+        if (Exposure.operationOf(uses.newestRecord()) == Operation.LOGIN && uses.newestRecord().access().login().isEmpty()) {
           visitor.accept(uses);
         }
       });
@@ -100,7 +97,7 @@ final class ActivitySearch {
       return;
     }
     noteCredential(trail, record);
-    Operation operation = operationOf(record);
+    Operation operation = Exposure.operationOf(record);
     // Only the first of a day's creations has a permanent entry.
     long last = record.position().time()
         + (record.recordKind().equals(RecordKind.SECRET_ID_CREATOR.label()) ? SecretIdCreation.PERIOD.toNanos() : 0);
@@ -115,17 +112,6 @@ final class ActivitySearch {
             !isAboutPath ? 0 : record.node().isEmpty() || record.isExport() ? record.position().sequence() : 0,
             isAboutPath ? access.version() : 0),
         activity, (one, other) -> new Activity(trail, operation, one.uses.plus(other.uses)));
-  }
-
-  /** Metadata entries and imports have the operation names that released verifiers derive. */
-  private static @Nullable Operation operationOf(IndexedRecord record) {
-    if (record.recordKind().equals(RecordKind.SECRET_ID_CREATOR.label())
-        || record.recordKind().equals(RecordKind.SECRET_IDS.label())) {
-      return Operation.SECRET_ID_CREATE;
-    }
-    return record.recordKind().equals(IndexedRecord.TENANT_MOVE) && !record.isSecretUse()
-        ? Operation.TENANT_IMPORT
-        : OPERATIONS.get(record.access().operation());
   }
 
   private void noteCredential(Trail trail, IndexedRecord record) {

@@ -4,6 +4,7 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.incident.ActivitySearch.Activity;
+import io.spike.nexus.inspect.exposure.Exposure;
 import io.spike.nexus.issuer.SecretIds;
 import io.spike.store.PointInTimeView;
 import io.spike.store.StoredMetadata;

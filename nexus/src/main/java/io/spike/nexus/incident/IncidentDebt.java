@@ -59,10 +59,9 @@ public final class IncidentDebt {
 
   /** Returns a page as {@link ExposureReports#find} does. */
   public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
-    if (!request.path().isEmpty()) {
-      return services.exposure().find(call, request);
-    }
-    if (!request.after().isEmpty()) {
+    // Commands that change a secret also list its readers, and must not wait for every node.
+    boolean isAboutSecret = !request.path().isEmpty() && !ExposureReports.isKeyPath(request.path());
+    if (isAboutSecret || !request.after().isEmpty()) {
       return findInLog(call, request);
     }
     // The last reads before a revocation are still in the nodes' journals.
@@ -76,6 +75,9 @@ public final class IncidentDebt {
   }
 
   private Result<SecretUsesAnswer> findInLog(Call call, SecretUsesRequest request) throws Exception {
+    if (!request.path().isEmpty()) {
+      return services.exposure().find(call, request);
+    }
     boolean hasJob = request.after().startsWith(WITH_JOB) && request.after().length() >= JOB_END;
     String job = ScanJobs.idOf(hasJob ? request.after().substring(WITH_JOB.length(), JOB_END) : "");
     SecretUsesRequest page = request.after(hasJob ? request.after().substring(JOB_END) : request.after());
@@ -139,7 +141,7 @@ public final class IncidentDebt {
       DebtReview review, String next) {
     List<SecretUse> uses = found.uses().stream().filter(use -> !isDebt(request) || !review.isSettled(use)).toList();
     List<AuditGap> gaps = new ArrayList<>();
-    Set<String> notes = new LinkedHashSet<>();
+    Set<String> notes = new LinkedHashSet<>(found.notes());
     Map<String, Long> acknowledged = isDebt(request) && !found.gaps().isEmpty()
         ? acknowledgments.entriesById(scope == null ? 0 : scope)
         : Map.of();

@@ -148,6 +148,12 @@ public final class IndexReader {
    * fewer if they make up {@link #MAX_USES} uses. All-time uses of a path are precomputed.
    */
   public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
+    return uses(filter, after, limit, _ -> {});
+  }
+
+  /** For a filter without a path, also passes on the records that are no use of a secret, some of them twice. */
+  public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+      Consumer<IndexedRecord> otherRecords) {
     if (after == null && !filter.path().isEmpty()) {
       List<SecretUseSummary> all = usesOf(filter.path()).stream().filter(use -> use.overlaps(filter)).toList();
       if (all.stream().allMatch(use -> use.isWithin(filter))) {
@@ -159,6 +165,8 @@ public final class IndexReader {
     Predicate<IndexedRecord> visitor = record -> {
       if (record.isSecretUse()) {
         SecretUseSummary.of(record).forEach(count);
+      } else {
+        otherRecords.accept(record);
       }
       return counted.size() < MAX_USES;
     };
@@ -171,6 +179,14 @@ public final class IndexReader {
       // Asked again, because segments may have been deleted during the scan.
       if (next == null && (skipsSegments || needsSummary(filter))) {
         next = countSummarized(filter, Summary.Cursor.START, count);
+        if (filter.path().isEmpty()) {
+          AuditFilter atAnyTime = filter.since(0).until(0);
+          forEachOtherUse(filter.tenant(), use -> {
+            if (use.overlaps(filter) && atAnyTime.matches(use.newestRecord(), unsealedState.tenants())) {
+              otherRecords.accept(use.newestRecord());
+            }
+          });
+        }
       }
     }
     return new Uses(List.copyOf(counted.values()), next);
@@ -224,10 +240,14 @@ public final class IndexReader {
       }
     };
     summary.forEach(SummaryTable.USES, tenant, summarized);
-    summary.forEach(SummaryTable.OTHER_USES, tenant, summarized);
+    forEachOtherUse(tenant, summarized);
+  }
+
+  private void forEachOtherUse(@Nullable Integer tenant, Consumer<SecretUseSummary> visitor) {
+    summary.forEach(SummaryTable.OTHER_USES, tenant, visitor);
     if (tenant != null && tenant != 0) {
       // The system tenant records the shards that unseal another.
-      summary.forEach(SummaryTable.OTHER_USES, 0, summarized);
+      summary.forEach(SummaryTable.OTHER_USES, 0, visitor);
     }
   }
 

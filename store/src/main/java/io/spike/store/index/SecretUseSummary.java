@@ -37,7 +37,7 @@ public record SecretUseSummary(IndexedRecord newestRecord, long count, long firs
   }
 
   /** The uses that one record stands for: its actor's, and its presenter's. */
-  static List<SecretUseSummary> of(IndexedRecord record) {
+  public static List<SecretUseSummary> of(IndexedRecord record) {
     AccessRecord access = record.access();
     SecretUseSummary own = new SecretUseSummary(record, access.count(), access.time());
     return access.presenter().isEmpty()

@@ -7,6 +7,7 @@ import io.spike.store.index.SecretUseSummary;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the secrets that one identity or login read, wrote or exported. For one page; not thread-safe. */
 final class BlastRadiusReport {
@@ -24,7 +25,9 @@ final class BlastRadiusReport {
     if (page.request.followsCopies()) {
       uses.byPath().forEach(this::followUses);
     }
-    return page.toResponse(uses.rows(), uses.next(), page.gaps());
+    SecretUsesAnswer found = page.toResponse(uses.rows(), uses.next(),
+        Stream.concat(page.gaps().stream(), page.others.gaps().stream()).toList());
+    return found.with(found.uses(), found.next(), found.gaps(), List.of(), page.others.notes());
   }
 
   private void followUses(String path, List<SecretUseSummary> uses) {

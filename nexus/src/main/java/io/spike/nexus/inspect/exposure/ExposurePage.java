@@ -27,6 +27,7 @@ import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -64,6 +65,7 @@ final class ExposurePage {
   final AuditFilter range;
   final ExportedSecretFinder exports;
   final CopyExposure copies;
+  final OtherExposures others = new OtherExposures();
 
   private final EventStore store;
   private final AuditTrail trail;
@@ -104,9 +106,8 @@ final class ExposurePage {
     if (request.asCurrent() != 0 && secrets.find(request.path()).flatMap(secrets::current).isEmpty()) {
       throw Failure.notFound("asCurrent must be a version of the secret that still has its values");
     }
-    AuditFilter filter = range.byActor(request.actor()).onPath(request.path())
-        .byLogin(request.login().isEmpty() ? null : loginsMatching(request.login()));
-    IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
+    IndexReader.Uses uses = indexReader.uses(requestedRecords(), trail.decodeCursor(request.after()),
+        MAX_COUNTED_RECORDS, others);
     Map<String, List<SecretUseSummary>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
         .filter(use -> tenant == null || use.newestRecord().tenant() == tenant)
         .filter(this::isByRequestedActor)
@@ -114,6 +115,12 @@ final class ExposurePage {
     List<SecretUse> all = new ArrayList<>();
     byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
     return new Uses(byPath, all, trail.encodeCursor(uses.next()));
+  }
+
+  /** Selects every outcome, because a batch with an error status can have returned plaintext. */
+  AuditFilter requestedRecords() {
+    return range.withOutcome("").byActor(request.actor()).onPath(request.path())
+        .byLogin(request.login().isEmpty() ? null : loginsMatching(request.login()));
   }
 
   boolean isByRequestedActor(SecretUseSummary use) {
@@ -228,6 +235,18 @@ final class ExposurePage {
         callerOf(use).filter(caller -> mayRead(caller.principal(),
             isTenantExport(use) ? TenantRestore.representativePath(path) : path)).isPresent(),
         reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()));
+  }
+
+  /** The state is always current, because no change in the cluster takes a plaintext back. */
+  SecretUse describeKeyUse(SecretUseSummary use) {
+    AccessRecord newest = use.newestRecord().access();
+    AccessRequest repeated = new AccessRequest(Objects.requireNonNull(Exposure.operationOf(use.newestRecord())),
+        newest.path(), Permission.EXECUTE);
+    return new SecretUse(newest.path(), use.identity(), true, false, 0, use.count(), Clocks.instant(use.firstTime()),
+        Clocks.instant(use.newestRecord().position().time()), newest.policy(),
+        policyFinder.findPolicy(use.newestRecord()).map(this::position).orElse(NO_POSITION), State.CURRENT,
+        callerOf(use).filter(caller -> access.isGranted(caller.principal(), repeated)).isPresent(), null,
+        use.tokenOwner());
   }
 
   /** Ignores case, as a block does. */

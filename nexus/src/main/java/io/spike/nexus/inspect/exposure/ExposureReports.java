@@ -15,6 +15,9 @@ import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
 import io.spike.store.StoredSecrets;
 import io.spike.store.index.IndexReader;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,7 +60,7 @@ public final class ExposureReports {
         request.after().isEmpty());
     try {
       if (!request.path().isEmpty()) {
-        return new WhoReadReport(page).find();
+        return new WhoReadReport(page, new KeyUsersReport(page, sources.trail(), indexReader)).find();
       }
       if (namesIdentity) {
         return new BlastRadiusReport(page, sources.rules().store()).find();
@@ -69,6 +72,12 @@ public final class ExposureReports {
       return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true)
           .withProgress(request.progress() ? valueProgress(viewer) : null);
     }
+  }
+
+  /** Whether a full path stands for the use of a transit key or of the cipher. */
+  public static boolean isKeyPath(String path) {
+    return TransitAction.ofFullPath(path).isPresent()
+        || TenantPath.find(path).filter(inTenant -> inTenant.path().equals(ReservedPaths.CIPHER)).isPresent();
   }
 
   private ScanProgress pathProgress(Principal viewer, String lastPath) {

@@ -2,21 +2,51 @@ package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
+import io.spike.api.TransitPaths;
 import io.spike.nexus.call.Failure;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Lists who read, wrote or exported one secret. For one page; not thread-safe. */
+/** Lists who read, wrote or exported one secret, or used the key at its path. For one page; not thread-safe. */
 final class WhoReadReport {
 
+  /** A transit action in the form of Vault's URLs. */
+  private static final Pattern VAULT_TRANSIT_PATH = Pattern
+      .compile("(tenants/[^/]+/)?(.+/)(encrypt|decrypt|rewrap|datakey/plaintext|datakey/wrapped)/([^/]+)");
+
+  private final KeyUsersReport keyUsers;
   private final ExposurePage page;
   private final SecretUsesRequest request;
 
-  WhoReadReport(ExposurePage page) {
+  WhoReadReport(ExposurePage page, KeyUsersReport keyUsers) {
+    this.keyUsers = keyUsers;
     this.page = page;
     this.request = page.request;
   }
 
+  /** A secret can have the same path as a key's action, so the key's users follow the secret's. */
   SecretUsesAnswer find() throws Failure {
+    if (request.after().startsWith(KeyUsersReport.CURSOR_PREFIX)) {
+      return keyUsers.appendTo(page.toResponse(List.of(), "", List.of()),
+          request.after().substring(KeyUsersReport.CURSOR_PREFIX.length()));
+    }
+    SecretUsesAnswer found = findSecretUses();
+    if (ExposureReports.isKeyPath(request.path())) {
+      return found.next().isEmpty() ? keyUsers.appendTo(found, "") : found;
+    }
+    Matcher vault = VAULT_TRANSIT_PATH.matcher(request.path());
+    if (!found.uses().isEmpty() || !vault.matches()) {
+      return found;
+    }
+    return found.with(found.uses(), found.next(), found.gaps(), List.of(),
+        List.of("this report is about a secret; for the users of a transit key, use the path "
+            + Objects.requireNonNullElse(vault.group(1), "")
+            + TransitPaths.policyPath(vault.group(2), vault.group(3), vault.group(4))));
+  }
+
+  private SecretUsesAnswer findSecretUses() throws Failure {
     boolean isFirstPage = request.after().isEmpty();
     ExposurePage.Uses uses = page
         .findRequestedUses(isFirstPage ? page.exports.of(request.path(), _ -> true) : List.of());

@@ -1,9 +1,15 @@
-package io.spike.nexus.incident;
+package io.spike.nexus.inspect.exposure;
 
 import io.spike.nexus.access.Operation;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.metadata.RecordKind;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a served request gives to its caller, or leaves in force after the caller has gone. */
-enum Exposure {
+public enum Exposure {
   NOTHING,
   /** The values of one version. */
   VALUES,
@@ -20,8 +26,27 @@ enum Exposure {
   /** A tenant-held key, or a shard of it. */
   TENANT_SHARDS;
 
+  private static final Map<String, Operation> OPERATIONS = Stream.of(Operation.values())
+      .collect(Collectors.toUnmodifiableMap(Operation::auditName, operation -> operation));
+
+  /** Metadata entries and imports have the operation names that released verifiers derive. */
+  public static @Nullable Operation operationOf(IndexedRecord record) {
+    if (record.recordKind().equals(RecordKind.SECRET_ID_CREATOR.label())
+        || record.recordKind().equals(RecordKind.SECRET_IDS.label())) {
+      return Operation.SECRET_ID_CREATE;
+    }
+    return record.recordKind().equals(IndexedRecord.TENANT_MOVE) && !record.isSecretUse()
+        ? Operation.TENANT_IMPORT
+        : OPERATIONS.get(record.access().operation());
+  }
+
+  static Exposure of(IndexedRecord record) {
+    Operation operation = operationOf(record);
+    return operation == null || !record.isServed() ? NOTHING : of(operation);
+  }
+
   /** Without a default branch, so that a new operation does not compile until it is decided here. */
-  static Exposure of(Operation operation) {
+  public static Exposure of(Operation operation) {
     return switch (operation) {
       case SECRET_GET, SECRET_PUT, SECRET_IMPORT -> VALUES;
       case TENANT_EXPORT -> TENANT_EXPORT;

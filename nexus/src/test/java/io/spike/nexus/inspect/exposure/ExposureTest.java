@@ -1,4 +1,4 @@
-package io.spike.nexus.incident;
+package io.spike.nexus.inspect.exposure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

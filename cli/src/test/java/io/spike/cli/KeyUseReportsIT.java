@@ -1,0 +1,53 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.line.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code blast-radius} and {@code who-read} give no all-clear for requests that used a key instead of a secret. */
+@ExtendWith(RealNexus.Shared.class)
+class KeyUseReportsIT {
+
+  @Test
+  void blastRadiusReportsExportedShards(RealNexus nexus, @TempDir Path directory) throws IOException {
+    nexus.exportShard(directory.resolve("shard"));
+    Shell.Result result = nexus.shell().run("audit blast-radius spiffe://spike.ist/spike/pilot/role/recover");
+    assertThat(result.err()).contains("recovery shards", "spike incident open").doesNotContain("no secrets need");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+  }
+
+  @Test
+  void whoReadListsDecryptions(RealNexus nexus) {
+    nexus.callVault("POST", "transit/keys/who-read", "{}");
+    String ciphertext = nexus.sendVault("POST", "transit/encrypt/who-read", "{'plaintext':'YQ=='}", "").body()
+        .replaceFirst("(?s).*\"ciphertext\":\"([^\"]+)\".*", "$1");
+    String report = "audit who-read spike/system/transit/decrypt/who-read -f json";
+    assertThat(nexus.run(report).out()).doesNotContain("superuser");
+
+    nexus.callVault("POST", "transit/decrypt/who-read", "{'ciphertext':'" + ciphertext + "'}");
+    // A batch with one invalid item has an error status, but still returns the other plaintext.
+    nexus.sendVault("POST", "transit/decrypt/who-read",
+        "{'batch_input':[{'ciphertext':'" + ciphertext + "'},{'ciphertext':'invalid'}]}", "");
+    assertThat(nexus.run(report).out()).contains("role/superuser").containsPattern("\"count\": ?2");
+    assertThat(nexus.run("audit who-read transit/decrypt/who-read").err())
+        .contains("spike/system/transit/decrypt/who-read");
+  }
+
+  @Test
+  void bothReportsShowUseOfCipher(RealNexus nexus) {
+    nexus.run("policy create --name key-user --spiffeid-pattern ^spiffe://spike\\.ist/key-user$"
+        + " --path-pattern ^spike/system/cipher/exec$ --permissions execute");
+    Shell user = nexus.shell("key-user");
+    user.input = new byte[]{1};
+    assertThat(user.run("cipher encrypt").exitCode()).isZero();
+
+    assertThat(nexus.run("audit blast-radius spiffe://spike.ist/key-user").err()).contains("used the cipher")
+        .doesNotContain("no secrets need");
+    assertThat(nexus.run("audit who-read spike/system/cipher/exec").out()).contains("key-user");
+  }
+}
