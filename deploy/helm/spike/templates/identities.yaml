@@ -68,6 +68,9 @@ spec:
     - k8s:sa:{{ include "spike.name" $id }}
   {{- if eq $role "nexus" }}
   dnsNameTemplates: {{ include "spike.dnsNames" $ }}
+  {{- with $identity.spire.clusterSPIFFEIDs.federatesWith }}
+  federatesWith: {{ toJson . }}
+  {{- end }}
   {{- end }}
 {{- end }}
 {{- if and (eq $identity.mode "files") $identity.files.certManager.enabled }}

@@ -248,6 +248,15 @@ class HelmChartIT {
   }
 
   @Test
+  void onlyNexusGetsFederatedBundles() throws Exception {
+    List<Manifest> manifests = render(
+        CUSTOM_SAAS + " --set identity.spire.clusterSPIFFEIDs.federatesWith[0]=partner.example");
+    assertThat(named(manifests, "ClusterSPIFFEID", "spike.spike-nexus").texts("spec.federatesWith"))
+        .containsExactly("partner.example");
+    assertThat(named(manifests, "ClusterSPIFFEID", "spike.spike-keeper").texts("spec.federatesWith")).isEmpty();
+  }
+
+  @Test
   void eachPodGetsItsSpiffeIdWithEveryCertificateSource() throws Exception {
     List<Manifest> selfSigned = render(DEFAULTS);
     List<Manifest> spire = render(CUSTOM_SAAS);
