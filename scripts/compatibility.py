@@ -113,7 +113,7 @@ def chart_values(tree):
 
 
 def stored_formats(tree):
-    for file in tree.glob("store/src/test/resources/**/*.hex"):
+    for file in tree.glob("*/src/test/resources/**/*.hex"):
         yield f"golden-file {file.name} {hashlib.sha256(file.read_bytes()).hexdigest()[:16]}"
     kinds = read(tree, "store/src/main/java/io/spike/store/entry/EntryKind.java")
     for code, level in re.findall(r"\((\d+),\s+Subject\.[^)]*?(?:,\s+(\d+))?\)", kinds):
