@@ -111,12 +111,13 @@ export async function move(source: string, version: number, target: string, over
       ? !isIdentical
       : (changesSettings && !same(to.settings, ABSENT.settings)) ||
         (changesAttributes && !same(old, ABSENT.secret.attributes));
+  const loss = overwrites && !overwrite && to.currentVersion > 0 ? await describeLoss(source, path) : "";
   if (to.managedKeys && !isIdentical && !overwrite) {
     throw new DestinationExists(
-      `nothing was changed: a rotation rule manages ${to.managedKeys.join(", ")} in ${path}, and applications may fail to log in if you replace that`,
+      `nothing was changed: a rotation rule manages ${to.managedKeys.join(", ")} in ${path}, and applications may fail to log in if you replace that${loss}`,
     );
   }
-  if (overwrites && !overwrite) throw new DestinationExists(`nothing was changed: ${path} exists and differs`);
+  if (overwrites && !overwrite) throw new DestinationExists(`nothing was changed: ${path} exists and differs${loss}`);
 
   if (!isIdentical) {
     const data = await readPlanned(source, from);
@@ -141,4 +142,15 @@ export async function move(source: string, version: number, target: string, over
     api.deleteVersions({ path: source, all: true, cas: version }),
   );
   return path;
+}
+
+async function currentKeys(path: string): Promise<string[]> {
+  const { versions, currentVersion } = await api.details({ path });
+  return versions.find(({ version }) => version === currentVersion)?.keys ?? [];
+}
+
+async function describeLoss(source: string, destination: string): Promise<string> {
+  const kept = new Set(await currentKeys(source));
+  const lost = (await currentKeys(destination)).filter((key) => !kept.has(key));
+  return lost.length > 0 ? `; it would lose these keys: ${lost.join(", ")}` : "";
 }

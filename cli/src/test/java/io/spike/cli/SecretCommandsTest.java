@@ -474,7 +474,8 @@ class SecretCommandsTest {
   @Test
   void deleteReportsNewCurrentVersion() {
     nexus.respond(DELETE, 200, "{'currentVersion':1}").respond(DESTROY, 200, "{'currentVersion':0}");
-    assertThat(shell.run("secret delete a").err()).isEqualTo("spike: the current version is now 1\n");
+    assertThat(shell.run("secret delete a").err()).startsWith("spike: the current version is now 1\n")
+        .contains("Vault clients get 404 if");
     assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
   }
 

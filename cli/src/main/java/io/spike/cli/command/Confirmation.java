@@ -27,6 +27,11 @@ public final class Confirmation {
     return parsed.has(YES) || prompt(console, prompt);
   }
 
+  /** Whether {@code --yes} was passed. */
+  public static boolean isConfirmed(ParsedArguments parsed) {
+    return parsed.has(YES);
+  }
+
   /** Whether a person can reply, and has not passed {@code --yes}. */
   public static boolean canPrompt(ParsedArguments parsed, Console console) {
     return !parsed.has(YES) && console.isInteractive();

@@ -16,7 +16,6 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +54,7 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
     if (details.casRequired() && cas.isEmpty())
       throw CommandException.usage("this secret requires check-and-set; use --cas N, where N is the current version "
           + "from 'spike secret metadata get', or 0 if there is none.");
-    Map<String, RawJson> members = data.members();
-    return details.versions().stream().filter(version -> version.number() == details.currentVersion())
-        .flatMap(version -> version.keys().stream()).filter(key -> !members.containsKey(key)).toList();
+    return DroppedKeys.between(DroppedKeys.currentKeys(details), data.members().keySet());
   }
 
   private SecretDetails details() throws CommandException {

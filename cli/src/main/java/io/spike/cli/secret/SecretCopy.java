@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.ListNamesAnswer;
+import io.spike.api.ShellWord;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
@@ -126,7 +127,7 @@ public final class SecretCopy extends ClusterVerb {
     }
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
         .map(plan -> plan.destination()
-            + (plan.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
+            + (plan.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : describeLoss(plan)))
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
@@ -158,6 +159,7 @@ public final class SecretCopy extends ClusterVerb {
       }
       console.out().println(describe(plan, dryRun));
       console.out().flush();
+      warnAboutDroppedKeys(plan, dryRun, console);
     }
     if (isMove && plans.stream().anyMatch(plan -> plan.sourceMetadata().currentVersion() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
@@ -170,5 +172,18 @@ public final class SecretCopy extends ClusterVerb {
         : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
     return action + " " + plan.source() + " -> " + plan.destination()
         + (plan.identical() ? " (already identical)" : plan.overwrites() ? " (overwrite)" : "");
+  }
+
+  private static String describeLoss(SecretCopyPlan plan) {
+    return plan.droppedKeys().isEmpty() ? "" : " would lose these keys: " + String.join(", ", plan.droppedKeys());
+  }
+
+  private static void warnAboutDroppedKeys(SecretCopyPlan plan, boolean dryRun, Console console) {
+    if (!dryRun)
+      DroppedKeys.warn(console, "the new version of " + plan.destination(), plan.droppedKeys(),
+          "to undo, run 'spike secret rollback " + ShellWord.of(plan.destination()) + " -v "
+              + plan.destinationMetadata().currentVersion() + "'");
+    else if (!plan.droppedKeys().isEmpty())
+      console.notice(plan.destination() + describeLoss(plan));
   }
 }

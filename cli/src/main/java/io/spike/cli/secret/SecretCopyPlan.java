@@ -31,10 +31,11 @@ import java.util.function.Consumer;
  * @param withMetadata whether the destination gets the source's settings and attributes
  * @param identical whether the destination already has the values and that metadata, as after an interrupted run
  * @param settings those of the source, without non-secret keys that the caller may not mark
+ * @param droppedKeys the keys of the destination that the source lacks
  */
 record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
     ReadMetadataResponse destinationMetadata,
-    boolean withMetadata, boolean identical, SecretSettings settings) {
+    boolean withMetadata, boolean identical, SecretSettings settings, List<String> droppedKeys) {
 
   /** Changes nothing, and reads values only if the destination has some. */
   static SecretCopyPlan plan(SpikeClient client, String source, String destination, boolean withMetadata)
@@ -48,15 +49,23 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
     SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
         false,
-        settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()));
+        settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()), List.of());
     plan.checkAttributes();
-    if (destinationMetadata.currentVersion() == 0 || plan.changesMetadata())
+    if (destinationMetadata.currentVersion() == 0)
       return plan;
+    if (plan.changesMetadata())
+      return plan.withComparison(false, DroppedKeys.between(DroppedKeys.currentKeys(client.details(destination)),
+          DroppedKeys.currentKeys(client.details(source))));
     try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
         TypedSecret destinationValues = readPlannedVersion(client, destination, destinationMetadata)) {
-      return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
-          sourceValues.json().isEquivalent(destinationValues.json()), plan.settings);
+      return plan.withComparison(sourceValues.json().isEquivalent(destinationValues.json()),
+          DroppedKeys.between(destinationValues.members().keySet(), sourceValues.members().keySet()));
     }
+  }
+
+  private SecretCopyPlan withComparison(boolean isIdentical, List<String> dropped) {
+    return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata, isIdentical,
+        settings, dropped);
   }
 
   private static SecretSettings settingsToCopy(SpikeClient client, SecretSettings source, SecretSettings destination) {

@@ -55,8 +55,8 @@ public final class SecretVersions extends ClusterVerb {
   protected Command declareCommand() {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
-          "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
-              + "Synced Kubernetes Secrets keep their values: use --all to delete them, or 'spike secret rollback'.\n"
+          "Without -v, deletes the current version. SPIKE's clients then get the previous one, Vault clients get 404,\n"
+              + "and synced Kubernetes Secrets keep their values. To undo a write for all of them, use 'spike secret rollback'.\n"
               + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
           .with(
@@ -118,26 +118,30 @@ public final class SecretVersions extends ClusterVerb {
       console.notice(current == 0
           ? "the secret now has no current version"
           : "the current version is now " + current);
-      if (current != 0 && isHeldInKubernetes(client, path))
-        console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
-            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v "
-            + current
-            + "'. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
+      if (current != 0)
+        warnAboutOtherReaders(client, path, current, console);
       return ExitCode.OK;
     };
   }
 
-  private static boolean isHeldInKubernetes(SpikeClient client, String path) {
-    if (SecretLocation.parse(path).isEmpty())
-      return false;
+  /** Only SPIKE's own clients fall back to an older version. */
+  private static void warnAboutOtherReaders(SpikeClient client, String path, long current, Console console) {
+    boolean isSynced = SecretLocation.parse(path).isPresent();
+    String condition = "because";
     try {
       ReadMetadataResponse metadata = client.readMetadata(path);
-      return metadata.secret().attributes().type() == SecretType.KUBERNETES
-          && metadata.currentVersion() < metadata.newestVersion();
+      if (metadata.currentVersion() >= metadata.newestVersion())
+        return;
+      isSynced &= metadata.secret().attributes().type() == SecretType.KUBERNETES;
     } catch (SpikeException _) {
       // The change has succeeded, and its author need not have the read permission. The path suggests the type.
-      return true;
+      condition = "if";
     }
+    console.notice("Vault clients get 404 " + condition + " the newest version is deleted. To give all readers version "
+        + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v " + current + "'.");
+    if (isSynced)
+      console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
+          + "version. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
   }
 
   private static long currentVersion(SpikeClient client, String path) {

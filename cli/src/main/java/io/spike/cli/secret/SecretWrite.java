@@ -121,6 +121,8 @@ public final class SecretWrite extends ClusterVerb {
   private Call confirmFirst(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed,
       Call write) {
     return client -> {
+      if (!ForgottenPath.confirm(path, parsed, console, client))
+        return ExitCode.OK;
       ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
       return write.run(client);
     };
@@ -150,9 +152,7 @@ public final class SecretWrite extends ClusterVerb {
   }
 
   private static void warnAboutDroppedKeys(long version, List<String> keys, Console console) {
-    if (!keys.isEmpty())
-      console.notice("version " + version + " drops these keys of the previous version: " + String.join(", ", keys)
-          + " (use 'spike secret patch' to keep other keys)");
+    DroppedKeys.warn(console, "version " + version, keys, "use 'spike secret patch' to keep other keys");
   }
 
   private static void printWarnings(WriteSecretAnswer response, Console console) {

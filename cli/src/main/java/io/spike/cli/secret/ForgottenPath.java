@@ -1,0 +1,39 @@
+package io.spike.cli.secret;
+
+import io.spike.cli.command.Confirmation;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Detects a {@code key=value} argument in place of the path, which would put the value into logs and listings. A path
+ * such as {@code env=prod/db} is valid, so a script is refused only if the argument looks like a credential.
+ */
+final class ForgottenPath {
+
+  private static final Pattern KEY_AND_VALUE = Pattern.compile("([^/=]+)=(.+)", Pattern.DOTALL);
+  private static final Pattern CREDENTIAL_KEY = Pattern.compile("(?i)pass|pwd?$|secret|token|key$|credential|dsn$");
+  /** A URL, or a long word with a digit. */
+  private static final Pattern CREDENTIAL_VALUE = Pattern.compile("://|^(?=.*\\d)[^/,]{20,}$");
+
+  private ForgottenPath() {}
+
+  /** Returns whether to proceed. Neither sends nor prints the text after the equals sign. */
+  static boolean confirm(String path, ParsedArguments parsed, Console console, SpikeClient client)
+      throws CommandException {
+    Matcher argument = KEY_AND_VALUE.matcher(path);
+    if (!argument.matches() || Confirmation.isConfirmed(parsed))
+      return true;
+    String prefix = argument.group(1) + "=";
+    if (FolderOperations.listLiveSecrets(client, prefix).contains(path))
+      return true;
+    String problem = "the path '" + prefix + "...' looks like key=value, and paths appear in logs and listings";
+    if (CREDENTIAL_KEY.matcher(argument.group(1)).find() || CREDENTIAL_VALUE.matcher(argument.group(2)).find())
+      throw CommandException.usage("nothing was written: " + problem
+          + ". Put the secret's path before its values, or use --yes if this is the path.");
+    return Confirmation.warnAndConfirm(parsed, console, "warning: " + problem);
+  }
+}

@@ -1,0 +1,64 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.line.ExitCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Everyday mistakes with the secret commands are prevented or reported. */
+@ExtendWith(RealNexus.Shared.class)
+class SecretMistakesIT {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"put password=hunter2 user=app", "patch DB_PASS=hunter2 user=app", "put apiKey=hunter2/x a=b",
+      "put DB=postgres://app:hunter2@db/shop a=b", "put stripe=sk_live_hunter2_51H8xQ2eZvKYlo2C a=b",
+      "put token=hunter2 --generate other", "put password=hunter2"})
+  void forgottenPathDoesNotLogValue(String command, RealNexus nexus) {
+    Shell.Result result = nexus.shell().run("secret " + command);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains("path").doesNotContain("hunter2");
+    // This report flushes the journals.
+    nexus.shell().run("audit blast-radius spiffe://spike.ist/nobody");
+    assertThat(nexus.shell().run("audit query --group-by path").out()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void pathWithEqualsSignStillWorks(RealNexus nexus) {
+    assertThat(nexus.run("secret put env=prod/db a=b").err()).contains("looks like key=value");
+    assertThat(nexus.run("secret put env=prod/db a=c").err()).isEmpty();
+    assertThat(nexus.run("secret put ldap/key=admin a=b").err()).isEmpty();
+    assertThat(nexus.run("secret put key=signing a=b --yes", "secret patch key=signing a=c").err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --label team=web"})
+  void overwriteNamesDroppedKeys(String attributes, RealNexus nexus) {
+    String folder = "promotion" + attributes.length();
+    nexus.run("secret put " + folder + "/staging/web DB=a FLAG=b" + attributes,
+        "secret put " + folder + "/prod/web DB=c STRIPE=d");
+    String paths = " -r " + folder + "/staging " + folder + "/prod";
+
+    assertThat(nexus.shell().run("secret copy" + paths).err()).contains("would lose these keys: STRIPE");
+    assertThat(nexus.run("secret move" + paths + " --overwrite --dry-run").err())
+        .contains(folder + "/prod/web would lose these keys: STRIPE");
+    assertThat(nexus.run("secret copy" + paths + " --overwrite").err())
+        .contains("drops these keys of the previous version: STRIPE", "rollback " + folder + "/prod/web -v 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delete", "destroy"})
+  void removingNewestVersionReportsWhatVaultClientsGet(String verb, RealNexus nexus) {
+    String path = "undo/" + verb;
+    String rollback = "secret rollback " + path + " -v 1";
+    nexus.run("secret put " + path + " k=good", "secret put " + path + " k=typo");
+
+    assertThat(nexus.run("secret " + verb + " " + path + " -v 2").err()).contains("Vault clients get 404", rollback);
+    assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").statusCode()).isEqualTo(404);
+    nexus.run(rollback);
+    assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").body()).contains("good");
+    assertThat(nexus.run("secret " + verb + " " + path + " -v 1").err()).doesNotContain("404");
+  }
+}
