@@ -13,6 +13,7 @@
 #                      and Keepers. $RELEASED names a built checkout of that release; by default the script builds one.
 #   upgrade-held       Upgrade all servers with the hold, roll all back, upgrade again and finalize. $RELEASED is 0.2.0 or later.
 #
+# disk-full, clock-ahead and the upgrades require Linux.
 # Exits with 1 if a request or a scenario failed. A scenario whose prerequisite is missing is reported and skipped.
 set -euo pipefail
 
@@ -320,6 +321,11 @@ failed=0
 chosen_release=${RELEASED-}
 for scenario in "$@"; do
   RELEASED=$chosen_release
+  # These mount a file system, or restart a server with the settings in /proc, using setsid and bash 4.
+  if [[ $scenario =~ ^(disk-full|clock-ahead|upgrade-) ]] && [[ $OSTYPE != linux* || ${SPIKE_PLATFORM-} = portable ]]; then
+    echo "$scenario: skipped, because it requires Linux"
+    continue
+  fi
   if [ "$scenario" = disk-full ] && [ "$(id -u)" != 0 ]; then
     echo "$scenario: skipped, because mounting a file system requires root"
     continue
