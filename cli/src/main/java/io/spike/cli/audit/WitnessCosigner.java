@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.cli.command.Console;
+import io.spike.cli.connection.ExternalHttp;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -50,10 +51,10 @@ final class WitnessCosigner {
 
   private final @Nullable URI witnessUrl;
   private final @Nullable Witness witnessKey;
-  private final @Nullable SSLContext tls;
+  private final HttpClient.@Nullable Builder builder;
 
-  private WitnessCosigner(@Nullable URI witnessUrl, @Nullable Witness witnessKey, @Nullable SSLContext tls) {
-    this.tls = tls;
+  private WitnessCosigner(@Nullable URI witnessUrl, @Nullable Witness witnessKey, HttpClient.@Nullable Builder builder) {
+    this.builder = builder;
     this.witnessUrl = witnessUrl;
     this.witnessKey = witnessKey;
   }
@@ -78,7 +79,9 @@ final class WitnessCosigner {
     try {
       URI uri = URI.create(url.endsWith("/") ? url : url + "/");
       if (uri.getHost() != null && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme())))
-        return new WitnessCosigner(uri, witnessKey, uri.getScheme().equals("https") ? tls(parsed, console) : null);
+        return new WitnessCosigner(uri, witnessKey, uri.getScheme().equals("https")
+            ? ExternalHttp.clientFor(uri, console).sslContext(tls(parsed, console))
+            : HttpClient.newBuilder());
     } catch (IllegalArgumentException _) {
       // Reported below.
     }
@@ -104,10 +107,9 @@ final class WitnessCosigner {
   <T> T cosign(SpikeClient client, Supplier<T> fetchLatest, Function<T, String> checkpointOf,
       BiFunction<T, String, T> withCheckpoint)
       throws CommandException {
-    if (witnessUrl == null || witnessKey == null)
+    if (witnessUrl == null || witnessKey == null || builder == null)
       return fetchLatest.get();
-    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
-    try (HttpClient http = (tls == null ? builder : builder.sslContext(tls)).build()) {
+    try (HttpClient http = builder.connectTimeout(TIMEOUT).build()) {
       long witnessSize = 0;
       T result = fetchLatest.get();
       for (int i = 0; i < ATTEMPTS; i++) {

@@ -2,6 +2,7 @@ package io.spike.cli.export;
 
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
+import io.spike.identity.http.HttpsProxy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,7 +89,7 @@ final class HttpSink implements Sink {
     if (headers != null)
       headers.addTo(request);
     if (client == null) {
-      HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(timeout);
+      HttpClient.Builder builder = HttpsProxy.clientFor(endpoint, System.getenv()).connectTimeout(timeout);
       client = (tls == null ? builder : builder.sslContext(tls.load())).build();
     }
     // The timeout ends with the response headers, so the body is not waited for.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.MixUpDefense;
 import io.spike.cli.command.Console;
+import io.spike.cli.connection.ExternalHttp;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.identity.ExternalTls;
@@ -46,7 +47,7 @@ final class OidcProvider implements AutoCloseable {
   static OidcProvider discover(LoginOptionsAnswer settings, Console console)
       throws CommandException, InterruptedException {
     URI url = secureUrl("issuer", settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration");
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    HttpClient.Builder builder = ExternalHttp.clientFor(url, console).version(HttpClient.Version.HTTP_1_1);
     try {
       if (!settings.caBundle().isEmpty()) {
         builder.sslContext(ExternalTls.trusting(settings.caBundle()));

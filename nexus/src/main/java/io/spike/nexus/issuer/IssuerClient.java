@@ -3,6 +3,7 @@ package io.spike.nexus.issuer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.spike.identity.http.HttpsProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,8 @@ final class IssuerClient implements AutoCloseable {
 
   IssuerClient(KeyLocation location) throws IOException {
     this.location = location;
-    HttpClient.Builder settings = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
+    HttpClient.Builder settings = HttpsProxy.clientFor(location.initialUrl(), System.getenv())
+        .version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
     if (!KeyLocation.isPlainLoopback(location.initialUrl()) || !location.caBundle().isEmpty()) {
       settings.sslContext(location.sslContext());
     }
