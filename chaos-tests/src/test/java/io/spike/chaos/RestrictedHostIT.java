@@ -41,7 +41,8 @@ class RestrictedHostIT {
     try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       proxy.setSoTimeout(60_000);
       ProcessBuilder command = new ProcessBuilder(ROOT.resolve("spike").toString(), "operator", "import",
-          "--from-vault", "https://vault.invalid:8200", "--dry-run").directory(cluster.directory().resolveSibling("").toFile());
+          "--from-vault", "https://vault.invalid:8200", "--dry-run")
+          .directory(cluster.directory().resolveSibling("").toFile());
       command.environment().putAll(Map.of("HTTPS_PROXY", "http://ann:p%40ss@127.0.0.1:" + proxy.getLocalPort(),
           "NO_PROXY", "other.invalid", "VAULT_TOKEN", "token", "SPIKE_BUILD", "never"));
       Process importer = command.start();

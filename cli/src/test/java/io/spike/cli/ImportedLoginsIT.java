@@ -1,9 +1,13 @@
 package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.spike.api.wire.RawJson;
 import io.spike.cli.VaultMove.Session;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -243,5 +247,37 @@ class ImportedLoginsIT {
       assertThat(canLogIn(move.spike, "main")).isTrue();
       assertThat(move.spike.logIn("ci", "default", provider.jwt("job", Map.of()))).isEmpty();
     }
+  }
+
+  @Test
+  void verifyListsUntestedRolesAndTriesSampleJwts() throws Exception {
+    try (VaultMove move = start(nexus, "verified-logins")) {
+      enableCi(move);
+      move.vault.write("auth/ci/role/people", JWT_ROLE.replace("'sub'", "'email'"));
+      move.vault.write("auth/approle/role/web", "{'role_id':'web'}");
+      move.runCleanly();
+      assertThat(untestedRoles(move.run("--verify"))).containsExactly("approle/web", "ci/deploy", "ci/people");
+
+      String unverified = provider.jwt("ann", Map.of("email", "ann@example.org", "email_verified", false));
+      Files.writeString(directory.resolve("ann.jwt"), unverified);
+      Files.writeString(directory.resolve("job.jwt"), provider.jwt("job", Map.of()) + "\r\n");
+      assertThat(move.vault.logIn("ci", "people", unverified)).isPresent();
+      Shell.Result sampled = move.run("--verify", "--sample-jwt", "ci=job.jwt", "--sample-jwt", "ci/people=ann.jwt");
+      assertThat(sampled.exitCode()).isEqualTo(5);
+      assertThat(sampled.out()).contains("login ci/people", "email_verified").doesNotContain("job.jwt", unverified);
+      assertThat(untestedRoles(sampled)).containsExactly("approle/web");
+      assertThat(move.runUnchecked("--verify", "--sample-jwt", "ci=" + unverified).err()).contains("name of a file")
+          .doesNotContain(unverified);
+
+      assertThat(move.spike.logInWithAppRole("web")).isPresent();
+      await().atMost(Duration.ofMinutes(1))
+          .untilAsserted(() -> assertThat(untestedRoles(move.run("--verify"))).containsExactly("ci/people"));
+      move.runInTenant("auth role update ci deploy --ttl 10m");
+      assertThat(untestedRoles(move.run("--verify"))).contains("ci/deploy");
+    }
+  }
+
+  private static List<String> untestedRoles(Shell.Result report) {
+    return VaultMove.json(report.out(), "untestedRoles").elements().stream().map(RawJson::text).toList();
   }
 }

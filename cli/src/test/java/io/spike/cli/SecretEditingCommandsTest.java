@@ -110,6 +110,7 @@ class SecretEditingCommandsTest {
   @Test
   void conflictingDestinationBlocksAllWritesWithoutOverwrite() {
     secret("b/y", 7, "{'k':'other'}", "{'customMetadata':{'stale':'1'}}");
+    nexus.respond(Routes.SECRETS_DETAILS, 200, "{'path':'b/y','currentVersion':7,'maxVersions':10,'versions':[]}");
 
     Shell.Result rejected = shell.run("secret copy -r a b");
     assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFLICT);

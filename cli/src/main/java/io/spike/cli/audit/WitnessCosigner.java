@@ -53,7 +53,8 @@ final class WitnessCosigner {
   private final @Nullable Witness witnessKey;
   private final HttpClient.@Nullable Builder builder;
 
-  private WitnessCosigner(@Nullable URI witnessUrl, @Nullable Witness witnessKey, HttpClient.@Nullable Builder builder) {
+  private WitnessCosigner(@Nullable URI witnessUrl, @Nullable Witness witnessKey,
+      HttpClient.@Nullable Builder builder) {
     this.builder = builder;
     this.witnessUrl = witnessUrl;
     this.witnessKey = witnessKey;

@@ -57,7 +57,7 @@ record IssuerOverrides(Map<String, String> issuers, Map<String, String> keys, Ma
         parsed.values(ALLOW_MISSING_ISS).stream().map(IssuerOverrides::methodName).collect(Collectors.toSet()));
   }
 
-  private static String methodName(String path) {
+  static String methodName(String path) {
     return path.replaceAll("^auth/|/$", "");
   }
 

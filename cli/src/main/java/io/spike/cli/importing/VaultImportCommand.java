@@ -9,6 +9,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.config.file.ConfigWriter;
+import io.spike.cli.connection.ExternalHttp;
 import io.spike.cli.connection.RawHttpClient;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,7 @@ final class VaultImportCommand {
         .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import",
             TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
+        .with(SampleJwt.flag())
         .with(Flag.toggle(
             "also change and remove what an import from this Vault wrote, and Vault has since changed or removed",
             PRUNE))
@@ -79,6 +82,7 @@ final class VaultImportCommand {
         IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE,
         MountIsolation.FLAG);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
+    parsed.rejectDependentsWithout(VERIFY, SampleJwt.FLAG);
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
     parsed.rejectTogether(PRUNE, CONFIG_OUTPUT);
   }
@@ -108,6 +112,7 @@ final class VaultImportCommand {
     Pruning.Approval approval = parsed.has(PRUNE)
         ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun)
         : null;
+    List<SampleJwt> samples = SampleJwt.read(parsed, console);
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);
     VerifyReport differences = new VerifyReport(report);
@@ -120,7 +125,7 @@ final class VaultImportCommand {
             ImportTarget.open(target, vaultApi(targetHttp, tenant), tenant, dryRun || verifies), options, report,
             console);
         if (verifies)
-          importer.verify(differences);
+          importer.verify(samples, differences);
         else
           importer.runImport(approval);
         if (!file.isEmpty())
@@ -203,7 +208,7 @@ final class VaultImportCommand {
     if ((chain == null) != (key == null)) {
       throw CommandException.usage("set both VAULT_CLIENT_CERT and VAULT_CLIENT_KEY, or neither.");
     }
-    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+    HttpClient.Builder client = ExternalHttp.clientFor(address, console).connectTimeout(TIMEOUT);
     if (ca == null && address.getScheme().equals("http")) {
       return client.build();
     }

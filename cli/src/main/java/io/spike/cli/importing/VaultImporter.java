@@ -92,7 +92,8 @@ final class VaultImporter {
   }
 
   /** The target must be in a dry run. */
-  void verify(VerifyReport differences) throws IOException, InterruptedException, CommandException {
+  void verify(List<SampleJwt> samples, VerifyReport differences)
+      throws IOException, InterruptedException, CommandException {
     findDifferences();
     run.pruning().reportAll();
     transit.differences().forEach(each -> differences.add(VerifyReport.Result.DIFFERENT, each.what(), each.reason()));
@@ -101,6 +102,8 @@ final class VaultImporter {
     createConfiguration();
     run.writes().pending()
         .forEach(title -> differences.add(VerifyReport.Result.MISSING, title, "an import would create or extend it"));
+    // Before the slow comparisons, during which a sample JWT could expire.
+    new LoginVerifier(run, inventory.methods(), differences).verify(samples, issuers::isImported);
     try (Progress _ = Progress.start(console, "comparing access")) {
       new AccessVerifier(run, VaultCaller.allOf(inventory, issuers::isImported), differences).compare(existingSecrets,
           aliasFolders, transit.foreignKeys());

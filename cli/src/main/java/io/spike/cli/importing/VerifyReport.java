@@ -26,6 +26,7 @@ final class VerifyReport {
 
   private final Map<Difference, SortedSet<String>> differences = new TreeMap<>(
       Comparator.comparing(Difference::result).thenComparing(Difference::what).thenComparing(Difference::detail));
+  private final SortedSet<String> untestedRoles = new TreeSet<>();
   private final ImportReport omissions;
   private long secrets;
   private long callersAskedOfVault;
@@ -38,6 +39,10 @@ final class VerifyReport {
 
   synchronized void add(Result result, String what, String detail, String... paths) {
     differences.computeIfAbsent(new Difference(result, what, detail), _ -> new TreeSet<>()).addAll(List.of(paths));
+  }
+
+  synchronized void addUntestedRole(String name) {
+    untestedRoles.add(name);
   }
 
   synchronized void countSecret() {
@@ -59,6 +64,7 @@ final class VerifyReport {
     Fields document = new Fields().add("equal", isEqual()).add("complete", omissions.isComplete())
         .add("secrets", secrets)
         .add("callersAskedOfVault", callersAskedOfVault).add("callersComputed", callersComputed)
+        .add("untestedRoles", List.copyOf(untestedRoles))
         .add("differences", differences.entrySet().stream().map(each -> new Fields().add("result", word(each.getKey()))
             .add("what", each.getKey().what).add("detail", each.getKey().detail)
             .add("paths", List.copyOf(each.getValue()))).toList());
@@ -81,12 +87,23 @@ final class VerifyReport {
       table.print(out);
     }
     omissions.printOmissions(out);
+    if (!untestedRoles.isEmpty()) {
+      out.print("\nRoles with no recorded login here since their issuer last changed:\n");
+      untestedRoles.forEach(role -> out.println("  " + role));
+    }
     out.print('\n');
-    out.println(omissions.isComplete()
-        ? isEqual()
-            ? "Values and access are the same as in Vault, unless it has accepted writes since the start."
-            : "This cluster differs from Vault."
-        : "The verification did not finish.");
+    out.println(verdict());
+  }
+
+  private String verdict() {
+    if (!omissions.isComplete())
+      return "The verification did not finish.";
+    if (!isEqual())
+      return "This cluster differs from Vault.";
+    return untestedRoles.isEmpty()
+        ? "Values and access are the same as in Vault, unless it has accepted writes since the start."
+        : "Values and policies are the same as in Vault, but the logins of these roles are untested. Before you switch"
+            + " Vault off, let a client of each log in here, or pass " + SampleJwt.FLAG + " METHOD/ROLE=FILE.";
   }
 
   private static String word(Difference difference) {

@@ -78,7 +78,8 @@ final class ActivitySearch {
     scan.indexReader().forEachActivity(scan.recordScope(), ids, subjects, visitor);
     if (scan.isAboutOwnId() && ids.contains(scan.opening().name())) {
       scan.indexReader().forEachActivity(0, Set.of(scan.opening().name()), Set.of(), uses -> {
-        if (Exposure.operationOf(uses.newestRecord()) == Operation.LOGIN && uses.newestRecord().access().login().isEmpty()) {
+        if (Exposure.operationOf(uses.newestRecord()) == Operation.LOGIN
+            && uses.newestRecord().access().login().isEmpty()) {
           visitor.accept(uses);
         }
       });

@@ -64,7 +64,8 @@ final class RecordRevocations {
       case RecordKind.IdCutoff kind -> repeatCutoff(kind);
       case RecordKind.LoginCutoff kind -> repeatCutoff(kind);
       case RecordKind.JwtCutoff kind ->
-        add(last, label("earlier JWTs of " + key) + "refused", kind, EntryLifetime.PERMANENT, _ -> contentAt(kind, last));
+        add(last, label("earlier JWTs of " + key) + "refused", kind, EntryLifetime.PERMANENT,
+            _ -> contentAt(kind, last));
       case RecordKind.LoginRoles _ -> compareRoles();
       case RecordKind.Groups _ -> compareGroups();
       case RecordKind.SecretIds _ -> compareSecretIds();
