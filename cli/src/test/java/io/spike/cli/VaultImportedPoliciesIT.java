@@ -82,6 +82,14 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
+  void rootNamespaceIsNotIsolatedBesideTenants(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "", home)) {
+      move.spike.write("secret/data/tenants/beside/db", VALUE);
+      assertThat(move.runUnchecked("--isolate-mounts", "--dry-run").err()).contains("would hide the tenants");
+    }
+  }
+
+  @Test
   void importedTenantMovesWithItsPolicies(RealNexus nexus, @TempDir Path home, @TempDir Path data) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "moving", home);
         RealNexus destination = new RealNexus(data);
