@@ -28,12 +28,14 @@ public final class ManualItems {
 
   private enum Kind {
     ISSUER("issuer ", "copy it with " + ExportOmissions.CONFIG_COMMANDS + ", or delete it"), BLOCK(
-        "block of ", "run 'spike auth block' or 'spike auth unblock'"), SECRET_IDS("secret IDs of ",
-            "give the role's clients new ones from 'spike auth secret-id create'"), MOUNT("mount alias ",
+        "block of ", "run 'spike auth block' or 'spike auth unblock' for tenants/TENANT/ISSUER:SUBJECT"), SECRET_IDS(
+            "secret IDs of ",
+            "give the role's clients new ones from 'spike auth secret-id create --tenant TENANT'"), MOUNT(
+                "mount alias ",
                 "copy it with " + ExportOmissions.CONFIG_COMMANDS
-                    + ", or run 'spike mount put' or 'spike mount delete'"), SUMMARY(
+                    + ", or run 'spike mount put' or 'spike mount delete' with --tenant TENANT"), SUMMARY(
                         "audit retention with --keep-summary",
-                        "run 'spike audit retention'");
+                        "run 'spike audit retention TENANT'");
 
     private final String prefix;
     private final String advice;
@@ -123,6 +125,6 @@ public final class ManualItems {
 
   private static void report(ChunkImport run, String name, String difference) {
     run.report(name, difference + "; " + Stream.of(Kind.values()).filter(kind -> kind.matches(name)).findFirst()
-        .map(kind -> kind.advice).orElse("upgrade this cluster"));
+        .map(kind -> kind.advice.replace("TENANT", run.chunk.source().tenant())).orElse("upgrade this cluster"));
   }
 }
