@@ -56,6 +56,9 @@ abstract class DatabaseRotationCases extends DatabaseFixture {
       assertThat(database.accepts(spike.read(path))).isTrue();
     }
     assertThat(database.accepts(new Values(Map.of("username", "victim", "password", "victim-password")))).isTrue();
+    // The search for copies reports this secret as a gap, which would make other tests' rotation debt incomplete.
+    spike.admin.rotations().set(new SetRotationRequest(path, null, true));
+    spike.admin.destroy(path, spike.admin.details(path).versions().stream().map(each -> each.number()).toList());
   }
 
   @Test
