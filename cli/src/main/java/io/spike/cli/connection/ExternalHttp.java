@@ -1,8 +1,8 @@
 package io.spike.cli.connection;
 
+import io.spike.api.platform.HttpsProxy;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
-import io.spike.identity.http.HttpsProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package io.spike.cli.export;
 
 import io.spike.api.LogEntry;
+import io.spike.api.platform.HttpsProxy;
 import io.spike.api.wire.LogCodecs;
-import io.spike.identity.http.HttpsProxy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

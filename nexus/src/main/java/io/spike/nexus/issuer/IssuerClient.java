@@ -3,7 +3,7 @@ package io.spike.nexus.issuer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.spike.identity.http.HttpsProxy;
+import io.spike.api.platform.HttpsProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

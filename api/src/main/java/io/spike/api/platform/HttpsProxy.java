@@ -1,4 +1,4 @@
-package io.spike.identity.http;
+package io.spike.api.platform;
 
 import java.io.IOException;
 import java.net.Authenticator;

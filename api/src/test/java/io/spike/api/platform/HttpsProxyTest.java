@@ -1,4 +1,4 @@
-package io.spike.identity.http;
+package io.spike.api.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
