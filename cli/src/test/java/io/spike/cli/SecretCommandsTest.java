@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
@@ -477,6 +478,24 @@ class SecretCommandsTest {
     assertThat(shell.run("secret delete a").err()).startsWith("spike: the current version is now 1\n")
         .contains("Vault clients get 404 if");
     assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
+  }
+
+  @Test
+  void notFoundErrorIncludesNextStepFromServer() {
+    nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 404, "{'err':'api_not_found'}", "X-Spike-Message",
+        "there is no such issuer; see the list");
+    assertThat(shell.run("auth revoke-tokens ci:job").err()).startsWith("Error: Resource not found.\n")
+        .contains("there is no such issuer; see the list");
+  }
+
+  @Test
+  void singleLineValueLosesByteOrderMarkUnlessRaw() {
+    nexus.respond(WRITE, 200, WRITTEN);
+    shell.input = "\ufeffs3cret\r\n".getBytes(UTF_8);
+    shell.run("secret put a k=-");
+    assertThat(nexus.requests.getLast()).contains("'k':'s3cret'");
+    shell.run("secret put a k=- --raw");
+    assertThat(nexus.requests.getLast()).contains("\ufeffs3cret");
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** What differs between Linux and other operating systems. Internal to SPIKE. */
+/** What differs between machines: the operating system and the proxy. Internal to SPIKE. */
 @NullMarked
 package io.spike.api.platform;
 

@@ -6,6 +6,7 @@ import io.spike.api.ShellWord;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeException;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -36,9 +37,7 @@ public final class CallErrors {
           ? "Unauthorized access: "
               + detail.substring(detail.indexOf(DENIAL_REASON_PREFIX) + DENIAL_REASON_PREFIX.length())
           : "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
-      case NOT_FOUND -> new CommandException(ExitCode.NOT_FOUND, e.neighbour() == null
-          ? "Resource not found."
-          : "Resource not found; did you mean '" + e.neighbour() + "'?");
+      case NOT_FOUND -> notFound(e);
       case CONFLICT -> new CommandException(ExitCode.CONFLICT, conflictMessage(e, detail));
       case GONE -> new CommandException(ExitCode.CONFLICT, "The requested data is no longer available" + detail);
       case CLOSED -> new CommandException(ExitCode.NOT_READY, "The tenant is unavailable" + detail);
@@ -47,6 +46,15 @@ public final class CallErrors {
           (e.reason() == Reason.FROZEN ? "SPIKE is read-only" : "SPIKE is not ready yet") + detail);
       case UNAVAILABLE -> new CommandException(ExitCode.UNAVAILABLE, "Failed to connect to SPIKE Nexus" + detail);
     };
+  }
+
+  /** The first line is Go SPIKE's. The server's message follows if it has a next step, which comes after a semicolon. */
+  private static CommandException notFound(SpikeException e) {
+    if (e.neighbour() != null)
+      return new CommandException(ExitCode.NOT_FOUND, "Resource not found; did you mean '" + e.neighbour() + "'?");
+    String message = String.valueOf(e.getMessage());
+    return new CommandException(ExitCode.NOT_FOUND, "Resource not found.",
+        message.contains("; ") ? List.of(message) : List.of());
   }
 
   /** Whether the caller has permission, but the secret has expired or is not yet valid. */

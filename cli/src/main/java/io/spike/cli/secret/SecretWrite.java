@@ -57,7 +57,7 @@ public final class SecretWrite extends ClusterVerb {
             .with(Flag.value("KEY", "remove this key; repeatable", REMOVE).repeatable())
         : AttributeFlags.addTo(Command.named("put", "<path> <key=value>...", "Write a new version of a secret.",
             "key=- reads a value from standard input (one key only), key=@FILE from a text file, and",
-            "key=@base64:FILE from a binary file. The trailing newline of a single-line value is removed.",
+            "key=@base64:FILE from a binary file. A single-line value loses its trailing newline and byte order mark.",
             "@FILE or - without a key reads a JSON object of keys and values. Values on the command line are",
             "visible to every process on this machine; set SPIKE_NO_ARGV_SECRETS=true to reject them." + "\n\nExamples:"
                 + "\n  spike secret put app/db user=app password=-"
@@ -72,7 +72,7 @@ public final class SecretWrite extends ClusterVerb {
         .with(Flag.value("FILE", "read keys and values from a .env file; key=value arguments override them", ENV_FILE)
             .repeatable())
         .with(Flag.toggle("treat values that start with - or @ as literal text, as SPIKE (Go) does", LITERAL))
-        .with(Flag.toggle("keep the trailing newline of a single-line value", RAW)));
+        .with(Flag.toggle("keep the trailing newline and byte order mark of a single-line value", RAW)));
   }
 
   @Override

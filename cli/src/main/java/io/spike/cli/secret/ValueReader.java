@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueReader {
 
   private static final String BASE64 = "@base64:";
+  private static final byte[] BYTE_ORDER_MARK = Utf8.encode("\ufeff");
 
   private final Console console;
   private final boolean literal;
@@ -196,7 +197,7 @@ final class ValueReader {
       throw CommandException.usage("the value of '" + key + "' is not valid UTF-8; store binary files with " + key
           + "=@base64:FILE and read them with 'spike secret get --base64'.");
     }
-    return raw ? bytes : withoutLineEnd(bytes);
+    return raw ? bytes : trimSingleLine(bytes);
   }
 
   private static byte[] requireWithinLimit(String key, byte[] bytes) throws CommandException {
@@ -205,18 +206,21 @@ final class ValueReader {
     return bytes;
   }
 
-  /** Strips the newline that {@code echo secret > file} adds. A multi-line value, such as a key file, keeps it. */
-  private static byte[] withoutLineEnd(byte[] bytes) {
-    int length = bytes.length - 1;
-    if (length < 0 || bytes[length] != '\n')
-      return bytes;
-    for (int i = 0; i < length; i++) {
+  /**
+   * Strips the newline that {@code echo secret > file} adds, and the byte order mark of Windows editors. A multi-line
+   * value, such as a key file, stays as it is.
+   */
+  private static byte[] trimSingleLine(byte[] bytes) {
+    int end = bytes.length;
+    for (int i = 0; i < end - 1; i++) {
       if (bytes[i] == '\n')
         return bytes;
     }
-    if (length > 0 && bytes[length - 1] == '\r')
-      length--;
-    byte[] trimmed = Arrays.copyOf(bytes, length);
+    if (end > 0 && bytes[end - 1] == '\n')
+      end -= end > 1 && bytes[end - 2] == '\r' ? 2 : 1;
+    int mark = BYTE_ORDER_MARK.length;
+    boolean hasMark = end > mark && Arrays.equals(bytes, 0, mark, BYTE_ORDER_MARK, 0, mark);
+    byte[] trimmed = Arrays.copyOfRange(bytes, hasMark ? mark : 0, end);
     Arrays.fill(bytes, (byte) 0);
     return trimmed;
   }

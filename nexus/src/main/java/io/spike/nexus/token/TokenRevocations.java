@@ -98,7 +98,8 @@ public final class TokenRevocations {
         "a pilot can revoke only the tokens of its tenant's issuers; write tenants/TENANT/ISSUER:SUBJECT");
     countRequest(call, login.tenant());
     TrustedIssuer issuer = issuers.find(login.tenant(), login.issuer())
-        .orElseThrow(() -> Failure.notFound("there is no such issuer; see 'spike auth issuer list'"));
+        .orElseThrow(() -> Failure.notFound("there is no such issuer; see 'spike auth issuer list', and write a"
+            + " tenant's login as tenants/TENANT/ISSUER:SUBJECT"));
     if (!issuer.canHaveSubject(login.name())) {
       throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role");
     }
