@@ -2,19 +2,25 @@ package io.spike.cli;
 
 import static io.spike.cli.RestoreFromTargetIT.copy;
 import static io.spike.cli.RestoreFromTargetIT.writeSafely;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.line.ExitCode;
 import io.spike.testkit.InProcessCluster;
+import io.spike.testkit.MinioServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** A cluster and its successor share a backup target. The successor has blocked a login. */
 @Tag("faults")
@@ -31,7 +37,10 @@ class SecondDisasterIT {
   private static String login;
   private static String statusAfterMove;
 
-  /** Leaves the target in {@code extended} while the old cluster is frozen, and in {@code forked} after its next write. */
+  /**
+   * Copies the target to {@code unused} before the successor's first change, to {@code extended} while the old cluster
+   * is frozen, and to {@code forked} after the old cluster's next write.
+   */
   @BeforeAll
   static void runClusters() throws Exception {
     Path target = Files.createDirectory(directory.resolve("target"));
@@ -46,6 +55,9 @@ class SecondDisasterIT {
 
     successor = start("successor", "2s", false);
     restore(successor, "target");
+    InProcessCluster.await("the successor has a backup",
+        () -> successor.run("status").out().contains("no later changes"));
+    copy(target, directory.resolve("unused"));
     assertThat(logIn(successor)).isEqualTo(200);
     assertThat(successor.shell().run("auth block approle:leaver").out()).contains("is blocked");
     writeSafely(successor, "new");
@@ -54,6 +66,9 @@ class SecondDisasterIT {
     writeSafely(successor, "newest");
     statusAfterMove = successor.run("status").out();
     copy(target, directory.resolve("extended"));
+    // Object names have whole seconds.
+    long second = Instant.now().getEpochSecond();
+    InProcessCluster.await("the next second", () -> Instant.now().getEpochSecond() > second);
 
     old.run("operator move cancel --force --yes");
     writeSafely(old, "diverged");
@@ -96,6 +111,68 @@ class SecondDisasterIT {
 
   private static String historyOf(RealNexus nexus) {
     return nexus.run("status").out().replaceFirst("(?s).*History +(\\w{16}).*", "$1");
+  }
+
+  private static List<String> objectsOf(String target, RealNexus nexus) throws IOException {
+    Path root = directory.resolve(target);
+    String history = historyOf(nexus);
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.map(file -> root.relativize(file).toString()).filter(name -> name.contains(history)).toList();
+    }
+  }
+
+  /** Returns a target where the successor stopped at this copy, and the old cluster accepted a write afterwards. */
+  private static String withLaterWriteOfOldSite(String copy) throws IOException {
+    String target = copy + "-returned";
+    copy(directory.resolve(copy), directory.resolve(target));
+    for (String name : objectsOf("forked", old)) {
+      Files.copy(directory.resolve("forked", name), directory.resolve(target, name), REPLACE_EXISTING);
+    }
+    return target;
+  }
+
+  @Test
+  void laterWriteOfOldSiteIsNoConsentToUndoBlock() throws IOException {
+    String target = withLaterWriteOfOldSite("extended");
+    String arguments = target + logKey + " --history " + historyOf(old);
+    assertDryRun(arguments, ExitCode.VERIFICATION_FAILED, historyOf(successor), "--allow-superseded");
+    assertDryRun(arguments + " --allow-superseded", ExitCode.OK, "was restored later");
+
+    for (String name : objectsOf(target, successor)) {
+      Files.writeString(directory.resolve(target, name), "damaged");
+    }
+    assertDryRun(arguments, ExitCode.VERIFICATION_FAILED, "--allow-superseded");
+  }
+
+  @Test
+  void abandonedCopyWithoutChangesNeedsNoConsent() throws IOException {
+    assertDryRun(withLaterWriteOfOldSite("unused") + logKey + " --history " + historyOf(old), ExitCode.OK,
+        "was restored later");
+  }
+
+  @Test
+  @Tag("nightly")
+  void deleteMarkersDoNotHideFork() throws Exception {
+    try (MinioServer minio = new MinioServer(directory.resolve("minio"), "backups");
+        S3Client s3 = VersionedBucketRestoreIT.connect(minio)) {
+      VersionedBucketRestoreIT.enableVersioning(s3);
+      for (RealNexus nexus : List.of(old, successor)) {
+        objectsOf("forked", nexus).forEach(name -> s3.putObject(
+            request -> request.bucket("backups").key("spike/" + name), directory.resolve("forked", name)));
+      }
+      List<String> beforeFork = objectsOf("extended", old);
+      objectsOf("forked", old).stream().filter(name -> !beforeFork.contains(name))
+          .forEach(name -> s3.deleteObject(request -> request.bucket("backups").key("spike/" + name)));
+      Shell shell = old.shell();
+      shell.directory = directory;
+      shell.environment.put("SPIKE_NEXUS_BACKUP_CREDENTIALS", minio.credentials().toString());
+
+      Shell.Result result = shell
+          .run("operator backup restore --dry-run --from http://127.0.0.1:" + minio.port() + "/backups/spike" + logKey);
+
+      assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.USAGE);
+      assertThat(result.err()).contains("delete markers", "--original-versions");
+    }
   }
 
   @Test

@@ -38,8 +38,7 @@ class VersionedBucketRestoreIT {
   @Test
   void deletedNewestIncrementNeedsConsent() throws Exception {
     try (MinioServer minio = new MinioServer(directory.resolve("minio"), "backups"); S3Client s3 = connect(minio)) {
-      Awaitility.await().atMost(InProcessCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> s3.putBucketVersioning(
-          request -> request.bucket("backups").versioningConfiguration(each -> each.status("Enabled"))));
+      enableVersioning(s3);
       String target = "http://127.0.0.1:" + minio.port() + "/backups/spike";
       Map<String, String> settings = Map.of("SPIKE_NEXUS_BACKUP_TARGET", target, "SPIKE_BACKUP_CONTINUOUS", "true",
           "SPIKE_NEXUS_BACKUP_CREDENTIALS", minio.credentials().toString());
@@ -107,7 +106,12 @@ class VersionedBucketRestoreIT {
     }
   }
 
-  private static S3Client connect(MinioServer minio) throws IOException {
+  static void enableVersioning(S3Client s3) {
+    Awaitility.await().atMost(InProcessCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> s3.putBucketVersioning(
+        request -> request.bucket("backups").versioningConfiguration(each -> each.status("Enabled"))));
+  }
+
+  static S3Client connect(MinioServer minio) throws IOException {
     List<String> keys = Files.readAllLines(minio.credentials());
     return S3Client.builder().endpointOverride(URI.create("http://127.0.0.1:" + minio.port())).forcePathStyle(true)
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED).region(Region.US_EAST_1)

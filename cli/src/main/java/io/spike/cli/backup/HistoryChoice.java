@@ -3,19 +3,11 @@ package io.spike.cli.backup;
 import io.spike.api.Position;
 import io.spike.cli.line.CommandException;
 import io.spike.nexus.backup.TargetHistory;
-import io.spike.store.EventStore;
-import io.spike.store.files.FileTrees;
-import io.spike.store.log.DataChanges;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,35 +58,11 @@ record HistoryChoice(TargetHistories histories, TargetHistory chosen, List<Targe
   void requireExtendsAlternatives(LogStore log, RestoreJob job)
       throws CommandException, IOException, InterruptedException {
     for (TargetHistory other : alternatives) {
-      Optional<String> difference = findDifference(log, other, job);
+      Optional<String> difference = new HistoryComparison(log, job).compareWithPredecessor(other);
       if (difference.isPresent())
         throw CommandException.usage("the target has several histories, and none provably has all changes: history "
             + other.id() + " " + difference.get() + "; " + describeOptions(histories));
       job.console.notice("using history " + chosen.id() + ", which has all changes of history " + other.id());
-    }
-  }
-
-  private Optional<String> findDifference(LogStore log, TargetHistory other, RestoreJob job)
-      throws CommandException, IOException, InterruptedException {
-    // A history's ID is the hash of its first entry, so a log that has this entry descends from it.
-    Map<String, Long> included = new HashMap<>(log.inheritedHistories());
-    included.put(log.shortHistoryId().orElseThrow(), log.state().sequence());
-    if (other.end() <= included.getOrDefault(other.id(), 0L))
-      return Optional.empty();
-    job.console.notice("comparing with history " + other.id());
-    Path directory = job.tempPath("alternative");
-    try (EventStore store = new ChainLoader(other, job.shards, job.console).load(other.end(), directory).orElse(null)) {
-      if (store == null || store.state().sequence() < other.end())
-        return Optional.of("cannot be read to its end");
-      Long end = included.get(store.log().shortHistoryId().orElseThrow());
-      if (end == null
-          || !Arrays.equals(store.state().requireCluster().logPublicKey(), log.state().requireCluster().logPublicKey()))
-        return Optional.of("is no predecessor of " + chosen.id());
-      return DataChanges.findFirstAfter(store.log(), end)
-          .map(change -> "has changes from " + change.clusterEpoch() + "." + change.sequence() + " ("
-              + Instant.ofEpochSecond(0, change.logTime()) + ") that its successor " + chosen.id() + " lacks");
-    } finally {
-      FileTrees.delete(directory);
     }
   }
 

@@ -6,9 +6,11 @@ import io.spike.nexus.backup.TargetHistory;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.DataChanges;
 import io.spike.store.log.LogStore;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 record SuccessorCheck(LogStore log, RestoreJob job) {
 
   /** @param isDeleted whether delete markers hide it, as they do after 'backup delete' in a locked bucket */
-  void compareWith(TargetHistory other, boolean isDeleted) throws CommandException {
+  void compareWith(TargetHistory other, boolean isDeleted) throws CommandException, IOException, InterruptedException {
     Cluster cluster = log.state().requireCluster();
     if (!HexFormat.of().formatHex(cluster.clusterId()).startsWith(other.increments().cluster())
         || other.id().equals(log.shortHistoryId().orElseThrow())
@@ -33,8 +35,7 @@ record SuccessorCheck(LogStore log, RestoreJob job) {
     }
     String loss = "history " + other.id() + " was restored later, and written until " + other.newestTime()
         + "; this restore has none of its changes, revocations or destructions";
-    // A copy that stopped while this history went on, as after a drill, has not replaced it.
-    boolean isSuperseded = !hasChangeAfter(other.newestTime());
+    boolean isSuperseded = !hasChangeAfter(other.newestTime()) || (!isDeleted && mayHaveBeenUsed(other));
     if (isSuperseded && !job.parsed.has(TargetFlags.ALLOW_SUPERSEDED) && !job.parsed.has(BackupRestore.REHEARSAL))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
           "nothing was restored: " + loss + ". Restore that history with " + TargetFlags.HISTORY + " " + other.id()
@@ -42,6 +43,16 @@ record SuccessorCheck(LogStore log, RestoreJob job) {
               + TargetFlags.ALLOW_SUPERSEDED + ".");
     if (isSuperseded || (!isDeleted && other.epoch() > cluster.clusterEpoch()))
       job.console.notice("warning: " + loss);
+  }
+
+  /**
+   * A later change in this history does not show that the other one was abandoned, because an old site that comes back
+   * accepts writes too.
+   */
+  private boolean mayHaveBeenUsed(TargetHistory other) throws CommandException, IOException, InterruptedException {
+    Optional<String> difference = new HistoryComparison(log, job).compareWithSuccessor(other);
+    difference.ifPresent(clause -> job.console.notice("history " + other.id() + " " + clause));
+    return difference.isPresent();
   }
 
   /** @param time from a name, which has whole seconds */
