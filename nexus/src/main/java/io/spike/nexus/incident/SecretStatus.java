@@ -164,9 +164,14 @@ final class SecretStatus {
           + " make sure that this secret and its copies no longer have the value, and revoke it at its provider",
           List.of(scan.resolveCommand(item)));
     }
-    return Status.of(State.REPLACED, path, detail + (remedies.stateOf(path).currentVersionNumber() == 0
+    SecretState secret = remedies.stateOf(path);
+    String advice = secret.managedKeys(path).isEmpty()
+        ? ""
+        : "; a rotation revokes only its own users, so run 'spike rotator check' to see whether an original database user"
+            + " can still log in";
+    return Status.of(State.REPLACED, path, detail + (secret.currentVersionNumber() == 0
         ? "; now deleted"
-        : "; now changed") + "; revoke the old value at its provider", List.of());
+        : "; now changed") + "; revoke the old value at its provider" + advice, List.of());
   }
 
   /** Not part of the evidence, because that is stored and must name nothing inside a tenant. */

@@ -70,7 +70,7 @@ final class ExportOmissions {
 
   private static Loss omissionOf(Mount alias) {
     return new Loss("mount alias " + alias.path(),
-        "copy it with " + CONFIG_COMMANDS + ", or create it in the new cluster with 'spike mount put"
+        "copy it with " + CONFIG_COMMANDS + ", or create it in the new cluster with 'spike mount put --tenant TENANT"
             + (alias.type() == MountType.KV2 ? "'" : " --type " + alias.type().wire() + "'")
             + (alias.type() == MountType.TRANSIT
                 ? "; its keys are exported"

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /** Lists who read, wrote or exported one secret, or used the key at its path. For one page; not thread-safe. */
 final class WhoReadReport {
 
-  /** A transit action in the form of Vault's URLs. */
+  /** A transit key or action in the form of Vault's URLs. */
   private static final Pattern VAULT_TRANSIT_PATH = Pattern
-      .compile("(tenants/[^/]+/)?(.+/)(encrypt|decrypt|rewrap|datakey/plaintext|datakey/wrapped)/([^/]+)");
+      .compile("(tenants/[^/]+/)?(.+/)(keys|encrypt|decrypt|rewrap|datakey/plaintext|datakey/wrapped)/([^/]+)");
 
   private final KeyUsersReport keyUsers;
   private final ExposurePage page;
@@ -43,7 +43,8 @@ final class WhoReadReport {
     return found.with(found.uses(), found.next(), found.gaps(), List.of(),
         List.of("this report is about a secret; for the users of a transit key, use the path "
             + Objects.requireNonNullElse(vault.group(1), "")
-            + TransitPaths.policyPath(vault.group(2), vault.group(3), vault.group(4))));
+            + TransitPaths.policyPath(vault.group(2), vault.group(3).replace("keys", "decrypt"),
+                vault.group(4))));
   }
 
   private SecretUsesAnswer findSecretUses() throws Failure {
