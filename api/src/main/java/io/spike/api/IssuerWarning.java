@@ -32,6 +32,6 @@ public record IssuerWarning(String issuer, String rule, String text) {
   public static final String LONG_LIVED_POD_TOKENS = "long-lived-pod-tokens";
   /** An imported role can create tokens, whether or not Vault allowed that. */
   public static final String UNREVIEWED_TOKEN_CREATION = "unreviewed-token-creation";
-  /** The response omits settings that the client did not request. */
+  /** The response omits the fields of settings that the client did not request, and lists them in {@code scopes}. */
   public static final String HIDDEN_SETTINGS = "hidden-settings";
 }

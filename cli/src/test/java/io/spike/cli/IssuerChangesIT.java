@@ -2,15 +2,18 @@ package io.spike.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
+import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.line.ExitCode;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -142,6 +145,44 @@ class IssuerChangesIT {
     assertThat(applyEdited("^", "").out()).contains("No changes");
     assertThat(applyEdited("expireAtWarnAfter: true", "").out()).contains("1 may widen access");
     assertThat(run("auth issuer get nomad -f json").out()).doesNotContain("expireAtWarnAfter");
+  }
+
+  @Test
+  void copyByEarlierClientKeepsNewSettings() {
+    run("auth issuer update ci --allow-missing-iss --default-role deploy --expiry-claim warnafter --client-id a --scope email");
+    run("auth role update ci deploy --token-creation deny");
+    putAsEarlierClient(Issuer.appRole("machines", tenant));
+    run("auth role put machines web --token-creation deny --spiffe-id /tenant/" + tenant + "/web");
+    String original = run("config export --kind Issuer").out();
+
+    for (Issuer issuer : listAsEarlierClient()) {
+      run("auth issuer delete " + issuer.name() + " --yes");
+      putAsEarlierClient(issuer);
+    }
+
+    assertThat(run("config export --kind Issuer").out()).isEqualTo(original);
+  }
+
+  @Test
+  void earlierClientCanDeleteRestrictedRoleButNotRenameItInCopy() {
+    run("auth role update ci deploy --token-creation deny");
+    Issuer read = listAsEarlierClient().getFirst();
+    IssuerRole renamed = new IssuerRole("renamed", read.roles().getFirst().spiffeId(), Map.of(), "", 0, 0, 0);
+
+    assertThatThrownBy(() -> putAsEarlierClient(read.toBuilder().name("copy").roles(List.of(renamed)).build()))
+        .hasMessageContaining("role 'deploy'");
+    // The second write is a retry after a lost response.
+    putAsEarlierClient(read.with(List.of(), 0));
+    putAsEarlierClient(read.with(List.of(), 0));
+    assertThat(listAsEarlierClient().getFirst().roles()).isEmpty();
+  }
+
+  private List<Issuer> listAsEarlierClient() {
+    return nexus.admin.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, "")).issuers();
+  }
+
+  private void putAsEarlierClient(Issuer issuer) {
+    nexus.admin.call(AuthEndpoints.PUT_ISSUER, new PutIssuerRequest(issuer, OptionalLong.empty()));
   }
 
   @Test

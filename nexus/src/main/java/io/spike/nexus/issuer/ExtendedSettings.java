@@ -38,8 +38,8 @@ public final class ExtendedSettings {
   public static Optional<IssuerWarning> warningIfHidden(Issuer issuer) {
     return issuer.hasExtendedSettings()
         ? Optional.of(new IssuerWarning(issuer.name(), IssuerWarning.HIDDEN_SETTINGS,
-            "the issuer has settings that this client does not show. They stay in effect here, but a copy of the issuer"
-                + " would lack them; use a CLI of 0.4.0 or later, or set extendedSettings in the request"))
+            "the issuer has settings that this client does not know. They stay in effect, and a copy needs their"
+                + " entries in scopes; to change them, use a CLI of 0.4.0 or later, or set extendedSettings in the request"))
         : Optional.empty();
   }
 }

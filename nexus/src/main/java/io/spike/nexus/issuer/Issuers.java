@@ -101,7 +101,8 @@ public final class Issuers {
   }
 
   private Issuer validDraft(Call call, Issuer sent, @Nullable Issuer old, boolean isComplete) throws Failure {
-    Issuer draft = inTenant(isComplete ? sent : ExtendedSettings.keepStored(sent, old), tenantOf(call, sent.tenant()));
+    Issuer decoded = SettingsInScopes.decode(sent, old);
+    Issuer draft = inTenant(isComplete ? decoded : ExtendedSettings.keepStored(decoded, old), tenantOf(call, sent.tenant()));
     rules.validate(draft);
     return draft;
   }

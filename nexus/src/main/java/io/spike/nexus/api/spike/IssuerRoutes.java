@@ -17,6 +17,7 @@ import io.spike.nexus.incident.LoginBlocks;
 import io.spike.nexus.issuer.ExtendedSettings;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.issuer.SettingsInScopes;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,8 +87,7 @@ public final class IssuerRoutes {
       boolean isExtended) {
     List<IssuerWarning> warnings = found.stream().flatMap(issuer -> Stream.concat(issuers.warnings(issuer).stream(),
         isExtended ? Stream.empty() : ExtendedSettings.warningIfHidden(issuer).stream())).toList();
-    return new IssuersAnswer(isExtended ? found : found.stream().map(Issuer::withoutExtendedSettings).toList(),
-        warnings,
-        changes, null);
+    return new IssuersAnswer(isExtended ? found : found.stream().map(SettingsInScopes::encode).toList(),
+        warnings, changes, null);
   }
 }
