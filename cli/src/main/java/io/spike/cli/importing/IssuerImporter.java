@@ -172,6 +172,10 @@ final class IssuerImporter {
     }
   }
 
+  void verifySettings(VerifyReport differences) {
+    methods.forEach((name, method) -> issuers.find(name).ifPresent(stored -> settings.verify(stored, method, differences)));
+  }
+
   /** The logins, as {@code ISSUER:SUBJECT}, that are blocked here but not disabled in the source. */
   List<String> blockedOnlyHere() {
     List<String> logins = new ArrayList<>();

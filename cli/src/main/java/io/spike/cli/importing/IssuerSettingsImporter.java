@@ -3,7 +3,6 @@ package io.spike.cli.importing;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -105,19 +104,34 @@ final class IssuerSettingsImporter {
         .of(IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.MISSING_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS)
         .flatMap(rule -> issuers.findWarning(issuer.name(), rule).stream())
         .forEach(text -> run.report().warn("issuer " + issuer.name(), text));
-    List<String> wider = new ArrayList<>();
     for (IssuerRole role : rolesInSource(method)) {
-      issuer.findRole(role.name()).map(IssuerRole::tokenCreation).ifPresent(here -> {
-        if (here.equals(role.tokenCreation()))
-          run.provenance().add(Provenance.LOGINS, tokenCreationItem(issuer, role), here);
-        else if (here.isEmpty() && !role.canCreateTokens())
-          wider.add(role.name());
-      });
+      issuer.findRole(role.name()).map(IssuerRole::tokenCreation).filter(role.tokenCreation()::equals)
+          .ifPresent(here -> run.provenance().add(Provenance.LOGINS, tokenCreationItem(issuer, role), here));
     }
+    List<String> wider = rolesLackingDenial(issuer, method).stream().map(IssuerRole::name).toList();
     if (!wider.isEmpty())
       run.report().warn("issuer " + issuer.name(), "these roles can create tokens here, but not in the source: "
           + String.join(", ", wider) + "; deny that for each, as in 'spike auth role update " + issuer.name() + " "
           + wider.getFirst() + run.target().tenantFlag() + " --token-creation deny'");
+  }
+
+  /** The roles that cannot create tokens in the source, and for which nobody has decided that here. */
+  private List<IssuerRole> rolesLackingDenial(Issuer issuer, ConvertedMethod method) {
+    return rolesInSource(method).stream().filter(role -> !role.canCreateTokens()
+        && issuer.findRole(role.name()).filter(here -> here.tokenCreation().isEmpty()).isPresent()).toList();
+  }
+
+  /** Adds the differences that an import leaves in place. The warnings of {@link #finish} name their repairs. */
+  void verify(Issuer stored, ConvertedMethod method, VerifyReport report) {
+    if (issuers.findWarning(stored.name(), IssuerWarning.COPIED_DEFAULT_ROLE).isPresent())
+      report.add(VerifyReport.Result.DIFFERENT, defaultRoleItem(stored),
+          "it is a copy here, so its logins continue when the original is changed or deleted");
+    // Only Vault's Kubernetes method notices a deleted pod; its JWT method accepts the token for as long as SPIKE does.
+    if (method.issuer() != null && method.issuer().expireAtWarnAfter() && !stored.expireAtWarnAfter())
+      report.add(VerifyReport.Result.WIDER, "pod tokens of issuer " + stored.name(),
+          "a deleted pod's default token logs in for up to a year");
+    rolesLackingDenial(stored, method).forEach(role -> report.add(VerifyReport.Result.WIDER,
+        tokenCreationItem(stored, role), "all its logins can create tokens here, but not in Vault"));
   }
 
   /** A caller with an SVID has no role here that could deny it. */

@@ -99,6 +99,7 @@ final class VaultImporter {
     transit.differences().forEach(each -> differences.add(VerifyReport.Result.DIFFERENT, each.what(), each.reason()));
     issuers.blockedOnlyHere().forEach(login -> differences.add(VerifyReport.Result.NARROWER, "login " + login,
         "it is blocked only here; disable its entity in Vault, or run 'spike auth unblock'"));
+    issuers.verifySettings(differences);
     createConfiguration();
     run.writes().pending()
         .forEach(title -> differences.add(VerifyReport.Result.MISSING, title, "an import would create or extend it"));
