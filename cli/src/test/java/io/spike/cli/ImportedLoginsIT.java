@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.wire.RawJson;
 import io.spike.cli.VaultMove.Session;
+import io.spike.cli.line.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -223,6 +224,53 @@ class ImportedLoginsIT {
           .contains("level 7");
       assertThat(held.run("auth issuer create pods --preset kubernetes --audience a --issuer " + provider.url()).err())
           .contains("--expiry-claim warnafter");
+    }
+  }
+
+  @Test
+  void importFindingsDoNotStopFinalization() throws Exception {
+    try (RealNexus held = RealNexus.atFeatureLevel(directory, 6); VaultMove move = start(held, "held")) {
+      enableCi(move);
+      move.appRole("reader", "secret/data/* read");
+      move.runCleanly();
+      held.run("tenant create sealed");
+      held.callVault("POST", "tenants?action=seal", "{'name':'sealed'}");
+      held.upgradeWithHold();
+      assertThat(held.shell().run("operator upgrade finalize --yes").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+      held.callVault("POST", "tenants?action=unseal", "{'name':'sealed'}");
+
+      assertThat(held.run("operator upgrade finalize --yes").out())
+          .contains("issuer-copied-default-role", "import-reaches-mounts", "The cluster is at feature level")
+          .doesNotContain("--force");
+      assertThat(held.shell().run("operator upgrade check").exitCode()).isEqualTo(ExitCode.CHANGES);
+    }
+  }
+
+  @Test
+  void verifyReportsLoginsThatNeedRepair() throws Exception {
+    try (VaultMove move = start(nexus, "unrepaired")) {
+      enableCi(move);
+      enableKubernetes(move);
+      move.vault.write("auth/ci/config", provider.staticConfig());
+      String eks = "eks=" + provider.url();
+      move.runCleanly("--issuer", eks);
+      move.vault.write("auth/ci/config", configWithDefaultRole("deploy"));
+      move.runInTenant("auth role put ci default --bound-claim /aud=vault --token-type service"
+          + " --spiffe-id spiffe://spike.ist/tenant/unrepaired/vault/ci/deploy/{sub|escape}");
+      move.runInTenant("auth issuer update eks --expiry-claim exp");
+
+      Shell.Result report = move.run("--issuer", eks, "--verify");
+
+      assertThat(report.exitCode()).isEqualTo(5);
+      assertThat(VaultMove.rows(report, "differences")).satisfiesExactly(
+          row -> assertThat(row).startsWith("wider | pod tokens of issuer eks"),
+          row -> assertThat(row).startsWith("wider | token creation of role ci/default"),
+          row -> assertThat(row).startsWith("different | default role of auth method ci/"));
+
+      move.runInTenant("auth issuer update eks --expiry-claim warnafter");
+      move.runInTenant("auth issuer update ci --default-role deploy");
+      move.runInTenant("auth role delete ci default --yes");
+      move.runCleanly("--issuer", eks, "--verify");
     }
   }
 

@@ -57,7 +57,8 @@ public final class RealNexus implements AutoCloseable {
   private final AuditStream audit;
   private final Map<String, SvidSource> identities = new HashMap<>();
   private final KeeperServer keeper;
-  private final NexusNode node;
+  private final Map<String, String> environment;
+  private NexusNode node;
   private final URI address;
   private final String tokenListener;
   public final SpikeClient admin;
@@ -100,7 +101,7 @@ public final class RealNexus implements AutoCloseable {
     address = URI.create("https://127.0.0.1:" + ports.next());
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
-    Map<String, String> environment = new HashMap<>(variables);
+    environment = new HashMap<>(variables);
     tokenListener = "127.0.0.1:" + ports.next();
     environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
@@ -121,6 +122,15 @@ public final class RealNexus implements AutoCloseable {
       InProcessCluster.await("the node serves", node.state()::isServing);
     }
     admin = client(SUPERUSER);
+  }
+
+  /** Restarts a node of {@link #atFeatureLevel} with support for the newest level, and holds that upgrade. */
+  void upgradeWithHold() throws Exception {
+    node.close();
+    environment.put("SPIKE_UPGRADE_HOLD", "true");
+    node = EarlierNodes.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit,
+        FeatureLevel.NEWEST);
+    InProcessCluster.await("the node serves", node.state()::isServing);
   }
 
   private SvidSource identity(String path) {

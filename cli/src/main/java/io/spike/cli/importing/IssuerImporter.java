@@ -173,7 +173,8 @@ final class IssuerImporter {
   }
 
   void verifySettings(VerifyReport differences) {
-    methods.forEach((name, method) -> issuers.find(name).ifPresent(stored -> settings.verify(stored, method, differences)));
+    methods.forEach(
+        (name, method) -> issuers.find(name).ifPresent(stored -> settings.verify(stored, method, differences)));
   }
 
   /** The logins, as {@code ISSUER:SUBJECT}, that are blocked here but not disabled in the source. */

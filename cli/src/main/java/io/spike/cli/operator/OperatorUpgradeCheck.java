@@ -42,15 +42,15 @@ final class OperatorUpgradeCheck extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       UpgradeStatus status = OperatorUpgradeStatus.fetch(client);
-      int exitCode = check(client, console, format);
+      int exitCode = exitCode(check(client, console, format));
       if (status.state().equals(UpgradeStatus.IN_PROGRESS))
         console.notice(status.summary());
       return exitCode;
     };
   }
 
-  /** Prints the findings of all pages, and returns the exit code. */
-  static int check(SpikeClient client, Console console, Format format) {
+  /** Prints and returns the findings of all pages. */
+  static List<UpgradeFinding> check(SpikeClient client, Console console, Format format) {
     List<UpgradeFinding> findings = new ArrayList<>();
     int cursor = 0;
     do {
@@ -63,6 +63,10 @@ final class OperatorUpgradeCheck extends ClusterVerb {
         () -> print(console.out(), findings));
     console.notice(
         "clients, scripts, SPIRE entries and deployment settings were not checked; see the changelog's upgrade notes");
+    return findings;
+  }
+
+  static int exitCode(List<UpgradeFinding> findings) {
     if (findings.isEmpty())
       return ExitCode.OK;
     return findings.stream().allMatch(finding -> finding.rule().equals(UpgradeFinding.NOT_CHECKED))
@@ -78,5 +82,10 @@ final class OperatorUpgradeCheck extends ClusterVerb {
     Table table = new Table("CHECK", "TENANT", "NAME", "PROBLEM");
     findings.forEach(finding -> table.row(finding.rule(), finding.tenant(), finding.name(), finding.text()));
     table.print(out);
+    List<String> advisories = findings.stream().filter(UpgradeFinding::advisory).map(UpgradeFinding::rule).distinct()
+        .toList();
+    if (!advisories.isEmpty())
+      out.println("\nThese checks are advisory, and do not stop 'spike operator upgrade finalize': "
+          + String.join(", ", advisories));
   }
 }

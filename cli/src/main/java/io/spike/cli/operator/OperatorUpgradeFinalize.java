@@ -27,7 +27,8 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
     return Confirmation.addTo(Command.named("finalize", "",
         "Raise the feature level of a held upgrade. Prompts for confirmation.",
         "This enables the new version's features, and cannot be undone: earlier releases then refuse to start.\n"
-            + "It runs 'spike operator upgrade check' first, and stops if that reports anything." + "\n\nExample:"
+            + "It runs 'spike operator upgrade check' first, and stops at any finding that is not advisory."
+            + "\n\nExample:"
             + "\n  spike operator upgrade finalize --yes")
         .with(Flag.toggle("finalize despite the check's findings", FORCE)));
   }
@@ -44,7 +45,8 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
       if (status.state().equals(UpgradeStatus.IN_PROGRESS))
         throw new CommandException(ExitCode.CONFLICT,
             "Not finalized: " + status.summary() + ". Every member must run the new version first.");
-      int checked = OperatorUpgradeCheck.check(client, console, Format.HUMAN);
+      int checked = OperatorUpgradeCheck.exitCode(OperatorUpgradeCheck.check(client, console, Format.HUMAN).stream()
+          .filter(finding -> !finding.advisory()).toList());
       if (checked != ExitCode.OK && !parsed.has(FORCE))
         throw new CommandException(checked, "Not finalized. Resolve the findings, or accept them with " + FORCE + ".");
       if (Confirmation.confirm(parsed, console, "Raise the feature level from " + status.featureLevel() + " to "

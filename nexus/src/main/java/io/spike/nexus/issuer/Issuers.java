@@ -102,7 +102,8 @@ public final class Issuers {
 
   private Issuer validDraft(Call call, Issuer sent, @Nullable Issuer old, boolean isComplete) throws Failure {
     Issuer decoded = SettingsInScopes.decode(sent, old);
-    Issuer draft = inTenant(isComplete ? decoded : ExtendedSettings.keepStored(decoded, old), tenantOf(call, sent.tenant()));
+    Issuer draft = inTenant(isComplete ? decoded : ExtendedSettings.keepStored(decoded, old),
+        tenantOf(call, sent.tenant()));
     rules.validate(draft);
     return draft;
   }

@@ -67,7 +67,8 @@ public final class SettingsInScopes {
     if (sent.findRole(name).isEmpty()
         && sent.roles().stream().anyMatch(role -> old == null || old.findRole(role.name()).isEmpty())) {
       throw Failure.badRequest("an entry of scopes denies token creation to " + (IssuerNames.isValidRoleName(name)
-          ? "role '" + name + "'" : "a role") + ", which is not defined; put the role's new name there, or remove the entry");
+          ? "role '" + name + "'"
+          : "a role") + ", which is not defined; put the role's new name there, or remove the entry");
     }
   }
 }

@@ -76,6 +76,6 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
   }
 
   private void add(String rule, ActivePolicy policy, String text) {
-    findings.accept(new UpgradeFinding(rule, owner, policy.name(), text));
+    findings.accept(new UpgradeFinding(rule, owner, policy.name(), text, /* advisory= */ true));
   }
 }

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
 
   private static final int LEVEL_OF_0_2 = 5;
+  private static final int LEVEL_OF_0_3 = 6;
   /** The warnings whose repair needs an issuer's extended settings. */
   private static final Set<String> IMPORT_WARNINGS = Set.of(IssuerWarning.COPIED_DEFAULT_ROLE,
       IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
@@ -70,9 +71,12 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
           || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
         add("issuer-" + warning.rule(), issuer.name(), warning.text());
       } else if (IMPORT_WARNINGS.contains(warning.rule())) {
-        add("issuer-" + warning.rule(), issuer.name(), warning.text() + (level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
-            ? ". New settings need the new feature level, so first finalize the upgrade with --force"
-            : ""));
+        String text = warning.text()
+            + (level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
+                ? ". To use new settings, finalize the upgrade first"
+                : "");
+        findings
+            .accept(new UpgradeFinding("issuer-" + warning.rule(), tenant, issuer.name(), text, /* advisory= */ true));
       }
     }
     for (IssuerRole role : issuer.roles()) {
@@ -83,7 +87,8 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
     }
   }
 
+  /** For an upgrade note of 0.3.0 or earlier. An upgrade from 0.3.0 does not make such a finding worse. */
   private void add(String rule, String name, String text) {
-    findings.accept(new UpgradeFinding(rule, tenant, name, text));
+    findings.accept(new UpgradeFinding(rule, tenant, name, text, /* advisory= */ level >= LEVEL_OF_0_3));
   }
 }
