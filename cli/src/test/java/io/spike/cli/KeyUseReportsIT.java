@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,25 @@ class KeyUseReportsIT {
     assertThat(nexus.run(report).out()).contains("role/superuser").containsPattern("\"count\": ?2");
     assertThat(nexus.run("audit who-read transit/decrypt/who-read").err())
         .contains("spike/system/transit/decrypt/who-read");
+  }
+
+  @Test
+  void whoReadListsUsersOfTenantsCipher(RealNexus nexus) {
+    nexus.run("policy create --name cipher-pilots --path-pattern ^spike/system/cipher/exec$ --permissions execute"
+        + " --spiffeid-pattern ^spiffe://spike\\.ist/spike/pilot/scope/tenants/cipher-[ab]$");
+    for (String tenant : List.of("cipher-a", "cipher-b")) {
+      nexus.run("tenant create " + tenant);
+      Shell pilot = nexus.shell("spike/pilot/scope/tenants/" + tenant);
+      pilot.input = new byte[]{1};
+      assertThat(pilot.run("cipher encrypt").exitCode()).isZero();
+    }
+    assertThat(nexus.run("audit who-read spike/system/cipher/exec").out()).contains("cipher-a", "cipher-b");
+    String report = "audit who-read tenants/cipher-a/spike/system/cipher/exec";
+    for (Shell viewer : List.of(nexus.shell(), nexus.shell("spike/pilot/scope/tenants/cipher-a"))) {
+      assertThat(viewer.run(report).out()).contains("scope/tenants/cipher-a").doesNotContain("cipher-b");
+    }
+    assertThat(nexus.shell("spike/pilot/scope/tenants/cipher-b").run(report).exitCode()).isEqualTo(ExitCode.DENIED);
+    assertThat(nexus.run("audit who-read tenants/no-cipher/spike/system/cipher/exec").out()).doesNotContain("pilot");
   }
 
   @Test

@@ -28,6 +28,8 @@ import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -118,9 +120,23 @@ final class ExposurePage {
   }
 
   /** Selects every outcome, because a batch with an error status can have returned plaintext. */
-  AuditFilter requestedRecords() {
+  private AuditFilter requestedRecords() {
     return range.withOutcome("").byActor(request.actor()).onPath(request.path())
         .byLogin(request.login().isEmpty() ? null : loginsMatching(request.login()));
+  }
+
+  /**
+   * Like {@link #requestedRecords}, for a key's path. The records of the cipher have the same path in every tenant, so a
+   * tenant's name in the requested path selects that tenant's records. Empty if the viewer can see no such tenant.
+   */
+  Optional<AuditFilter> requestedKeyRecords() {
+    Optional<TenantPath> cipher = TenantPath.find(request.path())
+        .filter(path -> !path.tenant().isEmpty() && path.path().equals(ReservedPaths.CIPHER));
+    if (cipher.isEmpty()) {
+      return Optional.of(requestedRecords());
+    }
+    return store.tenants().number(cipher.get().tenant()).filter(number -> tenant == null || tenant.equals(number))
+        .map(number -> requestedRecords().inTenant(number).onPath(ReservedPaths.CIPHER));
   }
 
   boolean isByRequestedActor(SecretUseSummary use) {

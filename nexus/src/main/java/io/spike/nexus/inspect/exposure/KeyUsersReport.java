@@ -34,7 +34,10 @@ final class KeyUsersReport {
 
   /** Appends a page to {@code earlier}. The cursor {@code after} is empty for the first page. */
   SecretUsesAnswer appendTo(SecretUsesAnswer earlier, String after) throws Failure {
-    AuditFilter filter = page.requestedRecords();
+    AuditFilter filter = page.requestedKeyRecords().orElse(null);
+    if (filter == null) {
+      return earlier;
+    }
     Map<List<String>, SecretUseSummary> byIdentity = new LinkedHashMap<>();
     IndexedRecord.Position next = indexReader.scan(filter, trail.decodeCursor(after), MAX_RECORDS, record -> {
       Exposure exposure = Exposure.of(record);
