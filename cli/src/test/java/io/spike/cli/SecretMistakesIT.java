@@ -30,7 +30,26 @@ class SecretMistakesIT {
     assertThat(nexus.run("secret put env=prod/db a=b").err()).contains("looks like key=value");
     assertThat(nexus.run("secret put env=prod/db a=c").err()).isEmpty();
     assertThat(nexus.run("secret put ldap/key=admin a=b").err()).isEmpty();
-    assertThat(nexus.run("secret put key=signing a=b --yes", "secret patch key=signing a=c").err()).isEmpty();
+    assertThat(nexus.run("secret put token=ci a=b --yes", "secret patch token=ci a=c").err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"customer=3f2b8c1e-7a4d-4e0b-9c55-0d1e2f3a4b5c", "host=db1.eu-west-1.example.org",
+      "commit=9fceb02d0ae598e95dc970b74767f19372d61af8", "branch=SHOP-1234-add-a-login-page", "compass=north/db",
+      "secret_type=db/web", "key=signing"})
+  void scriptCanCreatePathWithLabel(String path, RealNexus nexus) {
+    assertThat(nexus.run("secret put " + path + " a=b").out()).isEqualTo("OK\n");
+  }
+
+  @Test
+  void declinedWriteFails(RealNexus nexus) {
+    Shell shell = nexus.shell();
+    shell.terminal = true;
+    shell.input = new byte[]{'n', '\n'};
+    Shell.Result result = shell.run("secret put user=declined a=b");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(result.err()).contains("Continue?");
+    assertThat(nexus.shell().run("secret get user=declined").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.util.regex.Matcher;
@@ -15,25 +16,29 @@ import java.util.regex.Pattern;
 final class ForgottenPath {
 
   private static final Pattern KEY_AND_VALUE = Pattern.compile("([^/=]+)=(.+)", Pattern.DOTALL);
-  private static final Pattern CREDENTIAL_KEY = Pattern.compile("(?i)pass|pwd?$|secret|token|key$|credential|dsn$");
-  /** A URL, or a long word with a digit. */
-  private static final Pattern CREDENTIAL_VALUE = Pattern.compile("://|^(?=.*\\d)[^/,]{20,}$");
+  /** Matches the end of a name, so that labels such as {@code secret_type}, {@code compass} and {@code key} pass. */
+  private static final Pattern CREDENTIAL_KEY = Pattern.compile("(?:(?i:pass(?:word|wd|phrase)|pwd?|secret(?:.?id)?|token"
+      + "|credentials?|dsn|(?:^|[_.-]|db)pass|(?:[_.-]|api|access|private|secret)key(?:.?base)?)|[a-z](?:Pass|Key))\\d*$");
+  /** A URL, or a long word with digits and both cases. Host names, UUIDs and commit IDs are ordinary labels. */
+  private static final Pattern CREDENTIAL_VALUE = Pattern.compile("://|(?=\\w*\\d)(?=\\w*[a-z])(?=\\w*[A-Z])\\w{20}");
 
   private ForgottenPath() {}
 
-  /** Returns whether to proceed. Neither sends nor prints the text after the equals sign. */
-  static boolean confirm(String path, ParsedArguments parsed, Console console, SpikeClient client)
+  /** Throws unless the write may proceed. Neither sends nor prints the text after the equals sign. */
+  static void confirm(String path, ParsedArguments parsed, Console console, SpikeClient client)
       throws CommandException {
     Matcher argument = KEY_AND_VALUE.matcher(path);
     if (!argument.matches() || Confirmation.isConfirmed(parsed))
-      return true;
+      return;
     String prefix = argument.group(1) + "=";
     if (FolderOperations.listLiveSecrets(client, prefix).contains(path))
-      return true;
+      return;
     String problem = "the path '" + prefix + "...' looks like key=value, and paths appear in logs and listings";
     if (CREDENTIAL_KEY.matcher(argument.group(1)).find() || CREDENTIAL_VALUE.matcher(argument.group(2)).find())
       throw CommandException.usage("nothing was written: " + problem
           + ". Put the secret's path before its values, or use --yes if this is the path.");
-    return Confirmation.warnAndConfirm(parsed, console, "warning: " + problem);
+    // A script that runs in a terminal may discard the output, and goes on after a success.
+    if (!Confirmation.warnAndConfirm(parsed, console.withOutputOnStderr(), "warning: " + problem))
+      throw new CommandException(ExitCode.CONFLICT, "Nothing was written. Use --yes to skip the prompt.");
   }
 }

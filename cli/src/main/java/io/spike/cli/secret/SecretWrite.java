@@ -121,8 +121,7 @@ public final class SecretWrite extends ClusterVerb {
   private Call confirmFirst(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed,
       Call write) {
     return client -> {
-      if (!ForgottenPath.confirm(path, parsed, console, client))
-        return ExitCode.OK;
+      ForgottenPath.confirm(path, parsed, console, client);
       ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
       return write.run(client);
     };
