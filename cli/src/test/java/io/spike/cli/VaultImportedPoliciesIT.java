@@ -54,6 +54,33 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
+  void aliasAddedByHandDoesNotMakePruneDestroyEarlierImport(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "by-hand", home)) {
+      move.put("secret/data/db");
+      move.runCleanly();
+      move.runInTenant("mount put secret secret --type kv2");
+      Shell.Result report = move.run("--prune", "--yes", "--confirm-destroy", "by-hand");
+      assertThat(nexus.run("secret get tenants/by-hand/db v").out()).contains("secret/data/db");
+      assertThat(rows(report, "notCarried")).singleElement().asString().startsWith("mount alias secret/");
+    }
+  }
+
+  @Test
+  void policyLimitDoesNotStopImport(RealNexus nexus, @TempDir Path home) throws Exception {
+    nexus.run("tenant create few-policies --limit policies=1");
+    try (VaultMove move = new VaultMove(nexus, "few-policies", home)) {
+      move.put("secret/data/web/db", "secret/data/api/db");
+      move.appRole("web", "secret/data/web/* read", "secret/data/api/* read");
+      assertThat(rows(move.run(), "warnings")).anyMatch(row -> row.contains("system policy"));
+      Session web = move.spike.logInWithAppRole("web").orElseThrow();
+      assertThat(List.of(web.read("secret/data/web/db"), web.read("secret/data/api/db"))).containsOnly(200);
+      move.policy("web", "secret/data/* deny");
+      move.runCleanly("--prune", "--yes");
+      assertThat(List.of(web.read("secret/data/web/db"), web.read("secret/data/api/db"))).containsOnly(403);
+    }
+  }
+
+  @Test
   void policiesThatReachNewMountAreNamed(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "reaching", home)) {
       move.put("secret/data/web/db");

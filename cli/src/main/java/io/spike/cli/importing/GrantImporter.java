@@ -1,5 +1,6 @@
 package io.spike.cli.importing;
 
+import io.spike.api.ErrorCode;
 import io.spike.api.TenantRequest;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
@@ -173,7 +174,7 @@ final class GrantImporter {
       run.report().skipPolicy(grant.name(), rejection.get());
       return;
     }
-    run.writes().keep(Kinds.POLICY, existing.toValues(grant, stored));
+    run.writes().keep(Kinds.POLICY, existing.toValues(grant, existing.find(grant.name()).orElse(null)));
     if (stored == null || VaultGrant.contentOf(stored.values()).equals(content)) {
       run.provenance().add(planned.mount(), item(grant.name()), content);
       run.report().countPolicy(stored == null);
@@ -183,14 +184,29 @@ final class GrantImporter {
   }
 
   private void put(Planned planned, VaultGrant grant, @Nullable StoredObject stored) throws CommandException {
-    Values values = existing.toValues(grant, stored);
-    run.writes().put(Kinds.POLICY, stored, values);
+    Values values = write(grant, stored);
     if (stored != null) {
       run.provenance().removeContent(item(grant.name()), VaultGrant.contentOf(stored.values()));
       existing.remove(stored);
     }
     run.provenance().add(planned.mount(), item(grant.name()), VaultGrant.contentOf(grant.toValues()));
     existing.add(StoredObject.prunable(values, 0));
+  }
+
+  /** Returns what was written. Scripts rely on an import that succeeds whatever the tenant's limits are. */
+  private Values write(VaultGrant grant, @Nullable StoredObject stored) throws CommandException {
+    Values values = existing.toValues(grant, stored);
+    try {
+      run.writes().put(Kinds.POLICY, stored, values);
+      return values;
+    } catch (SpikeException e) {
+      if (e.code() != ErrorCode.TENANT_LIMIT_REACHED || stored != null || existing.owner().isEmpty())
+        throw e;
+      run.writes().put(Kinds.POLICY, null, grant.toValues());
+      run.report().warn(item(grant.name()), "the tenant has reached a limit, so this is a system policy, which does not"
+          + " move with the tenant; raise the limit, and follow the repair in 'spike operator upgrade check'");
+      return grant.toValues();
+    }
   }
 
   private static String item(String name) {

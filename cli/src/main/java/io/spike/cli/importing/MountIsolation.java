@@ -23,8 +23,12 @@ final class MountIsolation {
   /** Whether an earlier import was isolated. Its alias may still be waiting in a configuration file. */
   static boolean isInPlace(ImportTarget target, ImportReceipts receipts) throws CommandException {
     String path = VaultMount.DEFAULT_PATH;
-    return MountImporter.isRecordedWithOwnFolder(receipts, path) || target.read(Kinds.MOUNT).stream()
+    if (MountImporter.isRecordedWithOwnFolder(receipts, path))
+      return true;
+    boolean hasAlias = target.read(Kinds.MOUNT).stream()
         .anyMatch(alias -> alias.values().text("name").equals(path) && alias.values().text("folder").equals(path));
+    // An alias that was added by hand moves no imported secret, and pruning would take them all for removed.
+    return hasAlias && target.secrets().stream().noneMatch(secret -> isImportedAtTop(receipts, secret));
   }
 
   /** Throws unless {@code secret/} can get its folder without taking a secret away from Vault clients. */
@@ -42,15 +46,15 @@ final class MountIsolation {
     List<String> folders = Stream.concat(aliasFolders.stream(), run.scope().mounts().stream().map(VaultMount::folder))
         .toList();
     Optional<String> hidden = existingSecrets.stream().filter(path -> folders.stream().noneMatch(path::startsWith)
-        || isImportedAtTop(run, path)).findFirst();
+        || isImportedAtTop(run.provenance().receipts(), path)).findFirst();
     if (hidden.isPresent())
       throw CommandException.usage(FLAG + " would hide existing secrets from Vault clients, such as "
           + run.target().fullPath(hidden.get()) + "; import into a new tenant with --to-tenant, or omit the flag.");
   }
 
-  private static boolean isImportedAtTop(ImportRun run, String path) {
+  private static boolean isImportedAtTop(ImportReceipts receipts, String path) {
     return !path.startsWith(VaultMount.DEFAULT_PATH)
-        && run.provenance().isFrom(VaultMount.DEFAULT_PATH, SecretImporter.item(path));
+        && Provenance.isRecordedFor(receipts, VaultMount.DEFAULT_PATH, SecretImporter.item(path));
   }
 
   /** Names the callers whose policies would match the folder of a later mount. */

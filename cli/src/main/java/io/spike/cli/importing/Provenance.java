@@ -33,6 +33,11 @@ record Provenance(ImportReceipts receipts, String vault, VaultScope scope) {
     return !receipts.sourcesOf(item + "\n" + content).isEmpty();
   }
 
+  /** Whether an import wrote the item for the mount with this path, in any Vault. */
+  static boolean isRecordedFor(ImportReceipts receipts, String mount, String item) {
+    return receipts.sourcesOf(item).stream().anyMatch(source -> source.endsWith(" " + mount));
+  }
+
   void add(String mount, String item, String content) {
     if (!vault.isEmpty()) {
       receipts.add(vault + " " + mount, item);

@@ -17,8 +17,9 @@ final class ForgottenPath {
 
   private static final Pattern KEY_AND_VALUE = Pattern.compile("([^/=]+)=(.+)", Pattern.DOTALL);
   /** Matches the end of a name, so that labels such as {@code secret_type}, {@code compass} and {@code key} pass. */
-  private static final Pattern CREDENTIAL_KEY = Pattern.compile("(?:(?i:pass(?:word|wd|phrase)|pwd?|secret(?:.?id)?|token"
-      + "|credentials?|dsn|(?:^|[_.-]|db)pass|(?:[_.-]|api|access|private|secret)key(?:.?base)?)|[a-z](?:Pass|Key))\\d*$");
+  private static final Pattern CREDENTIAL_KEY = Pattern
+      .compile("(?:(?i:pass(?:word|wd|phrase)|pwd?|secret(?:.?id)?|token"
+          + "|credentials?|dsn|(?:^|[_.-]|db)pass|(?:[_.-]|api|access|private|secret)key(?:.?base)?)|[a-z](?:Pass|Key))\\d*$");
   /** A URL, or a long word with digits and both cases. Host names, UUIDs and commit IDs are ordinary labels. */
   private static final Pattern CREDENTIAL_VALUE = Pattern.compile("://|(?=\\w*\\d)(?=\\w*[a-z])(?=\\w*[A-Z])\\w{20}");
 

@@ -48,7 +48,7 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
     List<Mount> reached = aliases.stream().filter(alias -> !policy.pathPrefix().startsWith(root + alias.folder())
         && alias.type() != MountType.TRANSIT && MountWidening.reaches(policy, tenant, alias)).toList();
     if (!reached.isEmpty()) {
-      add("import-reaches-mounts", policy, "it was imported for secret/, but also grants access to "
+      add("import-reaches-mounts", policy, "it was imported for another mount, but also grants access to "
           + reached.stream().map(Mount::path).collect(Collectors.joining(", "))
           + "; unless you intend that, add to its excludePatterns: " + reached.stream()
               .map(alias -> "^" + Pattern.quote(root + alias.folder()) + ".*$").collect(Collectors.joining(" ")));
