@@ -267,17 +267,4 @@ class DebtRotationIT {
         .contains("tenants/single/copy#pass", "may break more")
         .doesNotContain("foreign");
   }
-
-  @Test
-  void replacedValueFromBeforeRuleNamesOriginalUser() {
-    String env = "tenants/original/env";
-    String path = create("tenants/original/db", "password=Xq7-original-k3Jx9");
-    nexus.run("secret put " + env + " URL=db://shop:Zr4-first-m8Wq2@db");
-    nexus.expose("original", env);
-    nexus.run("secret put " + env + " URL=db://app:Xq7-original-k3Jx9@db",
-        "secret rotation set " + path + " --derive " + env + "#URL=db://app:{{password|url}}@db");
-
-    assertThat(nexus.shell().run("incident open spiffe://spike.ist/original --dry-run -f json").out())
-        .contains("original database user", "spike rotator check");
-  }
 }

@@ -10,6 +10,7 @@ import io.spike.api.SetRotationRequest;
 import io.spike.rotator.Rotator.Step;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -77,11 +78,14 @@ abstract class DatabaseRotationCases extends DatabaseFixture {
     String path = create("adopted", "adopted_a", "adopted_b");
     database.createUser("legacy", "legacy-password");
     spike.put("tenants/adopted/env", Map.of("URL", "db://legacy:legacy-password@db/shop"));
+    Instant beforeRule = Instant.now();
     spike.admin.rotations().set(
         new SetRotationRequest(path, new RotationRule("adopted", List.of("password"), "username", 32, 0, 3600, null,
             List.of(new DerivedKey("env", "URL", "db://{{username|url}}:{{password|url}}@db/shop"))), false));
     spike.rotate(path, true);
 
+    assertThat(spike.cli("incident", "open", "tenants/adopted/env", "--until", beforeRule.toString(), "--dry-run", "-f",
+        "json").out()).contains("spike rotator check", "original database user");
     String output = check("adopted");
 
     assertThat(output).contains("PROBLEM: legacy can still log in").doesNotContain("legacy-password");
