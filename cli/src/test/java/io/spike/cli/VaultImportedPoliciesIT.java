@@ -112,7 +112,9 @@ class VaultImportedPoliciesIT {
   void rootNamespaceIsNotIsolatedBesideTenants(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "", home)) {
       move.spike.write("secret/data/tenants/beside/db", VALUE);
-      assertThat(move.runUnchecked("--isolate-mounts", "--dry-run").err()).contains("would hide the tenants");
+      move.spike.write("secret/data/beside-tenants", VALUE);
+      assertThat(move.runUnchecked("--isolate-mounts", "--dry-run").err()).contains("would hide the tenants")
+          .doesNotContain("mount put");
     }
   }
 

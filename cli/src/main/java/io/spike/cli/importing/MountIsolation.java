@@ -39,14 +39,14 @@ final class MountIsolation {
     if (!run.target().hasFeatureLevel(MIN_FEATURE_LEVEL))
       throw new CommandException(ExitCode.NOT_READY,
           FLAG + " needs feature level " + MIN_FEATURE_LEVEL + "; finish the upgrade first.");
-    if (run.target().tenant().isEmpty() && !run.target().cluster().tenants().isEmpty())
-      throw CommandException
-          .usage(FLAG + " would hide the tenants from Vault clients that use secret/tenants/; import with"
-              + " --to-tenant or, if no client does, run 'spike mount put secret secret --type kv2' first.");
     List<String> folders = Stream.concat(aliasFolders.stream(), run.scope().mounts().stream().map(VaultMount::folder))
         .toList();
     Optional<String> hidden = existingSecrets.stream().filter(path -> folders.stream().noneMatch(path::startsWith)
         || isImportedAtTop(run.provenance().receipts(), path)).findFirst();
+    if (run.target().tenant().isEmpty() && !run.target().cluster().tenants().isEmpty())
+      throw CommandException.usage(
+          FLAG + " would hide the tenants from Vault clients that use secret/tenants/; import with --to-tenant"
+              + (hidden.isPresent() ? "." : " or, if no client does, run 'spike mount put secret secret --type kv2' first."));
     if (hidden.isPresent())
       throw CommandException.usage(FLAG + " would hide existing secrets from Vault clients, such as "
           + run.target().fullPath(hidden.get()) + "; import into a new tenant with --to-tenant, or omit the flag.");
