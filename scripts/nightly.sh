@@ -169,7 +169,7 @@ step spire spire
 
 grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,long-tests,histories,raft-files,reads,tenant-matrix,bench-commands,kubernetes}.txt > "$work/tests.txt" || true
 grep -s -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
-grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,x86-64-v2,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
+grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z0-9-]+: skipped' "$work"/{vault-clients,vault-import,image,x86-64-v2,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
 {
   echo '# The last nightly run'
   echo

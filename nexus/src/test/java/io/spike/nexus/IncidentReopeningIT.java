@@ -267,7 +267,8 @@ class IncidentReopeningIT {
   void unscannedIncidentsAreLimited() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "many");
     int opened = 0;
-    while (opened < 250 && t.pilot.post(Routes.INCIDENTS, "{'subject':'nobody" + opened + "@example.org'}").status() == 200) {
+    while (opened < 250
+        && t.pilot.post(Routes.INCIDENTS, "{'subject':'nobody" + opened + "@example.org'}").status() == 200) {
       opened++;
     }
 

@@ -46,7 +46,9 @@ final class MountIsolation {
     if (run.target().tenant().isEmpty() && !run.target().cluster().tenants().isEmpty())
       throw CommandException.usage(
           FLAG + " would hide the tenants from Vault clients that use secret/tenants/; import with --to-tenant"
-              + (hidden.isPresent() ? "." : " or, if no client does, run 'spike mount put secret secret --type kv2' first."));
+              + (hidden.isPresent()
+                  ? "."
+                  : " or, if no client does, run 'spike mount put secret secret --type kv2' first."));
     if (hidden.isPresent())
       throw CommandException.usage(FLAG + " would hide existing secrets from Vault clients, such as "
           + run.target().fullPath(hidden.get()) + "; import into a new tenant with --to-tenant, or omit the flag.");
