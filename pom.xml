@@ -416,5 +416,40 @@
         </plugins>
       </build>
     </profile>
+    <!-- Records what the test JVMs execute in target/jacoco.exec. scripts/coverage.sh joins the modules' files into one report. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <jacoco.version>0.8.15</jacoco.version>
+        <test.jvm.agent>"-javaagent:${project.build.directory}/jacoco/agent.jar=destfile=${project.build.directory}/jacoco.exec,includes=io.spike.*"</test.jvm.agent>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jacoco</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${jacoco.version}</version>
+                      <classifier>runtime</classifier><destFileName>agent.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${jacoco.version}</version>
+                      <classifier>nodeps</classifier><destFileName>cli.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

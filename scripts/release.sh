@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
 # Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
-# Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
-# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog;
-#   and included packages without AOT caches
+# Usage: scripts/release.sh [--trial | --results RESULTS] [--include PACKAGES] [DIRECTORY]
+# DIRECTORY: by default target/release, which is replaced; another directory must be empty
+# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog or without
+#   passing nightly results; and included packages without AOT caches
+# --results: the directory with the results of scripts/nightly.sh; default: target/nightly
 # --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
 set -euo pipefail
 umask 022
@@ -13,18 +15,28 @@ fail() { echo "release: $*" >&2; exit 1; }
 note() { echo "release: $*" >&2; }
 
 trial=
-if [ "${1-}" = --trial ]; then
-  trial=yes
-  shift
-fi
 other=
-if [ "${1-}" = --include ]; then
-  other=$(realpath -e "${2:?--include needs a directory}")
-  [ -s "$other/image.tar" ] || fail "$other has no image.tar; build it with scripts/release/image.sh"
-  shift 2
-fi
+results=
+while [ $# -gt 0 ]; do
+  case $1 in
+    --trial) trial=yes ;;
+    --results)
+      results=$(realpath -e "${2:?--results needs a directory}")
+      shift
+      ;;
+    --include)
+      [ -z "$other" ] || fail "--include is given more than once; a release has at most two architectures"
+      other=$(realpath -e "${2:?--include needs a directory}")
+      [ -s "$other/image.tar" ] || fail "$other has no image.tar; build it with scripts/release/image.sh"
+      shift
+      ;;
+    *) break ;;
+  esac
+  shift
+done
+[ -z "$trial" ] || [ -z "$results" ] || fail "--trial checks no nightly results; omit it or --results"
 if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
-  echo "Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]" >&2
+  echo "Usage: scripts/release.sh [--trial | --results RESULTS] [--include PACKAGES] [DIRECTORY]" >&2
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/release}")
@@ -47,6 +59,8 @@ if [ -z "$trial" ]; then
     fail "the first section of CHANGELOG.md is '$heading', but the version is $version; name it '## $version - YYYY-MM-DD'"
   released=$(awk -v name="$version" '$1 == name { print $2 }' config/releases.txt)
   [ "${released:-$commit}" = "$commit" ] || fail "$version was released from commit $released; check that out, or set a new version"
+  scripts/nightly.sh --check ${results:+--results "$results"} ||
+    fail "a release needs passing nightly results; run scripts/nightly.sh, name its directory with --results, or build the files for a test with --trial"
 fi
 
 work=$(mktemp -d)

@@ -54,7 +54,15 @@ jobs:
             target/*.log
             /tmp/spike-*/**/*.log
             target/chaos
-            target/nightly/*.md
-            target/nightly/*.txt
-            target/nightly/*.err
-            target/nightly/soak
+            target/nightly
+            !target/nightly/arm64/**
+            !target/nightly/image/**
+            !target/nightly/release/**
+            !target/nightly/x86-64-v2/**
+      - name: Keep the nightly results for a release
+        uses: actions/upload-artifact@v5
+        with:
+          name: results-${{ inputs.name }}
+          path: target/nightly/*.result
+          if-no-files-found: ignore
+          overwrite: true

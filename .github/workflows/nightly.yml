@@ -4,6 +4,7 @@ on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -17,11 +18,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      # The runners have neither cgroup v1 nor SPIRE, and the release uses the output of two other steps.
+      # Steps that use each other's files share a job. Named steps always run, and each job starts without results.
       - id: list
         run: |
           names=$(scripts/nightly.sh --help | sed -n 's/^Steps. //p' |
-            jq -cR 'split(" ") - ["kubernetes", "spire", "java21", "arm64", "release"] + ["java21 arm64 release"]')
+            jq -cR 'split(" ") - ["java21", "arm64", "release", "kubernetes", "image", "x86-64-v2"]
+              + ["java21 arm64 release kubernetes", "image x86-64-v2"]')
           echo "names=$names" >> "$GITHUB_OUTPUT"
 
   # One job for each step, because together they can exceed a job's six hours.

@@ -1,4 +1,4 @@
-# Builds a release from a tag such as v1.2.3, tests its files, and attaches them to a GitHub release. See docs/reference/compatibility.md.
+# Runs the nightly steps on a tag such as v1.2.3, builds the release, tests its files, and attaches them to a GitHub release. See docs/reference/compatibility.md.
 name: Release
 
 on:
@@ -8,6 +8,11 @@ on:
 permissions: {}
 
 jobs:
+  nightly:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/nightly.yml
+
   arm64:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 45
@@ -33,7 +38,7 @@ jobs:
           if-no-files-found: error
 
   build:
-    needs: arm64
+    needs: [nightly, arm64]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -59,8 +64,13 @@ jobs:
         with:
           name: arm64
           path: ${{ runner.temp }}/arm64
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: results-*
+          merge-multiple: true
+          path: ${{ runner.temp }}/nightly
       - name: Build
-        run: scripts/release.sh --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
+        run: scripts/release.sh --results "$RUNNER_TEMP/nightly" --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
       - name: Test the files
         run: CLIENT_JAVA_HOME=$JAVA_HOME_21_X64 deploy/check.sh "$RUNNER_TEMP/release"
       - name: Compare with a second build
