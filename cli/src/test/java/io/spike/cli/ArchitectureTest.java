@@ -9,16 +9,27 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.cli.backup.RaftExport;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.crypto.SecretBytes;
+import java.nio.file.Path;
+import java.util.Set;
 
-@AnalyzeClasses(packages = "io.spike.cli", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
+
+  /** Selecting by package would search every jar on the class path. */
+  static final class ThisModule implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
+    }
+  }
 
   /** The pattern starts above {@code cli}, so that the root package is a slice too. */
   @ArchTest
@@ -46,11 +57,13 @@ class ArchitectureTest {
       .that(resideOutsideOfPackage("io.spike.cli.backup..")).should()
       .dependOnClassesThat(resideInAPackage("io.spike.store..").and(not(belongToAnyOf(SecretBytes.class))));
 
-  /** The launcher gives quick commands a short class path and an AOT cache; it lists the commands that need more. */
+  /**
+   * The launcher gives quick commands a short class path and an AOT cache. The exceptions belong to the commands that it
+   * gives the full class path: bootstrap, operator import-cipher-key, tenant hold-key and operator backup.
+   */
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
-      .that(resideInAPackage("io.spike.cli..")
-          .and(not(belongToAnyOf(BootstrapRunner.class)))
+      .that(not(belongToAnyOf(BootstrapRunner.class))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey")))
           .and(not(simpleName("BackupUnsealer"))))
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",

@@ -1,19 +1,32 @@
 package io.spike.identity;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.Backoff;
 import io.spike.api.platform.Platform;
+import java.nio.file.Path;
+import java.util.Set;
 
 /** Confines heavy libraries to their packages, so that short-lived commands do not load them. */
-@AnalyzeClasses(packages = "io.spike.identity", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
+
+  /** Selecting by package would search every jar on the class path. */
+  static final class ThisModule implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
+    }
+  }
 
   @ArchTest
   static final ArchRule ONLY_DEV_SERVER_USES_GRPC_AND_BOUNCY_CASTLE = noClasses()
@@ -34,7 +47,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule HTTP2_DOES_NOT_DEPEND_ON_IDENTITIES = noClasses()
       .that().resideInAPackage("io.spike.identity.h2..")
-      .should().dependOnClassesThat().resideInAnyPackage("io.spike.identity", "org.slf4j..");
+      .should().dependOnClassesThat(resideInAnyPackage("io.spike.identity..", "org.slf4j..")
+          .and(resideOutsideOfPackages("io.spike.identity.h2..")));
 
   @ArchTest
   static final ArchRule USES_ONLY_BACKOFF_AND_PLATFORM_FROM_THE_API = noClasses().should().dependOnClassesThat(
@@ -43,7 +57,6 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule DOES_NOT_DEPEND_ON_OTHER_MODULES = noClasses()
-      .should().dependOnClassesThat()
-      .resideInAnyPackage("io.spike.store..", "io.spike.raft..", "io.spike.nexus..",
-          "io.spike.client..");
+      .should().dependOnClassesThat(resideInAnyPackage("io.spike..", "org.apache.ratis..")
+          .and(resideOutsideOfPackages("io.spike.identity..", "io.spike.api..")));
 }

@@ -2,18 +2,22 @@ package io.spike.nexus;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.originOwner;
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Formatters;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
 import io.spike.api.wire.GoTime;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
@@ -41,8 +45,11 @@ import io.spike.store.EventStore;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import javax.crypto.KeyAgreement;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Ensures that every route of every API is authorized, audited and answered in the same way.
@@ -51,14 +58,14 @@ import javax.crypto.KeyAgreement;
  * the caller, and only the pipeline runs handlers, audits and maps failures. An API has no other access to the store or
  * to a socket.
  */
-@AnalyzeClasses(packages = "io.spike.nexus", importOptions = ArchitectureTest.WithoutTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
 
-  /** Excludes test classes, wherever the build puts them. */
-  static final class WithoutTests implements ImportOption {
+  /** Selecting by package would search every jar on the class path. */
+  static final class ThisModule implements LocationProvider {
     @Override
-    public boolean includes(Location location) {
-      return !location.contains("test-classes");
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
     }
   }
 
@@ -74,36 +81,36 @@ class ArchitectureTest {
   static final ArchRule ONLY_REQUEST_PIPELINE_RUNS_ROUTE_HANDLERS = noClasses().that()
       .doNotHaveFullyQualifiedName(PIPELINE)
       .and().doNotBelongToAnyOf(Route.class)
-      .should().callMethod(Route.Handler.class, "handle", Call.class, Object.class)
-      .orShould().callMethod(Route.class, "handler");
+      .should().accessTargetWhere(method(Route.Handler.class, "handle", Call.class, Object.class))
+      .orShould().accessTargetWhere(method(Route.class, "handler"));
 
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_CREATES_AUTHORIZED_CALL_CONTEXTS = noClasses().that()
       .doNotHaveFullyQualifiedName(PIPELINE)
-      .should().callConstructorWhere(target(owner(type(Call.class))).and(not(originOwner(type(Call.class)))))
-      .orShould().callConstructor(Permissions.class, Authorizer.class, Access.class, String.class);
+      .should().accessTargetWhere(constructor(Call.class).and(not(originOwner(type(Call.class)))))
+      .orShould().accessTargetWhere(constructor(Permissions.class).and(not(originOwner(type(Permissions.class)))));
 
   @ArchTest
   static final ArchRule ONLY_PERMISSIONS_CLASS_CALLS_AUTHORIZER = noClasses().that()
       .doNotBelongToAnyOf(Permissions.class)
-      .should().callMethod(Authorizer.class, "authorize", Access.class, LogState.class);
+      .should().accessTargetWhere(method(Authorizer.class, "authorize", Access.class, LogState.class));
 
   @ArchTest
   static final ArchRule REPORTS_DECIDE_ONLY_THROUGH_ACCESS_EVALUATOR = noClasses().that()
       .doNotBelongToAnyOf(Authorizer.class, Permissions.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.inspect.access.AccessEvaluator")
-      .should().callMethod(Authorizer.class, "authorize", Access.class)
-      .orShould().callMethod(Authorizer.class, "authorizeWith", Permission.class, Access.class);
+      .should().accessTargetWhere(method(Authorizer.class, "authorize", Access.class))
+      .orShould().accessTargetWhere(method(Authorizer.class, "authorizeWith", Permission.class, Access.class));
 
   @ArchTest
   static final ArchRule REPORTS_USE_NAMED_FILTERS = noClasses().should()
-      .callConstructorWhere(target(owner(type(AuditFilter.class))));
+      .accessTargetWhere(constructor(AuditFilter.class));
 
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_AUDITS_REQUESTS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
-      .should().callMethod(Audit.class, "denied", DeniedException.class, String.class, Instant.class)
-      .orShould().callMethod(Audit.class, "allowed", Access.class, String.class)
-      .orShould().callMethod(Audit.class, "recordAccess", AccessEvent.class);
+      .should().accessTargetWhere(method(Audit.class, "denied", DeniedException.class, String.class, Instant.class))
+      .orShould().accessTargetWhere(method(Audit.class, "allowed", Access.class, String.class))
+      .orShould().accessTargetWhere(method(Audit.class, "recordAccess", AccessEvent.class));
 
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
@@ -113,13 +120,13 @@ class ArchitectureTest {
           TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class,
           MoveStart.class, MoveCancellation.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
-      .should().callMethod(AuditDetails.class, "setRecordedByEntry");
+      .should().accessTargetWhere(method(AuditDetails.class, "setRecordedByEntry"));
 
+  /** The router looks up the route before the pipeline runs, and that can fail too. */
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_MAPS_EXCEPTIONS_TO_ERRORS = noClasses().that()
-      .doNotHaveFullyQualifiedName(PIPELINE)
-      .and().doNotHaveFullyQualifiedName("io.spike.nexus.http.CallErrors")
-      .should().dependOnClassesThat().haveFullyQualifiedName("io.spike.nexus.http.CallErrors");
+      .doNotHaveFullyQualifiedName(PIPELINE).and().doNotBelongToAnyOf(load("http.Failures"), load("http.Router"))
+      .should().dependOnClassesThat().belongToAnyOf(load("http.Failures"));
 
   @ArchTest
   static final ArchRule APIS_DO_NOT_BYPASS_THE_SERVICES = noClasses().that().resideInAPackage(APIS)
@@ -133,19 +140,20 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAPackage(JETTY);
 
   @ArchTest
-  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_APIS = noClasses().that()
-      .resideInAnyPackage("io.spike.nexus.secret..", "io.spike.nexus.policy..", "io.spike.nexus.cipher..",
-          "io.spike.nexus.tenant..", "io.spike.nexus.move..", "io.spike.nexus.inspect..", "io.spike.nexus.proof..",
-          "io.spike.nexus.cluster..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
-          "io.spike.nexus.backup..", "io.spike.nexus.mount..", "io.spike.nexus.transit..", "io.spike.nexus.freeze..",
-          "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
-      .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)
-      .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
+  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_APIS = noServices()
+      .should().dependOnClassesThat().resideInAPackage(APIS);
 
+  /** The exceptions take a caller's credentials from the request. */
   @ArchTest
-  static final ArchRule JWT_ISSUER_PACKAGE_DOES_NOT_DEPEND_ON_APIS = noClasses().that()
-      .resideInAPackage("io.spike.nexus.issuer..")
-      .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP);
+  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_HTTP = noServices().and()
+      .doNotBelongToAnyOf(load("auth.AuthenticatorChain"), load("auth.Logins"), load("auth.LoopbackLogins"))
+      .should().dependOnClassesThat().resideInAPackage(HTTP);
+
+  /** Issuers are stored as JSON, an incident's report embeds its data as JSON, and {@link GoTime} only formats times. */
+  @ArchTest
+  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_CODECS = noServices().and()
+      .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"))
+      .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   /** BoringSSL comes in Ratis' jar of third-party libraries. */
   @ArchTest
@@ -172,7 +180,31 @@ class ArchitectureTest {
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.nexus.(*)..").should()
       .beFreeOfCycles();
 
+  /** The rule above joins each package with its subpackages, and omits the root package. */
   @ArchTest
-  static final ArchRule REPORT_PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.nexus.inspect.(*)..").should()
-      .beFreeOfCycles();
+  static final ArchRule SUBPACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)").should().beFreeOfCycles();
+
+  /** Every class counts as a service, except the APIs and the classes that connect them to the services. */
+  private static GivenClassesConjunction noServices() {
+    return noClasses().that().resideOutsideOfPackages(APIS, HTTP, "io.spike.nexus.feature")
+        .and().doNotBelongToAnyOf(NexusMain.class, NexusNode.class);
+  }
+
+  /** Loads a class that need not be public. Fails after a rename, which would otherwise disable the rule. */
+  private static Class<?> load(String name) {
+    return requireNonNull(Class.forName(NexusNode.class.getModule(), "io.spike.nexus." + name), name);
+  }
+
+  /** Matches calls and method references. Fails if the method no longer exists. */
+  private static DescribedPredicate<JavaAccess<?>> method(Class<?> owner, String name, Class<?>... parameters) {
+    String fullName = Formatters.formatMethod(owner.getName(), name, Formatters.formatNamesOf(parameters));
+    assertThat(ReflectionSupport.findMethod(owner, name, parameters)).as(fullName).isPresent();
+    return DescribedPredicate.describe("the target is " + fullName,
+        access -> access.getName().equals(name) && access.getTarget().getFullName().equals(fullName));
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> constructor(Class<?> owner) {
+    return DescribedPredicate.describe("the target is a constructor of " + owner.getName(),
+        access -> access.getName().equals("<init>") && access.getTargetOwner().isEquivalentTo(owner));
+  }
 }

@@ -1,7 +1,5 @@
 package io.spike.raft;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -10,9 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -28,30 +27,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@AnalyzeClasses(packages = "io.spike", importOptions = ImportOption.DoNotIncludeTests.class)
+/** The rules for the users of this module are in {@code ModuleBoundariesTest}, which sees all modules. */
+@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
 
-  @ArchTest
-  static final ArchRule RATIS_STAYS_IN_THIS_MODULE = noClasses().that().resideOutsideOfPackage("io.spike.raft..")
-      .should().dependOnClassesThat().resideInAPackage("org.apache.ratis..");
+  /** Selecting by package would search every jar on the class path. */
+  static final class ThisModule implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
+    }
+  }
 
   @ArchTest
-  static final ArchRule THIS_MODULE_KNOWS_ONLY_WHAT_LIES_BELOW = noClasses().that().resideInAPackage("io.spike.raft..")
+  static final ArchRule THIS_MODULE_KNOWS_ONLY_WHAT_LIES_BELOW = noClasses()
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.nexus..", "io.spike.client..", "io.spike.cli..",
           "io.spike.keeper..", "io.spike.server..", "org.rocksdb..", "org.eclipse.jetty..", "io.spiffe..",
           "org.bouncycastle..");
 
-  /** Subpackages other than {@code model} are internal. */
   @ArchTest
-  static final ArchRule OTHER_MODULES_USE_NO_INTERNAL_PACKAGE = noClasses().that()
-      .resideOutsideOfPackages("io.spike.raft..", "io.spike.bench..")
-      .should().dependOnClassesThat(
-          resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
-
-  @ArchTest
-  static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)")
-      .that(DescribedPredicate.describe("are in this module", slice -> slice.getNamePart(1).startsWith("raft")))
-      .should().beFreeOfCycles();
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule NO_TYPE_OF_RATIS_IN_A_PUBLIC_SIGNATURE = methods().that().arePublic().and()

@@ -2,13 +2,24 @@ package io.spike.sync;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
+import java.util.Set;
 
-@AnalyzeClasses(packages = "io.spike.sync", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
+
+  /** Selecting by package would search every jar on the class path. */
+  static final class ThisModule implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
+    }
+  }
 
   @ArchTest
   static final ArchRule IS_AN_ORDINARY_CLIENT = classes().should().onlyDependOnClassesThat().resideInAnyPackage(

@@ -1,0 +1,89 @@
+package io.spike.dev;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The architecture rules between modules. They read the sources, because no class path has all modules. */
+class ModuleBoundariesTest {
+
+  private static final Path ROOT = Path.of("..");
+  /** A qualified class name. One in a string, such as the main class of a child process, is no dependency. */
+  private static final Pattern REFERENCE = Pattern
+      .compile("(?<![\"\\w.])((?:io\\.spike|org\\.apache\\.ratis)[a-z0-9.]*)\\.[A-Z*]");
+  private static final Map<String, String> MODULES_BY_PACKAGE = Map.of("spring", "spring-boot-starter", "chaos",
+      "chaos-tests");
+
+  private static final List<Dependency> DEPENDENCIES = new ArrayList<>();
+
+  private record Dependency(String module, Path file, String targetPackage) {
+    String targetModule() {
+      String name = targetPackage.split("\\.", -1)[2];
+      return MODULES_BY_PACKAGE.getOrDefault(name, name);
+    }
+  }
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    for (String module : modules()) {
+      Path sources = ROOT.resolve(module).resolve(module.equals("testkit") ? "src/fixtures/java" : "src/main/java");
+      try (Stream<Path> files = Files.walk(sources)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.readString(file).lines().filter(line -> line.contains("io.spike.") || line.contains(".ratis."))
+              .flatMap(line -> REFERENCE.matcher(line).results())
+              .forEach(match -> DEPENDENCIES.add(new Dependency(module, file, match.group(1))));
+        }
+      }
+    }
+  }
+
+  @Test
+  void modulesDependOnlyOnLowerRowsOfArchitectureTable() throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/contributing/architecture.md"));
+    List<String> cells = findAll("(?m)^\\| (`[^|]*)", findAll("(?s)\n\\| Module \\|(.*?)\n\n", page).getFirst());
+    Map<String, Integer> rows = new HashMap<>();
+    cells.forEach(cell -> findAll("`([a-z-]+)`", cell).forEach(module -> rows.put(module, cells.indexOf(cell))));
+
+    assertThat(rows).containsOnlyKeys(modules());
+    assertThat(dependenciesOn("io.spike.").filter(use -> !use.module().equals(use.targetModule()))
+        .filter(use -> rows.getOrDefault(use.targetModule(), 0) <= rows.getOrDefault(use.module(), 0))).isEmpty();
+  }
+
+  /** The benchmarks measure Ratis alone, and BoringSSL comes in Ratis' jar of third-party libraries. */
+  @Test
+  void ratisStaysInRaftModule() {
+    assertThat(dependenciesOn("org.apache.ratis").filter(use -> !List.of("raft", "bench").contains(use.module()))
+        .filter(use -> !use.file().endsWith("nexus/http/BoringSsl.java"))).isEmpty();
+  }
+
+  /** Subpackages other than {@code model} are internal. The benchmarks measure such components alone. */
+  @Test
+  void otherModulesUseNoInternalRaftPackage() {
+    assertThat(dependenciesOn("io.spike.raft.").filter(use -> !List.of("raft", "bench").contains(use.module()))
+        .filter(use -> !use.targetPackage().equals("io.spike.raft.model"))).isEmpty();
+  }
+
+  private static Stream<Dependency> dependenciesOn(String prefix) {
+    List<Dependency> found = DEPENDENCIES.stream().filter(use -> use.targetPackage().startsWith(prefix)).toList();
+    assertThat(found).as("uses of " + prefix).isNotEmpty();
+    return found.stream();
+  }
+
+  private static List<String> modules() throws IOException {
+    return findAll("<module>(.*)</module>", Files.readString(ROOT.resolve("pom.xml")));
+  }
+
+  private static List<String> findAll(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+}
