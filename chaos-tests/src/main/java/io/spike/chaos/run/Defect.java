@@ -45,7 +45,7 @@ enum Defect {
       case UNCONFIRMED_READS -> build.edit("raft", "io/spike/raft/read/Reads", "if (self.equals(node.leader())) {",
           "if (node.term() > 0) { return CompletableFuture.completedFuture(null); } if (self.equals(node.leader())) {");
       case FORGET_REQUEST_IDS -> build.edit("store", "io/spike/store/log/Applier",
-          "Outcome earlier = findDuplicateOutcome(proposal);", "Outcome earlier = null;");
+          "findDuplicateOutcome(proposal);", "null;");
       // The client numbers its requests, so this drops one record in ten.
       case DROP_AUDIT_RECORD -> build.edit("nexus", "io/spike/nexus/audit/Audit", "accessLog.append(event);",
           "if (!event.requestId().matches(\"r[0-9]*5\")) { accessLog.append(event); }");
