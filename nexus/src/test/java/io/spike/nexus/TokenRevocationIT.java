@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -132,9 +133,18 @@ class TokenRevocationIT {
   @Test
   void noChildOutlivesConcurrentRevocation(TestCluster cluster) throws Exception {
     Fixture tenant = new Fixture(cluster, "cutoff-race");
-    RawHttps parent = tenant.holder(tenant.logIn("svid"));
+    String token = tenant.logIn("svid");
+    RawHttps parent = tenant.holder(token);
+    int threadCount = 8;
+    CountDownLatch started = new CountDownLatch(threadCount);
     Callable<String> newestChild = () -> {
-      String child = "";
+      String child;
+      try {
+        child = tenant.child(token, "service");
+        assertThat(tenant.isValid(child)).as("a child before the revocation").isTrue();
+      } finally {
+        started.countDown();
+      }
       while (true) {
         Response response = parent.post("/v1/auth/token/create", "");
         if (response.status() != 200) {
@@ -144,8 +154,9 @@ class TokenRevocationIT {
       }
     };
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<String>> children = Collections.nCopies(8, newestChild).stream().map(threads::submit).toList();
+      List<Future<String>> children = Collections.nCopies(threadCount, newestChild).stream().map(threads::submit).toList();
       try {
+        started.await();
         tenant.put(200, tenant.logIn("approle"));
         tenant.admin.ok(REVOKE, tenant.who("svid"));
       } catch (AssertionError e) {
