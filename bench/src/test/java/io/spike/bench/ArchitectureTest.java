@@ -30,7 +30,9 @@ class ArchitectureTest {
   /** The excluded packages measure components and baselines without a cluster. */
   @ArchTest
   static final ArchRule CLUSTER_BENCHMARKS_USE_NO_SERVER_CODE = classes().that()
-      .resideOutsideOfPackages("io.spike.bench.alone..", "io.spike.bench.replay..", "io.spike.bench.policy..", "io.spike.bench.audit..", "io.spike.bench.micro..", "io.spike.bench.bare..", "io.spike.bench.etcd..", "io.spike.bench.growth..", "io.spike.bench.http..", "io.spike.nexus.http")
+      .resideOutsideOfPackages("io.spike.bench.alone..", "io.spike.bench.replay..", "io.spike.bench.policy..",
+          "io.spike.bench.audit..", "io.spike.bench.micro..", "io.spike.bench.bare..", "io.spike.bench.etcd..",
+          "io.spike.bench.growth..", "io.spike.bench.http..", "io.spike.nexus.http")
       .should().onlyDependOnClassesThat(resideInAnyPackage(
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",

@@ -124,6 +124,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -152,6 +153,7 @@ public final class NexusNode implements AutoCloseable {
   private final Optional<ScalingTask> scaling;
   private final SpikeApi spikeApi;
   private final IncidentMonitor incidentMonitor;
+  private final List<RunningTask> metricScans = new ArrayList<>();
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
   private final Optional<PlainServer> healthServer;
@@ -378,8 +380,7 @@ public final class NexusNode implements AutoCloseable {
     ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, node.newMetadataReader()),
         RunCondition.unsealedLeader(store, raft));
     metrics.registerExpiry(expiry);
-    RunningTask expiryScan = expiry.task().start();
-    components.<AutoCloseable>add(expiryScan::stop);
+    startMetricScan(expiry.task());
     monitorIncidents(metrics);
     if (!config.backups().target().isEmpty()) {
       metrics.registerBackups(backupTask::health, continuous::status);
@@ -425,15 +426,26 @@ public final class NexusNode implements AutoCloseable {
     TenantCountMetric open = new TenantCountMetric("spike_incidents_open", "Number of a tenant's open incidents.",
         incidentMonitor::scanIncidents, isLeader);
     metrics.register(open);
-    components.<AutoCloseable>add(open.task(20).start()::stop);
+    startMetricScan(open.task(20));
     // This reads every secret, so it runs only where someone can scrape the result.
     if (healthServer.isPresent()) {
       TenantCountMetric debt = new TenantCountMetric("spike_rotation_debt_secrets",
           "Number of a tenant's secrets in the rotation debt, as an auditor sees it.", incidentMonitor::countDebt,
           isLeader);
       metrics.register(debt);
-      components.<AutoCloseable>add(debt.task(100).start()::stop);
+      startMetricScan(debt.task(100));
     }
+  }
+
+  private void startMetricScan(PeriodicTask task) {
+    RunningTask scan = task.start();
+    metricScans.add(scan);
+    components.<AutoCloseable>add(scan::stop);
+  }
+
+  /** Recomputes the periodic metrics in the background, so that a test need not wait a minute for them. */
+  void wakeMetricScans() {
+    metricScans.forEach(RunningTask::wake);
   }
 
   /**

@@ -154,7 +154,8 @@ class TokenRevocationIT {
       }
     };
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<String>> children = Collections.nCopies(threadCount, newestChild).stream().map(threads::submit).toList();
+      List<Future<String>> children = Collections.nCopies(threadCount, newestChild).stream().map(threads::submit)
+          .toList();
       try {
         started.await();
         tenant.put(200, tenant.logIn("approle"));

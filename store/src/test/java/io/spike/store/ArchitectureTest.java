@@ -59,7 +59,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule THE_STORE_KNOWS_NO_NETWORK = noClasses().should().dependOnClassesThat().resideInAnyPackage(
-      "org.apache.ratis..", "org.eclipse.jetty..", "java.net..", "javax.net..", "io.spiffe..", "io.grpc..", "io.spike.identity..",
+      "org.apache.ratis..", "org.eclipse.jetty..", "java.net..", "javax.net..", "io.spiffe..", "io.grpc..",
+      "io.spike.identity..",
       "io.spike.raft..", "io.spike.nexus..");
 
   /** The exceptions are value types and helpers that the store shares with clients, not requests or responses. */
@@ -122,9 +123,12 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule WHAT_IS_COMMON_TO_SUBJECTS_NAMES_NO_SINGLE_EVENT = noClasses().that().resideOutsideOfPackages(
       // The subjects declare the events and commands.
-      "io.spike.store.audit", "io.spike.store.checkpoint", "io.spike.store.cluster", "io.spike.store.issuer", "io.spike.store.metadata", "io.spike.store.node", "io.spike.store.policy", "io.spike.store.scope", "io.spike.store.secret", "io.spike.store.segment", "io.spike.store.tenant",
+      "io.spike.store.audit", "io.spike.store.checkpoint", "io.spike.store.cluster", "io.spike.store.issuer",
+      "io.spike.store.metadata", "io.spike.store.node", "io.spike.store.policy", "io.spike.store.scope",
+      "io.spike.store.secret", "io.spike.store.segment", "io.spike.store.tenant",
       // These packages propose particular commands, or derive state from particular events.
-      "io.spike.store", "io.spike.store.compaction", "io.spike.store.history", "io.spike.store.index", "io.spike.store.move", "io.spike.store.projection", "io.spike.store.restore").should()
+      "io.spike.store", "io.spike.store.compaction", "io.spike.store.history", "io.spike.store.index",
+      "io.spike.store.move", "io.spike.store.projection", "io.spike.store.restore").should()
       .dependOnClassesThat(DescribedPredicate.describe("are single events or commands",
           type -> type.isRecord() && (type.isAssignableTo(Event.class) || type.isAssignableTo(Command.class))
           // Nodes stop and compare where it is proposed, whatever becomes of it.
