@@ -28,6 +28,8 @@ log_in() { # person
   vault '' auth/sso/login -d "{\"role\":\"default\",\"jwt\":\"$signed.$(printf %s "$signed" | openssl dgst -sha256 -sign "$files/key" | base64url)\"}"
 }
 
+has_level_6() { [[ $("$spike" version) != *v0.2.* ]]; }
+
 store_records() {
   mkdir "$files"
   "$spike" secret put "$secret" password=stored
@@ -46,6 +48,12 @@ store_records() {
   log_in bob | field client_token > "$files/bob"
   # With 9, the block is stored, but its report is incomplete.
   "$spike" auth block "tenants/$tenant/sso:bob" || [ $? = 9 ]
+  if has_level_6; then
+    "$spike" mount put flat / --type kv1 --tenant "$tenant"
+    log_in eve | field client_token > "$files/eve"
+    "$spike" auth revoke-tokens "tenants/$tenant/sso:eve"
+    "$spike" incident open "tenants/$tenant/sso:bob" --tenant "$tenant" --reason upgrade || [ $? = 9 ]
+  fi
   "$spike" operator backup save "$files/backup"
 }
 
@@ -59,6 +67,11 @@ read_records() {
   expect kv "$spike" mount list --tenant "$tenant"
   expect "$secret" "$spike" secret rotation list
   expect bob "$spike" auth issuer get sso --tenant "$tenant"
+  if has_level_6; then
+    expect stored vault "$(< "$files/ann")" flat/db
+    expect 'permission denied' vault "$(< "$files/eve")" secret/data/db
+    expect "$tenant/sso:bob" "$spike" incident list --all
+  fi
   "$spike" operator backup inspect "$files/backup"
 }
 
