@@ -66,4 +66,8 @@ abstract class DatabaseFixture {
         Objects.requireNonNull(TargetsFile.read(spike.targets).get(name)));
     return String.join("\n", lines);
   }
+
+  int nextPort() throws IOException {
+    return ports.next();
+  }
 }

@@ -15,8 +15,11 @@ import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.identity.dev.HeldPorts;
+import io.spike.testkit.ReleasedMetrics;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -377,7 +380,8 @@ class VerifiedRotationIT extends DatabaseFixture {
   void controllerRotatesOnScheduleAndNoticesChangesAtTheDatabase() throws Exception {
     String path = create("periodic", "periodic");
     Values first = spike.read(scheduled);
-    spike.startController("--test-interval", "2s");
+    int healthPort = nextPort();
+    spike.startController("--test-interval", "2s", "--health-port", "127.0.0.1:" + healthPort);
     awaitStatus(path, status -> status.state() == Rotation.State.OK);
 
     database.execute("alter user periodic connection limit 0");
@@ -390,6 +394,13 @@ class VerifiedRotationIT extends DatabaseFixture {
 
     database.execute("alter user periodic password 'first-periodic'");
     assertThat(spike.cli("secret", "rotation", "test", path).orFail().out()).contains("version 1 logged in");
+
+    // The controller has all of its metrics only after a rotation.
+    Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+      try (InputStream metrics = URI.create("http://127.0.0.1:" + healthPort + "/metrics").toURL().openStream()) {
+        ReleasedMetrics.ROTATOR.assertExportedIn(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    });
   }
 
   private void awaitStatus(String path, Predicate<Rotation> condition) {

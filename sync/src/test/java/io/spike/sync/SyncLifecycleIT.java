@@ -1,5 +1,6 @@
 package io.spike.sync;
 
+import static io.spike.testkit.ReleasedMetrics.SYNC;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -156,6 +157,8 @@ class SyncLifecycleIT {
     assertThat(cli("secret", "delete", path)).contains("spike secret rollback " + path + " -v 1", path + " --all");
     awaitEvent("web", "rotated", "VersionDeleted", "is not set back to version 1");
     assertThat(controller.metric(failing("web", "VersionDeleted"))).isOne();
+    // Only while a Secret is failing does the controller have all of its metrics.
+    await(() -> SYNC.assertExportedIn(controller.get("/metrics")));
     assertThat(Spike.root().resolve("deploy/monitoring/alerts.yml")).content().contains("(spike_sync_failing_secrets{");
     assertThat(reconcile(reconciler(fixture.store, "old"), "rotated").retry()).as("a new leader").isTrue();
     awaitValue("web", "rotated", "current");
