@@ -38,7 +38,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -127,7 +126,7 @@ class ConfigSafeguardsIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void auditsARefusedWriteWithThePolicyName(@TempDir Path data) throws Exception {
     ByteArrayOutputStream audit = new ByteArrayOutputStream();
     try (RealNexus own = new RealNexus(data, Map.of(), true, audit::write);
@@ -180,9 +179,9 @@ class ConfigSafeguardsIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void revokesTheCallersTokenLastAndAfterConfirmation(@TempDir Path data) throws Exception {
-    KeyPair key = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    KeyPair key = TestJwts.generateKey();
     String issuer = """
         - {kind: Issuer, name: ci, issuer: 'https://127.0.0.1', audiences: [a], keys: '%s',
            roles: [{name: ci, spiffeId: /spike/pilot/role/superuser, boundClaims: {sub: [me]}}]}
@@ -202,7 +201,7 @@ class ConfigSafeguardsIT {
   @Test
   @Tag("nightly")
   void writesAndKeepsAClientSecretFromAFile(@TempDir Path directory) throws Exception {
-    String keys = TestJwts.keySet(KeyPairGenerator.getInstance("RSA").generateKeyPair());
+    String keys = TestJwts.keySet(TestJwts.generateKey());
     HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/", exchange -> {

@@ -23,7 +23,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -67,7 +66,7 @@ class PointInTimeRestoreIT {
 
   @BeforeAll
   static void recordHistory() throws Exception {
-    providerKey = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    providerKey = TestJwts.generateKey();
     Path target = Files.createDirectory(directory.resolve("target"));
     try (RealNexus nexus = new RealNexus(directory.resolve("original"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
@@ -202,7 +201,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void scriptWithoutShardsIsWarnedAndGetsAccessBackButNoDestroyedValue() throws Exception {
     try (RealNexus nexus = new RealNexus(directory.resolve("plain"), Map.of(), false)) {
       assertThat(restore(nexus.shell(RESTORER), "reversible.backup --to " + point).err()).contains(
@@ -219,7 +217,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void terminalOffersToReapply() {
     Shell shell = fake.shell();
     shell.terminal = true;
@@ -230,7 +227,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void refusesToReviveErasedData() {
     assertThat(restore(fake.shell(), "irreversible.backup --to " + point).err()).contains("or use --from");
     assertThat(restore(fake.shell(), "--from " + directory.resolve("target") + " --shard new --to " + point).err())
@@ -238,7 +234,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void keptFileIsReplacedIfDamagedOrOfAnotherRestore(@TempDir Path temp) throws Exception {
     String flags = "reversible.backup --shard old --reapply-revocations --to " + point + " --temp-dir " + temp;
     Path kept = failUpload(flags);
@@ -252,7 +247,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void rehearsalBeforeTenantKeyRotationAccountsForOverwrittenRevocations(@TempDir Path temp) throws Exception {
     Path target = Files.createDirectory(temp.resolve("target"));
     String flags = "--from " + target + " --shard rehearsal --reapply-revocations --temp-dir " + temp;
@@ -326,7 +320,6 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  @Tag("nightly")
   void revocationsDoNotDependOnWhenTheRestoreRuns(@TempDir Path temp) throws Exception {
     try (RealNexus nexus = new RealNexus(temp);
         EventStore earlier = EventStore.open(temp.resolve("earlier"));

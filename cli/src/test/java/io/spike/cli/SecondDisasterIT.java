@@ -151,7 +151,7 @@ class SecondDisasterIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("clients")
   void deleteMarkersDoNotHideFork() throws Exception {
     try (MinioServer minio = new MinioServer(directory.resolve("minio"), "backups");
         S3Client s3 = VersionedBucketRestoreIT.connect(minio)) {

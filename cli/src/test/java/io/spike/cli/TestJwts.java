@@ -8,6 +8,7 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import java.security.KeyPair;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
@@ -17,6 +18,11 @@ import java.util.Map;
 /** The tokens and key set of an identity provider with an RSA key. */
 final class TestJwts {
   private TestJwts() {}
+
+  /** A key of the JDK's default size, 3072 bits, takes seconds to generate. */
+  static KeyPair generateKey() throws JOSEException {
+    return new RSAKeyGenerator(2048).generate().toKeyPair();
+  }
 
   static String keySet(KeyPair key) {
     return new JWKSet(new RSAKey.Builder((RSAPublicKey) key.getPublic()).build()).toString();

@@ -79,7 +79,6 @@ class ErasureIT {
   }
 
   @Test
-  @Tag("nightly")
   void nodeRebuiltFromSnapshotErasesDestroyedValuesBeforeServing() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3)) {
       int leader = cluster.leader();

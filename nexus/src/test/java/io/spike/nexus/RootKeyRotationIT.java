@@ -42,7 +42,16 @@ class RootKeyRotationIT {
   @Test
   @Tag("nightly")
   void rotationSurvivesOutageAtEveryStep() throws Exception {
-    try (TestCluster cluster = TestCluster.ready(data, 3);
+    rotateWithOutageAtEveryStep(3);
+  }
+
+  @Test
+  void rotationOnOneNodeSurvivesOutageAtEveryStep() throws Exception {
+    rotateWithOutageAtEveryStep(1);
+  }
+
+  private void rotateWithOutageAtEveryStep(int nodes) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, nodes);
         KeeperClient keepers = new KeeperClient(cluster.identity("spiffe://spike.ist/spike/nexus/1"), cluster.roles,
             cluster.keeperUrls())) {
       put(cluster, "tenants/pepsi/db", 1);
@@ -224,12 +233,11 @@ class RootKeyRotationIT {
   }
 
   private static void loseNodesAndKeeper(TestCluster cluster, int keeper) throws IOException {
-    for (int i = 0; i < 3; i++) {
-      cluster.stop(i);
-    }
+    List<Integer> nodes = List.copyOf(cluster.running());
+    nodes.forEach(cluster::stop);
     cluster.restartKeeper(keeper);
-    for (int i = 0; i < 3; i++) {
-      cluster.restart(i);
+    for (int node : nodes) {
+      cluster.restart(node);
     }
     cluster.awaitServing();
   }

@@ -172,7 +172,7 @@ class SecretCacheIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void removalExpiryAndBindingClearSecret(TestCluster cluster) throws Exception {
     String id = TestCluster.OUTSIDER + "/cache-removal";
     try (SpikeClient admin = admin(cluster);
@@ -205,7 +205,7 @@ class SecretCacheIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void tenantThatStopsServingClearsOnlyItsSecrets(TestCluster cluster) throws Exception {
     String id = TestCluster.OUTSIDER + "/cache-tenants";
     try (SpikeClient admin = admin(cluster);
@@ -230,7 +230,7 @@ class SecretCacheIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void blockedRevokedOrExpiredTokenClearsCache(TestCluster cluster) throws Exception {
     TestIssuer issuer = new TestIssuer();
     String ids = "spiffe://spike.ist/workload/cache-login/";
@@ -262,7 +262,7 @@ class SecretCacheIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void expiredBreakGlassGrantClearsSecret(TestCluster cluster) throws Exception {
     String path = "tenants/cache-glass/db";
     try (SpikeClient admin = admin(cluster); SecretCache cache = admin.openCache(LASTING)) {
@@ -271,6 +271,32 @@ class SecretCacheIT {
       admin.tenants().breakGlass("cache-glass", "incident", Duration.ofSeconds(5));
       assertThat(get(cache, path)).isEqualTo("1");
       awaitResult(cache, path, "DENIED");
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void sealAndLostConnectionEndCaching(@TempDir Path data) throws Exception {
+    String id = TestCluster.OUTSIDER;
+    try (TestCluster cluster = TestCluster.ready(data, 1);
+        HeldPorts ports = new HeldPorts();
+        Link link = new Link(ports.next(), cluster.port(0));
+        SpikeClient admin = admin(cluster);
+        SpikeClient remote = SpikeClient.open(settings(cluster, link.port(), id).withDeadline(Duration.ofSeconds(3)));
+        SpikeClient local = SpikeClient.open(settings(cluster, cluster.port(0), id).withDeadline(Duration.ofSeconds(3)));
+        SecretCache strict = remote.openCache(BRIEF);
+        SecretCache lasting = local.openCache(LASTING)) {
+      allow(admin, "app", id, ".*");
+      put(admin, "1", "db", "sealed");
+      awaitResult(lasting, "sealed", "1");
+      load(cluster, id, lasting, "sealed");
+      awaitResult(strict, "db", "1");
+
+      link.cut();
+      assertFailsWithinBound(strict);
+
+      admin.seal();
+      awaitResult(lasting, "sealed", "NOT_READY");
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,31 @@ class StoredBytesLimitIT {
   }
 
   @Test
+  @Tag("slow")
+  void removalsWorkAfterLargeRevocationsUseUpMargin(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-large");
+    RawHttps workload = tenant.logIn(tenant.newSecretId());
+    TestIssuer issuer = new TestIssuer();
+    AtomicInteger ttl = new AtomicInteger(3600);
+    String subjects = IntStream.range(0, 150).mapToObj(i -> "'" + i + "s".repeat(200) + "'")
+        .collect(Collectors.joining(","));
+    // The store keeps all from the first to the last changed byte, so changing two roles makes each revocation large.
+    Callable<Response> shortenTtl = () -> tenant.pilot.post(Routes.ISSUERS, issuer.definition(tenant.name, "large",
+        """
+            {'name':'a','spiffeId':'/tenant/stored-large/a','ttlSeconds':%1$d,'boundClaims':{'sub':[%2$s]}},
+            {'name':'b','spiffeId':'/tenant/stored-large/b','ttlSeconds':%1$d,'boundClaims':{'sub':[%2$s]}}"""
+            .formatted(ttl.getAndDecrement(), subjects)));
+    assertThat(shortenTtl.call().status()).isEqualTo(200);
+    tenant.limit(1);
+
+    assertThat(shortenTtl.call().status()).as("a revocation within the margin").isEqualTo(200);
+    assertThat(repeat(shortenTtl)).isEqualTo(507);
+    tenant.vault(workload, 204, "POST", "auth/token/revoke-self", "");
+    tenant.post(204, "secret/destroy/db", "{'versions':[1]}");
+    assertRemovalsWorkBeyondMargin(tenant);
+  }
+
+  @Test
   @Tag("nightly")
   void repeatedRevocationsStopButRemovalsDoNot(TestCluster cluster) throws Exception {
     StorageTenant tenant = new StorageTenant(cluster, "stored-margin");
@@ -91,8 +118,12 @@ class StoredBytesLimitIT {
 
     assertThat(repeat(() -> tenant.pilot.post(Routes.POLICIES, unchanged))).isEqualTo(507);
     assertThat(tenant.used("stored-bytes")).isBetween(800_000L, 1_300_000L);
-    tenant.admin.ok(Routes.ISSUERS + "?action=block", "{'tenant':'stored-margin','issuer':'approle','subject':'web'}");
-    tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'stored-margin','name':'approle'}");
+    assertRemovalsWorkBeyondMargin(tenant);
+  }
+
+  private static void assertRemovalsWorkBeyondMargin(StorageTenant tenant) throws Exception {
+    tenant.admin.ok(Routes.ISSUERS + "?action=block", "{'tenant':'" + tenant.name + "','issuer':'approle','subject':'web'}");
+    tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + tenant.name + "','name':'approle'}");
     tenant.pilot.ok(Routes.POLICIES + "?action=delete", "{'id':'web'}");
     tenant.vault(tenant.pilot.client(), 204, "DELETE", "secret/metadata/db", "");
   }
@@ -125,7 +156,7 @@ class StoredBytesLimitIT {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("slow")
   void loginThatDropsGroupIsRecordedWhenOthersAreRefused(TestCluster cluster) throws Exception {
     PeopleFixture people = new PeopleFixture(cluster, "stored-groups");
     people.grant("pay");

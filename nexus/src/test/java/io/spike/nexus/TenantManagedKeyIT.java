@@ -133,7 +133,6 @@ class TenantManagedKeyIT {
   }
 
   @Test
-  @Tag("nightly")
   void tenantWithOwnKeyNeedsKeyHolderShardsAfterFullRestart() throws Exception {
     SortedMap<Integer, byte[]> shards = shareSet(2, 3);
     try (TestCluster cluster = TestCluster.ready(data, 3)) {

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transit keys across rotations of the keys above them, restarts, backups and tenant moves. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
-@Tag("nightly")
 class TransitDurabilityIT {
 
   private static final String ROLES = "spiffe://spike.ist/spike/pilot/role/";
@@ -93,6 +92,7 @@ class TransitDurabilityIT {
   }
 
   @Test
+  @Tag("nightly")
   void derivedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
     String tenant = "transit-derived";
     String request = "{'plaintext':'aGk=','context':'YQ=='}";
@@ -119,6 +119,7 @@ class TransitDurabilityIT {
   }
 
   @Test
+  @Tag("nightly")
   void mountedAndImportedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
     String tenant = "transit-typed";
     String alias = "{'tenant':'transit-typed','path':'sops','type':'transit'}";
@@ -148,6 +149,7 @@ class TransitDurabilityIT {
   }
 
   @Test
+  @Tag("nightly")
   void moveCarriesKeysAroundChunkLimit(TestCluster source) throws Exception {
     try (TestCluster target = TestCluster.ready(data, 1)) {
       target.reuseConnections();

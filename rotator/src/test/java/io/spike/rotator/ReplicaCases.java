@@ -47,7 +47,7 @@ abstract class ReplicaCases extends DatabaseFixture {
   }
 
   /** Follows the manual with only the primary in the target, and returns the secret's path. */
-  private String createByRecipe(String name) throws Exception {
+  String createByRecipe(String name) throws Exception {
     for (String statement : DatabaseAdminCases.recipe(heading(), name)) {
       database.execute(statement);
     }
@@ -63,7 +63,7 @@ abstract class ReplicaCases extends DatabaseFixture {
     return path;
   }
 
-  private void addHost(String name, String address, String fields) throws Exception {
+  void addHost(String name, String address, String fields) throws Exception {
     defineHosts(name, database.address() + "," + address, fields);
   }
 
@@ -73,11 +73,11 @@ abstract class ReplicaCases extends DatabaseFixture {
             .formatted(name, database.kind, database.url.replace(database.address(), hosts), fields));
   }
 
-  private Connection connectToReplica(String name) throws SQLException {
+  Connection connectToReplica(String name) throws SQLException {
     return replica.database.connect(replica.url, name + "_a", OLD);
   }
 
-  private static PublishedCredential firstCredential(Rotation rotation) {
+  static PublishedCredential firstCredential(Rotation rotation) {
     return Objects.requireNonNull(rotation.verification()).credentials().getFirst();
   }
 

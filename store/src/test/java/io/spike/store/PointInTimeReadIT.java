@@ -44,10 +44,19 @@ class PointInTimeReadIT {
   }
 
   /** Mixes writes, deletes, undeletes, destroys, drops and prunes, some in multi-command proposals. */
+  @Test
+  void readAtPastPositionReturnsWhatLiveReadReturnedThen() {
+    comparePastAndLiveReads(1);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
   @Tag("nightly")
-  void readAtPastPositionReturnsWhatLiveReadReturnedThen(long seed) {
+  void moreSeedsAgree(long seed) {
+    comparePastAndLiveReads(seed);
+  }
+
+  private void comparePastAndLiveReads(long seed) {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Snapshot> history = new ArrayList<>();
