@@ -42,7 +42,15 @@ export async function startProxy() {
 export function launchBrowser() {
   return chromium.launch({
     executablePath: execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim(),
-    args: ["--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic"],
+    args: [
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--disable-sync",
+      "--disable-quic",
+      // On a machine without a GPU, Chromium would emulate one, which is much slower than drawing directly.
+      "--disable-gpu",
+      "--disable-software-rasterizer",
+    ],
   });
 }
 

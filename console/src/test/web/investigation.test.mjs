@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import {
   awaitTile,
   button,
+  call,
   inspect,
   launchBrowser,
   link,
@@ -34,8 +35,8 @@ let admin;
 
 /** @param {string} name @param {string} id @param {string} paths */
 function allow(name, id, paths) {
-  const patterns = ["--spiffeid-pattern", `^${id.replaceAll(".", "\\.")}$`, "--path-pattern", paths];
-  spike("policy", "create", "--name", name, ...patterns, "--permissions", "read");
+  const spiffeidPattern = `^${id.replaceAll(".", "\\.")}$`;
+  return call("acl/policy", { name, spiffeidPattern, pathPattern: paths, permissions: ["read"] });
 }
 
 /** @param {import("playwright-core").Page} page */
@@ -51,9 +52,9 @@ before(async () => {
   await put("tenants/acme/smtp", '{"password":"mail-1"}');
   await put(HOSTILE_PATH, TYPED);
   await Promise.all(Array.from({ length: 60 }, (_, i) => put(`tenants/globex/many/${100 + i}`, '{"k":"v"}')));
-  allow("payments", PAYMENTS, "^tenants/acme/.*$");
-  allow("shop", SHOP, "^tenants/acme/db/.*$");
-  allow(MARKUP, SHOP, "^tenants/globex/<script>$");
+  await allow("payments", PAYMENTS, "^tenants/acme/.*$");
+  await allow("shop", SHOP, "^tenants/acme/db/.*$");
+  await allow(MARKUP, SHOP, "^tenants/globex/<script>$");
   for (const path of [DB, "tenants/acme/stripe/api-key", "tenants/acme/smtp"]) spikeAs(PAYMENTS, "secret", "get", path);
   spikeAs(SHOP, "secret", "get", DB);
   await put("tenants/acme/smtp", '{"password":"mail-2"}');
