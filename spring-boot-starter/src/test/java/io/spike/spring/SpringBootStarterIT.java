@@ -13,9 +13,8 @@ import io.spike.api.WriteJsonRequest;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.TrustBundle;
+import io.spike.identity.dev.HeldPorts;
 import io.spike.testkit.process.ProcessCluster;
-import io.spike.testkit.process.SharedCluster;
-import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
@@ -57,13 +55,13 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * {@code smoke} also run on Spring Boot 3; scripts/java21.sh runs them all there.
  */
 @Tag("clients")
-@ExtendWith(SharedCluster.class)
 @SuppressWarnings("NullAway.Init")
 class SpringBootStarterIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String BOOT_VERSION = SpringBootVersion.getVersion();
 
+  private static ProcessCluster cluster;
   private static Map<String, String> variables;
   private static ProcessCluster.Client admin;
 
@@ -98,19 +96,24 @@ class SpringBootStarterIT {
     DataSource dataSource(@Value("${spring.datasource.password:default}") String password) {
       pool.setPassword(password);
       return (DataSource) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{DataSource.class},
-          (_, method, arguments) -> method.invoke(pool, arguments));
+          (proxy, method, arguments) -> method.invoke(pool, arguments));
     }
   }
 
   @BeforeAll
-  static void connect(ProcessCluster cluster) throws IOException {
+  static void start(@TempDir Path directory) throws IOException, InterruptedException {
+    cluster = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
     variables = cluster.environment();
     admin = cluster.client();
   }
 
   @AfterAll
-  static void disconnect() {
-    admin.close();
+  static void stop() {
+    try {
+      admin.close();
+    } finally {
+      cluster.close();
+    }
   }
 
   @Test
@@ -218,12 +221,12 @@ class SpringBootStarterIT {
     try (ConfigurableApplicationContext context = run("spike:tenants/spring/db", "--spike.timeout=3s")) {
       assertThat(health(context).isUp()).isTrue();
 
-      Spike.run(variables, "tenant", "seal", "spring").orFail();
+      admin.spike().tenants().seal("spring");
       await().atMost(TIMEOUT).until(() -> !health(context).isUp());
       assertThat(health(context).details()).containsKey("outdated");
       assertThat(context.getEnvironment().getProperty("password")).isEqualTo("one");
 
-      Spike.run(variables, "tenant", "unseal", "spring").orFail();
+      admin.spike().tenants().unseal("spring");
       put("tenants/spring/db", "{\"password\":\"two\"}");
       await().atMost(TIMEOUT).until(() -> health(context).isUp()
           && "two".equals(context.getEnvironment().getProperty("password")));
@@ -234,7 +237,7 @@ class SpringBootStarterIT {
   void healthCheckDoesNotWaitForLogin() throws IOException {
     CompletableFuture<String> login = new CompletableFuture<>();
     ClientSettings settings = ClientSettings.of(List.of(String.valueOf(variables.get("VAULT_ADDR"))),
-        TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), _ -> true);
+        TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), peer -> true);
     try (SpikeClient client = SpikeClient.open(settings.withToken(login::join))) {
       assertThat(new HealthCheck(client, new StandardEnvironment(), Map::of).run().isUp()).isFalse();
     } finally {
@@ -247,6 +250,16 @@ class SpringBootStarterIT {
     try (ConfigurableApplicationContext context = run("optional:spike:shop/later")) {
       put("shop/later", "{\"flag\":\"on\"}");
       await().atMost(TIMEOUT).until(() -> "on".equals(context.getEnvironment().getProperty("flag")));
+    }
+  }
+
+  @Test
+  void triesEveryListedAddress() throws IOException {
+    put("shop/nodes", "{\"key\":\"value\"}");
+    try (HeldPorts ports = new HeldPorts();
+        ConfigurableApplicationContext context = run("spike:shop/nodes",
+            "--spike.addr=https://127.0.0.1:" + ports.next() + "," + variables.get("SPIKE_ADDR"))) {
+      assertThat(context.getEnvironment().getProperty("key")).isEqualTo("value");
     }
   }
 
