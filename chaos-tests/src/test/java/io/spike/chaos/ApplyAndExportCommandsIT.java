@@ -11,6 +11,7 @@ import io.spike.api.WriteMetadataRequest;
 import io.spike.api.wire.JsonText;
 import io.spike.api.wire.RawJson;
 import io.spike.client.SpikeClient;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -69,11 +70,15 @@ class ApplyAndExportCommandsIT {
   }
 
   private static Spike.Result spike(String command) {
+    return InProcessCli.run(environment, command.split(" "));
+  }
+
+  private static Spike.Result asProcess(String command) {
     return Spike.run(environment, command.split(" "));
   }
 
   private static Spike.Result asReader(String command) {
-    return cluster.spikeAs(READER, command.split(" "));
+    return InProcessCli.runAs(cluster, READER, command.split(" "));
   }
 
   private static void allowReader(String tenant) {
@@ -104,15 +109,15 @@ class ApplyAndExportCommandsIT {
         + secrets(random) + "}");
     String tree = "{\"tenants\":{\"tree-first\":{\"clusters\":" + clusters + "}}}";
 
-    assertThat(spike("apply -f " + file(tree)).orFail().out().lines()).hasSize(36)
+    assertThat(asProcess("apply -f " + file(tree)).orFail().out().lines()).hasSize(36)
         .allMatch(line -> line.endsWith(" created"));
-    String exported = spike("export --tenant tree-first").orFail().out();
+    String exported = asProcess("export --tenant tree-first").orFail().out();
     assertThat(parse(exported).isEquivalent(parse(tree))).as("%s\nis the export of\n%s", exported, tree).isTrue();
-    assertThat(spike("apply --prune --dry-run -f " + file(exported)).status()).isZero();
+    assertThat(asProcess("apply --prune --dry-run -f " + file(exported)).status()).isZero();
 
     String renamed = exported.replace("tree-first", "tree-second");
-    spike("apply -f " + file(renamed)).orFail();
-    assertThat(spike("export --tenant tree-second").orFail().out()).isEqualTo(renamed);
+    asProcess("apply -f " + file(renamed)).orFail();
+    assertThat(asProcess("export --tenant tree-second").orFail().out()).isEqualTo(renamed);
   }
 
   private static RawJson parse(String json) throws Exception {
@@ -211,7 +216,6 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
-  @Tag("nightly")
   void exportFailsWithoutOutputIfAnySecretIsUnreadable() throws IOException {
     client.put(folder("tree-whole") + "valid", null);
     allowReader("tree-whole");
@@ -308,13 +312,12 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
-  @Tag("nightly")
   void pilotExportIsPartialOnlyBeyondItsScope() {
     client.put("tenants/tree-scope/team/a", null);
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-scope/team";
 
-    assertPartial(cluster.spikeAs(pilot, "export", "tenants/tree-scope"));
-    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-scope/team").orFail().out()).doesNotContain("partial");
+    assertPartial(InProcessCli.runAs(cluster, pilot, "export", "tenants/tree-scope"));
+    assertThat(InProcessCli.runAs(cluster, pilot, "export", "tenants/tree-scope/team").orFail().out()).doesNotContain("partial");
   }
 
   private static void assertPartial(Spike.Result export) {

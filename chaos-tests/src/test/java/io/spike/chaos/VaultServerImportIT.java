@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.identity.dev.HeldPorts;
 import io.spike.testkit.process.ExternalServer;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,8 +39,15 @@ class VaultServerImportIT {
   private static final int SECRETS = 30;
   private static final int INCOMPLETE = 5;
 
+  private static Map<String, String> superuser = Map.of();
+
   private final HttpClient http = HttpClient.newHttpClient();
   private String address = "";
+
+  @BeforeAll
+  static void fetchEnvironment(ProcessCluster cluster) {
+    superuser = cluster.environment();
+  }
 
   @Test
   void importHandlesRateLimitAndNeverWidensPermissions(ProcessCluster cluster, @TempDir Path home)
@@ -53,7 +62,7 @@ class VaultServerImportIT {
         write("sys/mounts/kv", "{'type':'kv','options':{'version':'2'}}");
         await().atMost(Duration.ofSeconds(30))
             .untilAsserted(() -> write("kv/data/shop", "{'data':{'v':'from-kv'}}"));
-        String ca = Files.readString(Path.of(Objects.requireNonNull(cluster.environment().get("VAULT_CACERT"))));
+        String ca = Files.readString(Path.of(Objects.requireNonNull(superuser.get("VAULT_CACERT"))));
         write("sys/auth/cert", "{'type':'cert'}");
         policy("web", "");
         policy("app", "path '/secret/data/app/admin' { capabilities = ['deny'] }");
@@ -63,7 +72,7 @@ class VaultServerImportIT {
         role("pinned", "web", leaf(cluster), "");
         write("sys/quotas/rate-limit/slow", "{'path':'secret/','rate':15}");
 
-        Spike.Result result = importInto(cluster, "from-vault", "-f", "json");
+        Spike.Result result = importInto("from-vault", "-f", "json");
         assertThat(result.status()).as(result.err()).isEqualTo(INCOMPLETE);
         try (ProcessCluster.Client client = cluster.client()) {
           assertThat(IntStream.range(1, SECRETS))
@@ -77,13 +86,13 @@ class VaultServerImportIT {
 
         assertThat(result.out().replaceAll("\\s", ""))
             .contains("\"mounts\":{\"carried\":1,\"alreadyThere\":0,\"notCarried\":0,\"paths\":[\"kv/\"]}");
-        assertThat(vault(cluster, home, "kv", "get", "-field=v", "kv/shop")).isEqualTo("from-kv");
-        Spike.run(cluster.environment(), "mount", "put", "team/kv", "kv", "--tenant", "from-vault").orFail();
-        Spike.run(cluster.environment(), "mount", "delete", "kv", "--tenant", "from-vault").orFail();
-        assertThat(Spike.run(cluster.environment(), "mount", "list", "--tenant", "from-vault").orFail().out())
+        assertThat(vault(home, "kv", "get", "-field=v", "kv/shop")).isEqualTo("from-kv");
+        InProcessCli.run(superuser, "mount", "put", "team/kv", "kv", "--tenant", "from-vault").orFail();
+        InProcessCli.run(superuser, "mount", "delete", "kv", "--tenant", "from-vault").orFail();
+        assertThat(InProcessCli.run(superuser, "mount", "list", "--tenant", "from-vault").orFail().out())
             .isEqualTo("PATH      FOLDER\nteam/kv/  kv/\n");
-        vault(cluster, home, "kv", "put", "team/kv/cart", "v=new");
-        assertThat(vault(cluster, home, "kv", "list", "-mount=team/kv").lines()).containsExactly("Keys", "----", "cart",
+        vault(home, "kv", "put", "team/kv/cart", "v=new");
+        assertThat(vault(home, "kv", "list", "-mount=team/kv").lines()).containsExactly("Keys", "----", "cart",
             "shop");
       }
     }
@@ -94,7 +103,7 @@ class VaultServerImportIT {
     try (http; HeldPorts ports = new HeldPorts(); ExternalServer _ = startVault(home, ports.next())) {
       await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> write("secret/data/prod/app", "{'data':{'v':'app'}}"));
       write("sys/auth/cert", "{'type':'cert'}");
-      String ca = Files.readString(Path.of(Objects.requireNonNull(cluster.environment().get("VAULT_CACERT"))));
+      String ca = Files.readString(Path.of(Objects.requireNonNull(superuser.get("VAULT_CACERT"))));
       policy("prod", "");
       role("shop", "prod", ca, "");
       write("sys/mounts/prod", "{'type':'kv'}");
@@ -102,44 +111,44 @@ class VaultServerImportIT {
       role("dba", "dba", ca, "");
       SoftAssertions softly = new SoftAssertions();
 
-      softly.assertThat(importInto(cluster, "empty-mount").status()).isEqualTo(INCOMPLETE);
-      Spike.run(cluster.environment(), "secret", "put", "tenants/empty-mount/prod/later", "v=1").orFail();
+      softly.assertThat(importInto("empty-mount").status()).isEqualTo(INCOMPLETE);
+      InProcessCli.run(superuser, "secret", "put", "tenants/empty-mount/prod/later", "v=1").orFail();
       softly.assertThat(canRead(cluster, "shop", "empty-mount/prod/later")).as("written later").isFalse();
 
       write("prod/root-db", "{'v':'root'}");
-      importInto(cluster, "secret-first", "--mount", "secret").orFail();
-      softly.assertThat(importInto(cluster, "secret-first", "--mount", "prod").out()).contains("vault/cert/shop");
+      importInto("secret-first", "--mount", "secret").orFail();
+      softly.assertThat(importInto("secret-first", "--mount", "prod").out()).contains("vault/cert/shop");
       softly.assertThat(canRead(cluster, "shop", "secret-first/prod/root-db")).as("secret, then prod").isFalse();
       softly.assertThat(canRead(cluster, "shop", "secret-first/prod/app")).isTrue();
-      importInto(cluster, "secret-first", "--mount", "secret").orFail();
+      importInto("secret-first", "--mount", "secret").orFail();
 
-      importInto(cluster, "prod-first", "--mount", "prod").orFail();
-      softly.assertThat(importInto(cluster, "prod-first", "--mount", "secret").status()).isEqualTo(INCOMPLETE);
+      importInto("prod-first", "--mount", "prod").orFail();
+      softly.assertThat(importInto("prod-first", "--mount", "secret").status()).isEqualTo(INCOMPLETE);
       softly.assertThat(canRead(cluster, "dba", "prod-first/prod/app")).as("prod, then secret").isFalse();
       softly.assertThat(canRead(cluster, "shop", "prod-first/prod/root-db")).isFalse();
 
       write("prod/app", "{'v':'same name'}");
-      importInto(cluster, "secret-first", "--mount", "prod");
+      importInto("secret-first", "--mount", "prod");
       softly.assertThat(canRead(cluster, "dba", "secret-first/prod/app")).as("one name in both mounts").isFalse();
 
-      importInto(cluster, "deleted", "--mount", "secret").orFail();
-      Spike.run(cluster.environment(), "secret", "delete", "tenants/deleted/prod/app").orFail();
-      importInto(cluster, "deleted", "--mount", "prod");
-      Spike.run(cluster.environment(), "secret", "undelete", "tenants/deleted/prod/app", "--versions", "1").orFail();
+      importInto("deleted", "--mount", "secret").orFail();
+      InProcessCli.run(superuser, "secret", "delete", "tenants/deleted/prod/app").orFail();
+      importInto("deleted", "--mount", "prod");
+      InProcessCli.run(superuser, "secret", "undelete", "tenants/deleted/prod/app", "--versions", "1").orFail();
       softly.assertThat(canRead(cluster, "dba", "deleted/prod/app")).as("soft-deleted during the import").isFalse();
 
       write("sys/policies/acl/outsider",
           "{'policy':'path \\'secret/data/tenants/later/*\\' { capabilities = [\\'read\\'] }"
               + " path \\'secret/metadata/tenants/later/*\\' { capabilities = [\\'read\\', \\'list\\'] }'}");
       role("outsider", "outsider", ca, "");
-      softly.assertThat(importInto(cluster, "", "--mount", "secret", "--dry-run").out())
+      softly.assertThat(importInto("", "--mount", "secret", "--dry-run").out())
           .contains("'tenants/later/*' would also grant");
       softly.assertAll();
     }
   }
 
   @Test
-  void reportListsWhatStaysBehindAndWhatVaultHasRemoved(ProcessCluster cluster, @TempDir Path home) throws Exception {
+  void reportListsWhatStaysBehindAndWhatVaultHasRemoved(@TempDir Path home) throws Exception {
     try (http; HeldPorts ports = new HeldPorts(); ExternalServer _ = startVault(home, ports.next())) {
       await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> write("secret/data/web/db", "{'data':{'v':'1'}}"));
       write("secret/data/old/db", "{'data':{'v':'1'}}");
@@ -149,10 +158,10 @@ class VaultServerImportIT {
         write("auth/approle/role/" + name, "{'token_policies':'" + name + "'}");
       }
       SoftAssertions softly = new SoftAssertions();
-      Spike.Result first = importInto(cluster, "inventory");
+      Spike.Result first = importInto("inventory");
       softly.assertThat(first.status()).as(first.out()).isZero();
       softly.assertThat(
-          Spike.run(cluster.environment(), "auth", "issuer", "get", "approle", "--tenant", "inventory", "-f", "json")
+          InProcessCli.run(superuser, "auth", "issuer", "get", "approle", "--tenant", "inventory", "-f", "json")
               .orFail().out().replaceAll("\\s", ""))
           .contains("\"ttlSeconds\":120", "\"maxTtlSeconds\":300");
 
@@ -162,7 +171,7 @@ class VaultServerImportIT {
       write("sys/policies/acl/signer", "{'policy':'path \\'pki/*\\' { capabilities = [\\'update\\'] }'}");
       write("sys/auth/userpass", "{'type':'userpass'}");
       write("auth/userpass/users/signer", "{'password':'unused','token_policies':'signer'}");
-      Spike.Result selected = importInto(cluster, "inventory", "--mount", "secret");
+      Spike.Result selected = importInto("inventory", "--mount", "secret");
       softly.assertThat(selected.status()).as(selected.out()).isZero();
 
       policy("web",
@@ -177,9 +186,9 @@ class VaultServerImportIT {
       for (String path : List.of("auth/approle/role/old", "sys/policies/acl/old", "secret/metadata/old/db")) {
         send("DELETE", path, "");
       }
-      Spike.run(cluster.environment(), "secret", "put", "tenants/inventory/written-here", "v=1").orFail();
+      InProcessCli.run(superuser, "secret", "put", "tenants/inventory/written-here", "v=1").orFail();
 
-      Spike.Result repeated = importInto(cluster, "inventory");
+      Spike.Result repeated = importInto("inventory");
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
       softly.assertThat(repeated.out())
           .contains("transit key sops/orders", "mount pki/", "auth method userpass/", "auth/userpass/users/ann",
@@ -188,9 +197,9 @@ class VaultServerImportIT {
               "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
               "secret old/db")
           .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");
-      selected = importInto(cluster, "inventory", "--mount", "secret");
+      selected = importInto("inventory", "--mount", "secret");
       send("DELETE", "sys/auth/approle", "");
-      softly.assertThat(importInto(cluster, "inventory").out()).contains("AppRole role approle/web");
+      softly.assertThat(importInto("inventory").out()).contains("AppRole role approle/web");
       softly.assertThat(selected.out() + selected.err())
           .contains("auth/userpass/users/ann", "group sre", "secret old/db").doesNotContain("signer", "sops");
       softly.assertAll();
@@ -207,10 +216,10 @@ class VaultServerImportIT {
         "-dev-listen-address=127.0.0.1:" + port);
   }
 
-  private Spike.Result importInto(ProcessCluster cluster, String tenant, String... flags) {
-    Map<String, String> environment = new HashMap<>(cluster.environment());
+  private Spike.Result importInto(String tenant, String... flags) {
+    Map<String, String> environment = new HashMap<>(superuser);
     environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
-    return Spike.run(environment,
+    return InProcessCli.run(environment,
         Stream
             .of(List.of("operator", "import", "--from-vault", address),
                 tenant.isEmpty() ? List.<String>of() : List.of("--to-tenant", tenant), List.of(flags))
@@ -219,13 +228,13 @@ class VaultServerImportIT {
   }
 
   private static boolean canRead(ProcessCluster cluster, String workload, String path) {
-    return cluster.spikeAs("spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/" + path).status() == 0;
+    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/" + path).status() == 0;
   }
 
   /** Runs Vault's CLI against the cluster, in the namespace of the import. */
-  private static String vault(ProcessCluster cluster, Path home, String... arguments) throws Exception {
+  private static String vault(Path home, String... arguments) throws Exception {
     ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("vault"), Stream.of(arguments)).toList());
-    command.environment().putAll(cluster.environment());
+    command.environment().putAll(superuser);
     command.environment().putAll(Map.of("HOME", home.toString(), "VAULT_NAMESPACE", "from-vault"));
     Process process = command.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -234,7 +243,7 @@ class VaultServerImportIT {
   }
 
   private static Spike.Result get(ProcessCluster cluster, String workload, String path) {
-    return cluster.spikeAs("spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/from-vault/" + path);
+    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/from-vault/" + path);
   }
 
   private static String leaf(ProcessCluster cluster) throws Exception {

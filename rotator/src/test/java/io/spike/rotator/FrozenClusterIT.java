@@ -33,7 +33,7 @@ class FrozenClusterIT {
         RotatorFixture old = new RotatorFixture(home, "--set", "SPIKE_NEXUS_BACKUP_TARGET=" + target, "--set",
             "SPIKE_BACKUP_CONTINUOUS=true");
         RotatorFixture successor = new RotatorFixture(newHome, "--empty")) {
-      old.cluster.spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+      old.exportShards(shards);
       database.createUser("app", "first");
       old.put("tenants/shop/admin", Map.of("username", "admin", "password", TestDatabase.ADMIN_PASSWORD));
       old.put(PATH, Map.of("username", "app", "password", "first"));

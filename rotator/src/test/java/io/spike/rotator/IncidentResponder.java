@@ -3,6 +3,7 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.IncidentItem;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.Spike;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,7 +78,7 @@ final class IncidentResponder {
         .replaceAll(_ -> Values.randomText(24)).split(" ", -1));
     String outcome = switch (words.getFirst()) {
       case "spike" -> describe(spike.cli(words.stream().skip(1).toArray(String[]::new)));
-      case "pilot" -> describe(spike.cluster.spikeAs("spiffe://spike.ist/spike/pilot/scope/tenants/" + team.name,
+      case "pilot" -> describe(InProcessCli.runAs(spike.cluster, "spiffe://spike.ist/spike/pilot/scope/tenants/" + team.name,
           words.stream().skip(2).toArray(String[]::new)));
       case "vault" ->
         team.pilot.require("/v1/" + words.getLast().substring(team.name.length() + 1), "").isObject() ? "ok" : "";

@@ -57,7 +57,7 @@ class LeaverOracleIT extends DatabaseFixture {
   }
 
   private void run(int seed) throws Exception {
-    Map<String, String> environment = spike.cluster.environment();
+    Map<String, String> environment = spike.environment;
     String address = Objects.requireNonNull(environment.get("VAULT_ADDR"));
     String name = "team" + seed;
     String workload = "spiffe://spike.ist/tenant/" + name + "/people/job";
@@ -114,7 +114,7 @@ class LeaverOracleIT extends DatabaseFixture {
   }
 
   private HttpClient clientOf(String id) throws Exception {
-    return HttpClient.newBuilder().sslContext(Tls.client(spike.workloadOf(id).identity(), _ -> true)).build();
+    return HttpClient.newBuilder().sslContext(Tls.client(spike.identityOf(id), _ -> true)).build();
   }
 
   /** An export makes every secret an item, which would hide the omission of a read. */

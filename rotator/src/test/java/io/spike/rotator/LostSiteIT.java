@@ -33,7 +33,7 @@ class LostSiteIT {
           ADMIN, ADMIN);
       try (RotatorFixture lost = new RotatorFixture(home, "--set", "SPIKE_NEXUS_BACKUP_TARGET=" + target, "--set",
           "SPIKE_BACKUP_CONTINUOUS=true")) {
-        lost.cluster.spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+        lost.exportShards(shards);
         lost.defineTarget("db", definition);
         lost.put(ADMIN, Map.of("username", "admin", "password", TestDatabase.ADMIN_PASSWORD));
         lost.setRule(ADMIN, "db", 0);

@@ -71,7 +71,7 @@ class RestoredCopyIT {
 
     shards = home.resolve("shards");
     backup = home.resolve("spike.backup").toString();
-    production.cluster.spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+    production.exportShards(shards);
     production.cli("operator", "backup", "save", backup).orFail();
     production.resume(FOLDER + "running");
     await(() -> backupStatus(production).startsWith("verified"));

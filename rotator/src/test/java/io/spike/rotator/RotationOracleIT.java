@@ -210,7 +210,7 @@ class RotationOracleIT {
     Path shards = home.resolve("shards");
     String backup = home.resolve("spike.backup").toString();
     long newest = spike.admin.details(DB).versions().getFirst().number();
-    spike.cluster.spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+    spike.exportShards(shards);
     spike.cli("operator", "backup", "save", backup).orFail();
     spike.admin.rotations().rotate(DB, false);
     settleAndCompare();

@@ -18,6 +18,7 @@ import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -39,8 +41,11 @@ import org.awaitility.Awaitility;
 final class RotatorFixture implements AutoCloseable {
 
   static final String ID = "spiffe://spike.ist/spike/rotator";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   final ProcessCluster cluster;
+  /** A superuser's variables. Fetching them starts a JVM and logs in, so the fixture does it once. */
+  final Map<String, String> environment;
   final SpikeClient admin;
   final SpikeClient controller;
   final Path targets;
@@ -60,9 +65,8 @@ final class RotatorFixture implements AutoCloseable {
     cluster = ProcessCluster.start(directory.resolve("cluster"),
         Stream.concat(Stream.of("--nodes", "1", "--keepers", "1"), Stream.of(options)).toArray(String[]::new));
     cleanUps.add(cluster::close);
-    ProcessCluster.Client client = cluster.client();
-    cleanUps.add(client::close);
-    admin = client.spike();
+    environment = cluster.environment();
+    admin = clientOf(openIdentity(Objects.requireNonNull(environment.get("SPIFFE_ENDPOINT_SOCKET"))));
     controller = clientOf(ID);
     if (!List.of(options).contains("--empty")) {
       allow("rotator", ID, "^tenants/.*$", "read", "write", "execute");
@@ -92,7 +96,7 @@ final class RotatorFixture implements AutoCloseable {
 
   /** Lets a controller work until nothing is due, and returns the status. */
   Rotation settle(String path) {
-    return Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(2)).until(() -> {
+    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL).atMost(Duration.ofMinutes(2)).until(() -> {
       reconciler(InstantSource.system()).reconcile(path);
       return status(path);
     }, status -> Reconciler.nextWork(status).filter(next -> !next.isAfter(Instant.now())).isEmpty());
@@ -113,30 +117,42 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   SpikeClient clientOf(String id) throws IOException {
-    Workload workload = workloadOf(id);
+    return clientOf(identityOf(id));
+  }
+
+  private SpikeClient clientOf(SvidSource identity) {
+    String address = Objects.requireNonNull(environment.get("SPIKE_ADDR"));
     SpiffeId nexus = new SpiffeId("spike.ist", "/spike/nexus");
     SpikeClient client = SpikeClient
-        .open(ClientSettings.of(List.of(workload.address), workload.identity, peer -> peer.isAtOrBelow(nexus)));
+        .open(ClientSettings.of(List.of(address), identity, peer -> peer.isAtOrBelow(nexus)));
     cleanUps.add(client::close);
     return client;
   }
 
-  record Workload(SvidSource identity, String address) {}
-
-  Workload workloadOf(String id) throws IOException {
+  SvidSource identityOf(String id) throws IOException {
     Process holder = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
-        "echo $SPIFFE_ENDPOINT_SOCKET; echo $SPIKE_ADDR; exec cat").start();
+        "echo $SPIFFE_ENDPOINT_SOCKET; exec cat").start();
     cleanUps.add(() -> {
       holder.descendants().forEach(ProcessHandle::destroy);
       holder.onExit().join();
     });
-    SvidSource identity = WorkloadSvidSource.open(holder.inputReader().readLine(), Duration.ofSeconds(30), _ -> true);
+    return openIdentity(holder.inputReader().readLine());
+  }
+
+  private SvidSource openIdentity(String socket) throws IOException {
+    SvidSource identity = WorkloadSvidSource.open(socket, Duration.ofSeconds(30), _ -> true);
     cleanUps.add(identity::close);
-    return new Workload(identity, holder.inputReader().readLine());
+    return identity;
   }
 
   Spike.Result cli(String... arguments) {
-    return Spike.run(cluster.environment(), arguments);
+    boolean needsServerJars = String.join(" ", arguments).startsWith("operator backup");
+    return needsServerJars ? Spike.run(environment, arguments) : InProcessCli.run(environment, arguments);
+  }
+
+  void exportShards(Path directory) {
+    InProcessCli.runAs(cluster, "spiffe://spike.ist/spike/pilot/role/recover", "operator", "recover", "--dir",
+        directory.toString()).orFail();
   }
 
   Spike.Result submitShard(Path shards) throws IOException {
@@ -203,7 +219,7 @@ final class RotatorFixture implements AutoCloseable {
 
   /** Retries while the lock of a crashed attempt is being released. */
   void resume(String path) {
-    Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).until(() -> {
+    Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL).atMost(Duration.ofSeconds(30)).until(() -> {
       reconciler(InstantSource.system()).reconcile(path);
       return status(path).state() == Rotation.State.OK;
     });

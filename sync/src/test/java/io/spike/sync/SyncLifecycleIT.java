@@ -19,6 +19,7 @@ import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.sync.SyncFixture.Replica;
 import io.spike.sync.SyncFixture.Store;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,11 +58,13 @@ class SyncLifecycleIT {
   static Path directory;
   private static SyncFixture fixture;
   private static Replica controller;
+  private static Map<String, String> superuser;
 
   @BeforeAll
   static void start() throws Exception {
     fixture = new SyncFixture(directory);
     fixture.start();
+    superuser = fixture.store.cluster().environment();
     fixture.createNamespace("web");
     fixture.createNamespace("later");
     fixture.helm("install", "old", WITH_SELECTOR, "--create-namespace");
@@ -299,8 +302,8 @@ class SyncLifecycleIT {
   private static Store restoreBackup(String name, String... flags) throws Exception {
     String backup = directory.resolve(name + ".backup").toString();
     Path shards = directory.resolve(name + "-shards");
-    cli("operator", "backup", "save", backup);
-    fixture.store.cluster().spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+    Spike.run(superuser, "operator", "backup", "save", backup).orFail();
+    InProcessCli.runAs(fixture.store.cluster(), ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
     Store restored = fixture.startStore(name, "--empty");
     restored.cluster()
         .spikeAs(ROLE + "restore",
@@ -317,7 +320,7 @@ class SyncLifecycleIT {
 
   /** Returns the notices. */
   private static String cli(String... arguments) {
-    return fixture.store.cluster().spikeAs(ROLE + "superuser", arguments).orFail().err();
+    return InProcessCli.run(superuser, arguments).orFail().err();
   }
 
   private static CopyFormat format(String namespace) {
