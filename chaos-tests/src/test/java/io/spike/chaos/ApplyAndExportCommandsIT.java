@@ -317,7 +317,8 @@ class ApplyAndExportCommandsIT {
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-scope/team";
 
     assertPartial(InProcessCli.runAs(cluster, pilot, "export", "tenants/tree-scope"));
-    assertThat(InProcessCli.runAs(cluster, pilot, "export", "tenants/tree-scope/team").orFail().out()).doesNotContain("partial");
+    assertThat(InProcessCli.runAs(cluster, pilot, "export", "tenants/tree-scope/team").orFail().out())
+        .doesNotContain("partial");
   }
 
   private static void assertPartial(Spike.Result export) {

@@ -228,7 +228,8 @@ class VaultServerImportIT {
   }
 
   private static boolean canRead(ProcessCluster cluster, String workload, String path) {
-    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/" + path).status() == 0;
+    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/" + path)
+        .status() == 0;
   }
 
   /** Runs Vault's CLI against the cluster, in the namespace of the import. */
@@ -243,7 +244,8 @@ class VaultServerImportIT {
   }
 
   private static Spike.Result get(ProcessCluster cluster, String workload, String path) {
-    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/from-vault/" + path);
+    return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get",
+        "tenants/from-vault/" + path);
   }
 
   private static String leaf(ProcessCluster cluster) throws Exception {

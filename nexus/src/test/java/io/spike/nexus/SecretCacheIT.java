@@ -283,7 +283,8 @@ class SecretCacheIT {
         Link link = new Link(ports.next(), cluster.port(0));
         SpikeClient admin = admin(cluster);
         SpikeClient remote = SpikeClient.open(settings(cluster, link.port(), id).withDeadline(Duration.ofSeconds(3)));
-        SpikeClient local = SpikeClient.open(settings(cluster, cluster.port(0), id).withDeadline(Duration.ofSeconds(3)));
+        SpikeClient local = SpikeClient
+            .open(settings(cluster, cluster.port(0), id).withDeadline(Duration.ofSeconds(3)));
         SecretCache strict = remote.openCache(BRIEF);
         SecretCache lasting = local.openCache(LASTING)) {
       allow(admin, "app", id, ".*");

@@ -122,7 +122,8 @@ class StoredBytesLimitIT {
   }
 
   private static void assertRemovalsWorkBeyondMargin(StorageTenant tenant) throws Exception {
-    tenant.admin.ok(Routes.ISSUERS + "?action=block", "{'tenant':'" + tenant.name + "','issuer':'approle','subject':'web'}");
+    tenant.admin.ok(Routes.ISSUERS + "?action=block",
+        "{'tenant':'" + tenant.name + "','issuer':'approle','subject':'web'}");
     tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + tenant.name + "','name':'approle'}");
     tenant.pilot.ok(Routes.POLICIES + "?action=delete", "{'id':'web'}");
     tenant.vault(tenant.pilot.client(), 204, "DELETE", "secret/metadata/db", "");

@@ -78,8 +78,9 @@ final class IncidentResponder {
         .replaceAll(_ -> Values.randomText(24)).split(" ", -1));
     String outcome = switch (words.getFirst()) {
       case "spike" -> describe(spike.cli(words.stream().skip(1).toArray(String[]::new)));
-      case "pilot" -> describe(InProcessCli.runAs(spike.cluster, "spiffe://spike.ist/spike/pilot/scope/tenants/" + team.name,
-          words.stream().skip(2).toArray(String[]::new)));
+      case "pilot" ->
+        describe(InProcessCli.runAs(spike.cluster, "spiffe://spike.ist/spike/pilot/scope/tenants/" + team.name,
+            words.stream().skip(2).toArray(String[]::new)));
       case "vault" ->
         team.pilot.require("/v1/" + words.getLast().substring(team.name.length() + 1), "").isObject() ? "ok" : "";
       case "spire-server" -> {

@@ -96,10 +96,11 @@ final class RotatorFixture implements AutoCloseable {
 
   /** Lets a controller work until nothing is due, and returns the status. */
   Rotation settle(String path) {
-    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL).atMost(Duration.ofMinutes(2)).until(() -> {
-      reconciler(InstantSource.system()).reconcile(path);
-      return status(path);
-    }, status -> Reconciler.nextWork(status).filter(next -> !next.isAfter(Instant.now())).isEmpty());
+    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL).atMost(Duration.ofMinutes(2))
+        .until(() -> {
+          reconciler(InstantSource.system()).reconcile(path);
+          return status(path);
+        }, status -> Reconciler.nextWork(status).filter(next -> !next.isAfter(Instant.now())).isEmpty());
   }
 
   /** What exposure reports count as current for an identity, as {@code PATH@VERSION}. */

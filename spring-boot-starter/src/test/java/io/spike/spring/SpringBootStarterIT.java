@@ -121,7 +121,8 @@ class SpringBootStarterIT {
   void healthIndicatorIsUpUnlessDisabled() {
     assertThat(BOOT_VERSION).isEqualTo(System.getProperty("spike.test.spring-boot", BOOT_VERSION));
     try (ConfigurableApplicationContext context = run("")) {
-      assertThat(health(context).isUp()).isTrue();
+      // On a busy machine, the first handshake of this JVM can outlast the timeout of one check.
+      await().atMost(TIMEOUT).until(() -> health(context).isUp());
     }
     try (ConfigurableApplicationContext context = run("", "--management.health.spike.enabled=false")) {
       assertThat(context.containsBean("spikeHealthIndicator")).isFalse();

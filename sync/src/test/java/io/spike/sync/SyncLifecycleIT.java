@@ -303,7 +303,8 @@ class SyncLifecycleIT {
     String backup = directory.resolve(name + ".backup").toString();
     Path shards = directory.resolve(name + "-shards");
     Spike.run(superuser, "operator", "backup", "save", backup).orFail();
-    InProcessCli.runAs(fixture.store.cluster(), ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
+    InProcessCli.runAs(fixture.store.cluster(), ROLE + "recover", "operator", "recover", "--dir", shards.toString())
+        .orFail();
     Store restored = fixture.startStore(name, "--empty");
     restored.cluster()
         .spikeAs(ROLE + "restore",
