@@ -11,6 +11,7 @@ import io.spike.keeper.KeeperServer;
 import io.spike.keeper.sealer.SealerSettings;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.raft.model.Role;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.InProcessCluster;
@@ -41,6 +42,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -399,9 +401,13 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   /** The leader's store, once it has applied every acknowledged write. */
   EventStore leaderStore() {
-    NexusNode leader = node(leader());
-    leader.raft().confirmRead(Instant.now().plusSeconds(30)).join();
-    return leader.store();
+    // A leader whose peers are slow fails a read quickly, and expects its client to retry.
+    return Awaitility.await("a confirmed leader").atMost(TIMEOUT).pollInSameThread().pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> e.getCause() instanceof UnavailableException).until(() -> {
+          NexusNode leader = node(leader());
+          leader.raft().confirmRead(Instant.now().plus(TIMEOUT)).join();
+          return leader.store();
+        }, _ -> true);
   }
 
   /** Makes {@link #client}s keep their connections open. Only for a cluster whose nodes keep running. */

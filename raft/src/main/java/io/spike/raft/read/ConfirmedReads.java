@@ -49,6 +49,8 @@ final class ConfirmedReads {
 
   /** One unresponsive peer does not delay a round; without a quorum, the round fails after this time. */
   static final Duration ROUND_TIMEOUT = Duration.ofMillis(500);
+  /** The timeout is counted in ticks, so that a pause of this process, however long, uses up only one of them. */
+  private static final int TIMEOUT_TICKS = 10;
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration RETRY_DELAY = Duration.ofMillis(25);
   /** If one voter's response is enough, only that voter is asked; the others are asked after this delay. */
@@ -163,9 +165,7 @@ final class ConfirmedReads {
       if (recordConfirmation(self, readIndex)) {
         return;
       }
-      synchronized (this) {
-        expiry = timer.schedule(() -> end(-1, Reason.NO_MAJORITY), ROUND_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-      }
+      expireAfter(TIMEOUT_TICKS);
       Set<String> others = new HashSet<>(voters.current());
       others.addAll(voters.previous());
       others.remove(self);
@@ -183,6 +183,13 @@ final class ConfirmedReads {
         if (!ended && !deferred.isEmpty()) {
           hedge = timer.schedule(() -> requestDeferred(readIndex), HEDGE_DELAY.toNanos(), TimeUnit.NANOSECONDS);
         }
+      }
+    }
+
+    private synchronized void expireAfter(int ticks) {
+      if (!ended) {
+        Runnable next = ticks == 1 ? () -> end(-1, Reason.NO_MAJORITY) : () -> expireAfter(ticks - 1);
+        expiry = timer.schedule(next, ROUND_TIMEOUT.toNanos() / TIMEOUT_TICKS, TimeUnit.NANOSECONDS);
       }
     }
 
