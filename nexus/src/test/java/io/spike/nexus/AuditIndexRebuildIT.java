@@ -25,13 +25,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** While the audit index is being built, queries fail instead of returning partial results. */
-@ExtendWith(SharedCluster.class)
 @Tag("faults")
 class AuditIndexRebuildIT {
 
@@ -39,15 +38,22 @@ class AuditIndexRebuildIT {
   private static final int SECRETS = 20;
   private static final int QUERIES = 300;
 
-  @TempDir
-  Path directory;
+  private final Path directory;
+  /** Not the shared cluster, because each rebuild reads the whole log. */
+  @AutoClose
+  private final TestCluster cluster;
+
+  AuditIndexRebuildIT(@TempDir Path directory, @TempDir Path data) throws Exception {
+    this.directory = directory;
+    cluster = TestCluster.ready(data, 1);
+  }
 
   /** The index is private to this test, so nothing else feeds it. */
   private static void feed(AuditIndex index, EventStore store, long to) {
     index.apply(store.log().readEntries(index.position() + 1, to, Integer.MAX_VALUE));
   }
 
-  private static AuditPage query(AuditTrail trail, TestCluster cluster) throws Exception {
+  private AuditPage query(AuditTrail trail) throws Exception {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Permissions permissions = new Permissions(authorizer,
         new Access(Principal.of(cluster.roles, SpiffeId.parse(TestCluster.SUPERUSER)),
@@ -60,7 +66,7 @@ class AuditIndexRebuildIT {
   }
 
   @Test
-  void queryDuringRebuildNeverReturnsPartialResult(TestCluster cluster) throws Exception {
+  void queryDuringRebuildNeverReturnsPartialResult() throws Exception {
     RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
     for (int i = 0; i < SECRETS; i++) {
       assertThat(client.post("/v1/store/secrets", "{\"path\":\"" + FOLDER + i + "\",\"values\":{}}").status())
@@ -71,7 +77,7 @@ class AuditIndexRebuildIT {
     try (AuditIndex index = store.auditIndex(directory)) {
       AuditTrail trail = new AuditTrail(store, index, reader, List::of);
       for (int i = 0; i < 2; i++) {
-        assertThatThrownBy(() -> query(trail, cluster)).isInstanceOfSatisfying(Failure.class,
+        assertThatThrownBy(() -> query(trail)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))
             .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries remaining; retry later");
         feed(index, store, store.state().sequence() - SECRETS / 2 + i);
@@ -87,14 +93,14 @@ class AuditIndexRebuildIT {
       });
       for (int i = 0; i < QUERIES; i++) {
         try {
-          assertThat(query(trail, cluster).records()).hasSize(SECRETS);
+          assertThat(query(trail).records()).hasSize(SECRETS);
         } catch (Failure e) {
           assertThat(e.reason()).isEqualTo(Reason.LAGGING);
         }
       }
       stopped.set(true);
       rebuilder.join();
-      assertThat(query(trail, cluster).records()).hasSize(SECRETS);
+      assertThat(query(trail).records()).hasSize(SECRETS);
     }
   }
 }

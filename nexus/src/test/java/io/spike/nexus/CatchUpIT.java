@@ -28,7 +28,6 @@ class CatchUpIT {
   @Test
   void smallWritesReachTheStoreFilesLongBeforeTheyFillItsMemory() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1)) {
-      cluster.reuseConnections();
       try (ExecutorService writers = Executors.newFixedThreadPool(32)) {
         for (Future<Integer> status : writers
             .invokeAll(IntStream.range(0, 2100).<Callable<Integer>>mapToObj(i -> () -> put(cluster, i)).toList())) {

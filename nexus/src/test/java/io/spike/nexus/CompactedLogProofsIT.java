@@ -81,7 +81,6 @@ class CompactedLogProofsIT {
   private void start(int nodes) throws Exception {
     cluster = TestCluster.ready(directory, nodes);
     follower = nodes == 1 ? 0 : cluster.follower();
-    cluster.reuseConnections();
     admin = connect(TestCluster.SUPERUSER);
     auditor = connect(AUDITOR);
     verifiers = new BothVerifiers(admin.logKey(), directory);

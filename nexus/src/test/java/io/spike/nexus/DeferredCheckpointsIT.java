@@ -91,7 +91,6 @@ class DeferredCheckpointsIT {
     cluster = TestCluster.withSealed(directory, 3, SEALED);
     cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     TestCluster.await("an unsealed node leads", () -> cluster.leader() != SEALED);
-    cluster.reuseConnections();
     for (int node = 0; node < 3; node++) {
       String address = "https://127.0.0.1:" + cluster.port(node);
       clients.add(SpikeClient.open(

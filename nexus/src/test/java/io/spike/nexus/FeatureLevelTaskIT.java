@@ -1,10 +1,12 @@
 package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,19 +26,18 @@ class FeatureLevelTaskIT {
       cluster.bootstrap(false).run();
       cluster.awaitServing();
       assertThat(level(cluster, cluster.leader())).isEqualTo(FeatureLevel.FIRST);
-      RawHttps.Response early = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
-          "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^a$\",\"permissions\":[\"put\"]}");
-      assertThat(early.status()).isEqualTo(503);
-      assertThat(early.header("X-Spike-Message")).contains("requires level " + FeatureLevel.PUT_PERMISSION);
-      RawHttps.Response re2 = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
-          "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/(b|c)$\",\"pathPattern\":\"^a$\",\"permissions\":[\"read\"]}");
-      assertThat(re2.header("X-Spike-Message")).contains("requires level " + FeatureLevel.RE2_ID_PATTERNS);
-      RawHttps.Response typed = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/typed/write",
-          "{\"path\":\"a\",\"attributes\":{\"type\":\"workload\",\"spiffeId\":\"spiffe://a/b\"}}");
-      assertThat(typed.header("X-Spike-Message")).contains("requires level " + FeatureLevel.SECRET_ATTRIBUTES);
-      RawHttps.Response rule = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/rotation",
-          "{\"path\":\"a\",\"rule\":{\"keys\":[\"k\"],\"userKey\":\"user\",\"length\":32,\"everySeconds\":86400,\"maxWaitSeconds\":60}}");
-      assertThat(rule.header("X-Spike-Message")).contains("requires level " + FeatureLevel.ROTATION_RULES);
+      RawHttps admin = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+      // Each request waits for its level until the deadline, so they are sent together.
+      CompletableFuture.allOf(
+          assertRequiresLevel(FeatureLevel.PUT_PERMISSION, admin, "/v1/acl/policy",
+              "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^a$\",\"permissions\":[\"put\"]}"),
+          assertRequiresLevel(FeatureLevel.RE2_ID_PATTERNS, admin, "/v1/acl/policy",
+              "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/(b|c)$\",\"pathPattern\":\"^a$\",\"permissions\":[\"read\"]}"),
+          assertRequiresLevel(FeatureLevel.SECRET_ATTRIBUTES, admin, "/v1/secrets/typed/write",
+              "{\"path\":\"a\",\"attributes\":{\"type\":\"workload\",\"spiffeId\":\"spiffe://a/b\"}}"),
+          assertRequiresLevel(FeatureLevel.ROTATION_RULES, admin, "/v1/secrets/rotation",
+              "{\"path\":\"a\",\"rule\":{\"keys\":[\"k\"],\"userKey\":\"user\",\"length\":32,\"everySeconds\":86400,\"maxWaitSeconds\":60}}"))
+          .join();
 
       cluster.start(stopped);
       TestCluster.await("all nodes are at the newest level", () -> level(cluster, 0) == FeatureLevel.NEWEST
@@ -47,5 +48,13 @@ class FeatureLevelTaskIT {
   private static int level(TestCluster cluster, int node) {
     Cluster state = cluster.node(node).store().state().cluster();
     return state == null ? 0 : state.featureLevel();
+  }
+
+  private static CompletableFuture<Void> assertRequiresLevel(int level, RawHttps client, String target, String body) {
+    return CompletableFuture.runAsync(() -> {
+      RawHttps.Response response = assertDoesNotThrow(() -> client.post(target, body));
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.header("X-Spike-Message")).contains("requires level " + level);
+    }, Thread::startVirtualThread);
   }
 }

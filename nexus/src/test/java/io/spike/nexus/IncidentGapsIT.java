@@ -55,7 +55,6 @@ class IncidentGapsIT {
   @Timeout(180)
   void factsSurviveSizeLimit() throws Exception {
     try (TestCluster cluster = start(1)) {
-      cluster.reuseConnections();
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       AuditCaller sam = new AuditCaller(cluster, SAM);
       takeKeysAndBackup(t, sam);
@@ -79,7 +78,6 @@ class IncidentGapsIT {
     try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, 5)) {
       cluster.upgrade(0, true);
       cluster.awaitServing();
-      cluster.reuseConnections();
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       AuditCaller sam = t.logIn("pilot", "sam");
       t.createSecretId(sam);
@@ -211,7 +209,6 @@ class IncidentGapsIT {
   @Test
   void reportsIncludeReadThatWasJustServed() throws Exception {
     try (TestCluster cluster = start(1)) {
-      cluster.reuseConnections();
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       AuditCaller sam = new AuditCaller(cluster, SAM);
       // A periodic flush could fall between one read and its report, but not between all.

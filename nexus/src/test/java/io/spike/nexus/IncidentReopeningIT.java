@@ -32,7 +32,6 @@ class IncidentReopeningIT {
   void start(@TempDir Path directory) throws Exception {
     cluster = TestCluster.ready(directory, 1);
     cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
-    cluster.reuseConnections();
   }
 
   @AfterEach

@@ -248,7 +248,6 @@ class LostRoleIT {
   @Tag("nightly")
   void acknowledgedGapOfSharedIdReturnsWithNextLoss(TestCluster cluster) throws Exception {
     Sso sso = new Sso(cluster, "lost-busy", SHARED, "");
-    cluster.reuseConnections();
     AuditCaller admin = sso.logIn("admin", sso.jwt("sam", 0, "sre"));
     for (int i = 0; i <= 10_000; i++) {
       sso.people.get(admin, "missing/" + i);

@@ -29,9 +29,7 @@ record MovingTenant(TestCluster cluster, String name) {
 
     @Override
     protected Destination start(Path directory) throws Exception {
-      TestCluster cluster = TestCluster.ready(directory, 1);
-      cluster.reuseConnections();
-      return new Destination(cluster);
+      return new Destination(TestCluster.ready(directory, 1));
     }
   }
 

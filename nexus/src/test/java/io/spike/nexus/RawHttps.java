@@ -30,8 +30,8 @@ final class RawHttps {
   private final Supplier<SSLContext> tls;
   private final int port;
   private final String credential;
-  /** Null for a new connection for each request. */
-  private @Nullable ConnectionPool pool;
+  /** Returns null if a request needs a new connection. */
+  private Supplier<@Nullable ConnectionPool> currentPool = () -> null;
 
   /** A client that accepts servers whose SPIFFE ID satisfies {@code server}. */
   RawHttps(SvidSource identity, Predicate<SpiffeId> server, int port) {
@@ -46,8 +46,8 @@ final class RawHttps {
   }
 
   /** Sends small requests over the connections of this pool, which must be for the same identity and server. */
-  RawHttps using(ConnectionPool connections) {
-    pool = connections;
+  RawHttps using(Supplier<@Nullable ConnectionPool> connections) {
+    currentPool = connections;
     return this;
   }
 
@@ -105,6 +105,7 @@ final class RawHttps {
       head.append(header).append("\r\n");
     }
     head.append(credential);
+    ConnectionPool pool = currentPool.get();
     if (pool == null || head.length() + body.length > MAX_POOLED_REQUEST || head.indexOf("HEAD ") == 0) {
       head.append("Connection: close\r\n\r\n");
       return parse(raw(head.toString().getBytes(StandardCharsets.ISO_8859_1), body));

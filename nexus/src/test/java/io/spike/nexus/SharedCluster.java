@@ -16,7 +16,6 @@ final class SharedCluster extends SharedFixture<TestCluster> {
     TestCluster cluster = TestCluster.ready(directory, 3);
     TestCluster.await("the newest feature level",
         () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
-    cluster.reuseConnections();
     return cluster;
   }
 }

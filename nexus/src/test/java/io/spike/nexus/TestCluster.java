@@ -81,9 +81,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   final List<String> auditLines = new CopyOnWriteArrayList<>();
   private final AuditStream audit = new AuditStream(
       written -> auditLines.addAll(new String(written, UTF_8).lines().toList()), true);
-  /** By node index and SPIFFE ID. */
-  private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
-  private volatile boolean reusing;
+  /** By node index and SPIFFE ID; the empty ID stands for the token listener. */
+  private final Map<Integer, Map<String, ConnectionPool>> pools = new ConcurrentHashMap<>();
+  /** False with short-lived SVIDs, because servers then close connections at any time. */
+  private final boolean reusesConnections;
   private volatile int maxFeatureLevel = FeatureLevel.NEWEST;
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
   private volatile long requiredFreeBytes;
@@ -96,6 +97,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   private TestCluster(Path data, int size, Duration svidLife) throws IOException {
     super(svidLife);
+    this.reusesConnections = svidLife.toHours() > 0;
     this.data = data;
     this.size = size;
     this.founders = size;
@@ -281,6 +283,9 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
         settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
             .withHalt((message, cause) -> halted(index, message, cause)),
         () -> Instant.now().plus(nodeClockOffset)));
+    if (reusesConnections) {
+      pools.put(index, new ConcurrentHashMap<>());
+    }
   }
 
   /**
@@ -323,6 +328,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     if (node != null) {
       LOG.error("node {} halts: {}", index, message, cause);
       Thread.ofVirtual().start(() -> {
+        closeConnections(index);
         node.close();
         halts.put(index, message);
       });
@@ -335,6 +341,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   void stop(int index) {
+    closeConnections(index);
     node(index).close();
     unregister(index);
   }
@@ -410,21 +417,28 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
         }, _ -> true);
   }
 
-  /** Makes {@link #client}s keep their connections open. Only for a cluster whose nodes keep running. */
-  void reuseConnections() {
-    reusing = true;
+  /** Connections belong to one run of a node, so that a client that outlives a restart connects again. */
+  private @Nullable ConnectionPool findPool(int index, String id) {
+    Map<String, ConnectionPool> ofNode = pools.get(index);
+    return ofNode == null ? null : ofNode.computeIfAbsent(id, _ -> new ConnectionPool());
+  }
+
+  private void closeConnections(int index) {
+    Map<String, ConnectionPool> ofNode = pools.remove(index);
+    if (ofNode != null) {
+      ofNode.values().forEach(ConnectionPool::close);
+    }
   }
 
   /** A client of node {@code index} with the identity {@code id}. */
   RawHttps client(int index, String id) {
-    RawHttps client = new RawHttps(identity(id), roles::isNexus, port(index));
-    return reusing ? client.using(pools.computeIfAbsent(index + " " + id, _ -> new ConnectionPool())) : client;
+    return new RawHttps(identity(id), roles::isNexus, port(index)).using(() -> findPool(index, id));
   }
 
   /** A client of the token listener of node {@code index}, without a certificate; {@code token} may be empty. */
   RawHttps tokenClient(int index, String token) throws GeneralSecurityException, IOException {
     SSLContext tls = plainTls();
-    return new RawHttps(() -> tls, node(index).vaultPort().orElseThrow(), token);
+    return new RawHttps(() -> tls, node(index).vaultPort().orElseThrow(), token).using(() -> findPool(index, ""));
   }
 
   /** A standard HTTP client that trusts the authority, knows nothing of SPIFFE and presents no certificate. */
@@ -465,7 +479,9 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   @Override
   protected void shutDown(NexusNode node) {
-    pools.values().forEach(ConnectionPool::close);
+    pools.keySet().forEach(this::closeConnections);
+    // The leader would otherwise spend seconds offering its role to nodes that are stopping too.
+    node.raft().closeNow();
     node.close();
   }
 

@@ -152,7 +152,6 @@ class TransitDurabilityIT {
   @Tag("nightly")
   void moveCarriesKeysAroundChunkLimit(TestCluster source) throws Exception {
     try (TestCluster target = TestCluster.ready(data, 1)) {
-      target.reuseConnections();
       for (int count : BoundarySizes.around(100)) {
         String tenant = "transit-many-" + count;
         List<String> ciphertexts = new ArrayList<>();
