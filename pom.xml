@@ -59,9 +59,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
-    <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined.
-         The tag core moves one test of a tagged class into the default tier. -->
-    <tier.default>core | (!slow &amp; !faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly)</tier.default>
+    <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
+    <tier.default>core</tier.default>
+    <tier.api>off</tier.api>
     <tier.slow>off</tier.slow>
     <tier.faults>off</tier.faults>
     <tier.packaging>off</tier.packaging>
@@ -69,10 +69,18 @@
     <tier.chaos>off</tier.chaos>
     <tier.kubernetes>off</tier.kubernetes>
     <tier.nightly>off</tier.nightly>
-    <skipUnitTests>${skipTests}</skipUnitTests>
+    <skipUnitTests>${skipModuleTests}</skipUnitTests>
     <skipTests>false</skipTests>
-    <!-- Test JVMs are too short-lived to repay the optimizing compiler. -->
-    <test.jvm.flags>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1</test.jvm.flags>
+    <unit.tests>!slow</unit.tests>
+    <!-- The stages of .ci/run divide the modules among them. A module belongs to the stage servers unless it sets skipModuleTests. -->
+    <skipModuleTests>${skipServerTests}</skipModuleTests>
+    <skipServerTests>${skipTests}</skipServerTests>
+    <skipToolTests>${skipTests}</skipToolTests>
+    <test.jvm.agent></test.jvm.agent>
+    <test.jvm.platform.flags></test.jvm.platform.flags>
+    <!-- Test JVMs are short-lived, so growing the heap and verifying classes would take much of their time. -->
+    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
+    <integration.test.compiler>-XX:TieredStopAtLevel=1</integration.test.compiler>
     <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
     <integration.test.gc>Serial</integration.test.gc>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
@@ -280,7 +288,8 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
-          <argLine>${test.jvm.flags} -XX:+UseSerialGC</argLine>
+          <groups>${unit.tests}</groups>
+          <argLine>${test.jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <forkCount>${test.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -294,9 +303,10 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
+          <skipTests>${skipModuleTests}</skipTests>
+          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC ${integration.test.compiler}</argLine>
           <forkCount>${test.forks}</forkCount>
-          <groups>(${tier.default}) | (!core &amp; !nightly &amp; (${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
+          <groups>(${tier.default}) | (!core &amp; !nightly &amp; ((${tier.api}) | ${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -339,13 +349,29 @@
         </plugins>
       </build>
     </profile>
+    <!-- A test that is selected by name runs without its tier's profile. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><unit.tests>any() | none()</unit.tests></properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><tier.default>!kubernetes &amp; !nightly</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <!-- The integration tests that have no tier's tag. -->
+    <profile>
+      <id>api</id>
+      <properties>
+        <tier.api>!slow &amp; !faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes</tier.api>
+        <tier.default>off</tier.default>
+        <skipUnitTests>true</skipUnitTests>
+      </properties>
+    </profile>
     <profile>
       <id>faults</id>
       <properties><tier.faults>faults</tier.faults><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
-    </profile>
-    <profile>
-      <id>slow</id>
-      <properties><tier.slow>slow</tier.slow><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
     <profile>
       <id>packaging</id>
@@ -359,6 +385,17 @@
       <id>chaos</id>
       <properties><tier.chaos>chaos</tier.chaos><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
+    <!-- After the other profiles of CI, so that its unit tests also run in a combination with them. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tier.slow>slow</tier.slow>
+        <tier.default>off</tier.default>
+        <unit.tests>slow</unit.tests>
+        <skipUnitTests>${skipModuleTests}</skipUnitTests>
+        <integration.test.compiler>-XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/config/test-compiler-directives.json"</integration.test.compiler>
+      </properties>
+    </profile>
     <profile>
       <id>kubernetes</id>
       <properties><tier.kubernetes>kubernetes</tier.kubernetes><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
@@ -371,7 +408,10 @@
     <profile>
       <id>linux</id>
       <activation><os><name>linux</name></os></activation>
-      <properties><rocksdb.classifier>linux64</rocksdb.classifier></properties>
+      <properties>
+        <rocksdb.classifier>linux64</rocksdb.classifier>
+        <test.jvm.platform.flags>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.platform.flags>
+      </properties>
     </profile>
     <!-- One compiler for all modules, warm after the first; it needs what .mvn/jvm.config opens to it. -->
     <profile>

@@ -13,6 +13,7 @@
     <!-- Applications use this library on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

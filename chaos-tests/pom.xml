@@ -9,6 +9,9 @@
   <artifactId>spike-chaos-tests</artifactId>
   <name>spike-chaos-tests</name>
   <description>The fault harness, and black-box tests on real processes</description>
+  <properties>
+    <skipModuleTests>${skipTests}</skipModuleTests>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <dependency>

@@ -11,6 +11,7 @@
   <description>The spike command</description>
   <properties>
     <test.forks>2</test.forks>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>

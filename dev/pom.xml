@@ -12,6 +12,8 @@
   <properties>
     <spike.dist>${project.basedir}/../cli/target/dist</spike.dist>
     <test.forks>2</test.forks>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
+    <aot.caches>--defer-caches</aot.caches>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId></dependency>
@@ -88,6 +90,7 @@
                 <argument>${spike.dist}/lib/*</argument>
                 <argument>io.spike.dev.FinishDistribution</argument>
                 <argument>${spike.dist}</argument>
+                <argument>${aot.caches}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -95,5 +98,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Training the AOT caches takes about a minute, so only ./spike and the tiers that test the caches ask for it. -->
+  <profiles>
+    <profile><id>aot</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>packaging</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>nightly</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+  </profiles>
 
 </project>

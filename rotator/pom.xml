@@ -10,6 +10,9 @@
   <name>spike-rotator</name>
   <description>The controller that rotates secrets</description>
 
+  <properties>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId></dependency>

@@ -3,7 +3,7 @@
 # Code that runs only in child processes is not measured. There is no threshold; the script fails only if the build or a test fails.
 # Usage: scripts/coverage.sh [--output DIRECTORY] [MAVEN-OPTION...]
 # --output: write html/index.html, jacoco.xml, jacoco.csv and maven.log there; default: target/coverage
-# Maven options select the tests. The default is the unit tests and the tiers default, slow, faults and clients of the product's modules.
+# Maven options select the tests. The default is the unit tests and the tiers core, api, slow, faults and clients of the product's modules.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -15,7 +15,7 @@ if [ "${1-}" = --output ]; then
   shift 2
 fi
 cd "$root"
-[ $# -gt 0 ] || set -- -pl '!bench,!chaos-tests' -Pslow,faults,clients '-Dtier.default=none() | core' -DskipUnitTests=false
+[ $# -gt 0 ] || set -- -pl '!bench,!chaos-tests' -Papi,slow,faults,clients -Dtier.default=core '-Dunit.tests=any() | none()'
 . scripts/find-java.sh
 find_java
 export JAVA_HOME=${java%/bin/java}

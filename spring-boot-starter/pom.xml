@@ -17,6 +17,7 @@
     <!-- The same jar also supports this version. The tags select the tests that are repeated on it. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-3.tests>smoke</spring-boot-3.tests>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
   </properties>
 
   <dependencyManagement>

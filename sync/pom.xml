@@ -11,6 +11,7 @@
   <description>The controller that copies secrets into Kubernetes Secrets</description>
   <properties>
     <fabric8.version>8.0.0</fabric8.version>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
   </properties>
 
   <dependencyManagement>

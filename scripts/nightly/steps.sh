@@ -38,7 +38,7 @@ test_classes() { find "$1/src/test/java" -name '*IT.java' -printf '%P\n' | sort;
 failsafe() {
   local code=0 file
   # The last two properties keep the distribution and its AOT caches.
-  mvn -B -pl "$1" -am verify -Dit.test="${2//$'\n'/,}" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}" -Dmaven.clean.skip -Dexec.skip || code=$?
+  mvn -B -pl "$1" -am verify -DskipUnitTests -Dit.test="${2//$'\n'/,}" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}" -Dmaven.clean.skip -Dexec.skip || code=$?
   for file in "$1"/target/{failsafe-reports,evidence.txt}; do
     [ ! -e "$file" ] || cp -r "$file" "$output"
   done

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoadGeneratorTest {
@@ -81,6 +82,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void fixedRateAvoidsCoordinatedOmission() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Duration stall = Duration.ofMillis(400);

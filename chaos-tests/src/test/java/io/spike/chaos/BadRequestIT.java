@@ -12,12 +12,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Malformed HTTP requests: each gets SPIKE's status and error code, and changes nothing. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class BadRequestIT {
 
   private static final String SECRETS = "/v1/store/secrets";

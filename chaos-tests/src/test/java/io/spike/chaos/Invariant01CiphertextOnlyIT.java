@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** No plaintext reaches the disk: not in the store, the Raft log or the operational logs. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class Invariant01CiphertextOnlyIT {
 
   @Test

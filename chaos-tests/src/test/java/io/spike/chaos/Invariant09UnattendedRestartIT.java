@@ -9,11 +9,13 @@ import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** After kill -9 of all Nexus processes, starting them is enough to recover. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class Invariant09UnattendedRestartIT {
 
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");

@@ -37,6 +37,7 @@ class ReadmeCommandsIT {
   }
 
   @Test
+  @Tag("core")
   void readmeQuickStartWorks() {
     String path = "tenants/acme/db/creds";
     assertThat(run("secret", "put", path, "user=app", "password=s3cret")).isEqualTo("OK\n");

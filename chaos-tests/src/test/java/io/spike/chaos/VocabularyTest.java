@@ -19,8 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Code, tests and Markdown files avoid nonstandard terms; CONTRIBUTING.md lists the standard ones. */
 class VocabularyTest {
 
-  private static final Pattern NONSTANDARD = Pattern.compile("\\b(?:wish|wishes|duty|duties|heirs?|anew|patience"
-      + "|for good|strangers?|judge[sd]?|unopenable|believe[sd]?)\\b");
+  private static final List<String> TERMS = List.of("wish", "wishes", "duty", "duties", "heir", "heirs", "anew",
+      "patience", "for good", "stranger", "strangers", "judge", "judges", "judged", "unopenable", "believe", "believes",
+      "believed");
+  private static final List<String> LAST_WORDS = TERMS.stream().map(term -> term.replaceAll(".* ", "")).toList();
+  private static final Pattern NONSTANDARD = Pattern.compile("\\b(?:" + String.join("|", TERMS) + ")\\b");
   /** Text that cannot change. */
   private static final List<String> ALLOWED = List.of(
       // An operation name in proofs, the constant from which it is derived, and a flag.
@@ -78,6 +81,11 @@ class VocabularyTest {
   }
 
   private static List<String> nonstandardTerms(String line) {
+    // Splitting words is slow, and few lines have the letters of any term.
+    String lowerCase = line.toLowerCase(Locale.ROOT);
+    if (LAST_WORDS.stream().noneMatch(lowerCase::contains)) {
+      return List.of();
+    }
     String text = line;
     for (String phrase : ALLOWED) {
       text = text.replace(phrase, "");

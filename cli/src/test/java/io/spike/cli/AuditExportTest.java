@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +185,7 @@ class AuditExportTest {
   }
 
   @Test
+  @Tag("slow")
   void syslogSinkSendsLengthPrefixedMessagesOverTls() throws Exception {
     Path keys = directory.resolve("keys.p12");
     Path ca = directory.resolve("ca.pem");

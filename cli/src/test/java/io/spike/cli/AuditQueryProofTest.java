@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,7 @@ class AuditQueryProofTest {
   }
 
   @Test
+  @Tag("slow")
   void verifyRejectsNonMatchingOrDuplicateResults() throws Exception {
     long accessEntry = log.recordAccesses();
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));

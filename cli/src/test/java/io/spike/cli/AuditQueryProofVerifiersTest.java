@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ class AuditQueryProofVerifiersTest {
   }
 
   @Test
+  @Tag("slow")
   void javaAndPythonVerifiersAcceptOnlyExactServerQueryResult() throws Exception {
     log.recordAccesses();
     log.addPolicyHistory();

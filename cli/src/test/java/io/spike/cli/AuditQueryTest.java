@@ -6,6 +6,7 @@ import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -146,6 +147,7 @@ class AuditQueryTest {
       "audit query --group-by actor", "audit who-read a", "audit who-can a", "audit blast-radius spiffe://a/b",
       "audit rotation-debt", "audit unused", "audit diff --from 1.1", "audit diff --from 1.1 -f json", "why r",
       "policy simulate --without p", "policy simulate --without p --format json"})
+  @Tag("slow")
   void incompleteResultIsMarkedInOutputAndExitCode(String command) {
     for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
         "/v1/acl/simulate")) {

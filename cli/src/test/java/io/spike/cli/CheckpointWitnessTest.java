@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
-import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.audit.FakeWitness;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ class CheckpointWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void witnessCosignsOnlyCheckpointsThatExtendPreviousOne() {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
@@ -97,6 +99,7 @@ class CheckpointWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void cosignedProofVerifiesInJavaAndPython() throws Exception {
     nexus.respond("/v1/audit/prove", 200, log.json(4)).respond("/v1/audit/span", 200, log.span(2, 5));
     for (String command : new String[]{"audit prove 4", "audit prove 2 5"}) {

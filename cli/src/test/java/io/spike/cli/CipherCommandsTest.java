@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,6 +149,7 @@ class CipherCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void largeInputIsStreamedWithProgress() throws IOException {
     nexus.respond(ENCRYPT, 200, "a blob");
     byte[] large = "x".repeat(9 << 20).getBytes(UTF_8);

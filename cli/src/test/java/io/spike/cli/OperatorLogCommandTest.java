@@ -8,6 +8,7 @@ import io.spike.cli.line.ExitCode;
 import java.util.HashSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class OperatorLogCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void followPrintsNewEntriesUntilInterrupted() throws Exception {
     nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow"));
@@ -82,6 +84,7 @@ class OperatorLogCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void followSurvivesOutageLongerThanTimeout() throws Exception {
     String next = LOG + " {'from':8,'to':0,'kind':''}";
     nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}").respond(next, 503, "{'err':'state_not_ready'}");

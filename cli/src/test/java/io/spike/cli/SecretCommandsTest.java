@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -216,6 +217,7 @@ class SecretCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"sealed, 6", "no-leader, 6", "uninitialized, 6", "lagging, 6", "overloaded, 2", "timeout, 2"})
+  @Tag("slow")
   void notReadyErrorIncludesReason(String reason, int exitCode) {
     nexus.respond(NAMES, 503, "{'names':[],'next':'','err':'state_not_ready'}", "X-Spike-Reason", reason);
     Result result = shell.run("secret list --timeout 1s");
@@ -225,6 +227,7 @@ class SecretCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void unknownWriteOutcomeSuggestsSafeRetry() {
     nexus.respond(WRITE, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
     assertThat(shell.run("secret put a k=v --timeout 1s --request-id again").err())

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class TenantHistoryVerificationTest {
   }
 
   @Test
+  @Tag("slow")
   void historyWithMissingEntryOrPageIsRejected() throws Exception {
     List<AuditHistory> pages = log.history(MAX);
     for (int page = 0; page < pages.size(); page++) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class TerminalTest {
   private Path directory = Path.of("");
 
   @Test
+  @Tag("slow")
   void recoveryShardIsReadWithoutEcho() throws Exception {
     nexus.respond("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
     String shown = runOnTerminal(RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
@@ -64,6 +66,7 @@ class TerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void valueIsReadWithoutEchoOrExtraNewline() throws Exception {
     nexus.respond("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
     for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {
@@ -77,6 +80,7 @@ class TerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void cipherKeyIsReadWithoutEcho() throws Exception {
     nexus.respond("/v1/keys/cipher/import", 200, "{'imported':true}");
     String shown = runOnTerminal(SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",

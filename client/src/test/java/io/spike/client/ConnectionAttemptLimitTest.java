@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -65,6 +66,7 @@ class ConnectionAttemptLimitTest {
   }
 
   @Test
+  @Tag("slow")
   void eachWorkingConnectionAllowsOneMoreRequest() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     AtomicReference<CountDownLatch> allInside = new AtomicReference<>(new CountDownLatch(0));
@@ -163,6 +165,7 @@ class ConnectionAttemptLimitTest {
   }
 
   @Test
+  @Tag("slow")
   void callQueuedForSaturatedAddressFailsOverBeforeDeadline() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +85,7 @@ class EndpointSelectionTest {
 
   /** Many concurrent responses name the leader, even while it is failing. */
   @Test
+  @Tag("slow")
   void recoveredLeaderIsTriedFirstAgainDespiteConcurrentLeaderHints() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     Thread other = Thread.ofPlatform().start(() -> {

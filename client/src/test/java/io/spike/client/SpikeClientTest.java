@@ -51,6 +51,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -301,6 +302,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void stalledResponseFailsOverUntilDeadline() throws IOException {
     FakeNode first = node(Reply.endless("{"));
     FakeNode second = node(Reply.ok("{}"));
@@ -316,6 +318,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void moveFailsOverFromSilentNode() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
@@ -356,6 +359,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void responseThatKeepsStreamingMayFinishAfterDeadline() throws IOException {
     FakeNode node = node(Reply.slow("{" + " ".repeat(25) + "}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
@@ -367,6 +371,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
+  @Tag("slow")
   void unresponsiveConnectionIsReplacedByNewOne(int earlierResponses) throws IOException {
     Set<Integer> ports = ConcurrentHashMap.newKeySet();
     FakeNode node = keep(FakeNode.start(AUTHORITY, seen -> {
@@ -494,6 +499,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void deadlineReportsLastFailureAndReason() throws IOException {
     FakeNode node = node(Reply.notReady(Reason.NO_LEADER));
     SpikeException failure = failureOf(() -> client(Duration.ofSeconds(2), node.address()).put("a", null));
@@ -535,6 +541,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
+  @Tag("slow")
   void liveNodeErrorIsPreferredOverRefusedConnection(int index) throws IOException {
     List<URI> addresses = new ArrayList<>(List.of(closedPort(), closedPort()));
     FakeNode survivor = node(Reply.notReady(Reason.NO_LEADER).with(Headers.MESSAGE, "no leader is known"));
@@ -545,6 +552,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void timeoutOnOnlyReachableNodeIsReportedAsLostQuorum() throws IOException {
     URI survivor = node(Reply.notReady(Reason.TIMEOUT)).address();
     URI[] addresses = {closedPort(), closedPort(), survivor};
@@ -604,6 +612,7 @@ class SpikeClientTest {
   }
 
   @Test
+  @Tag("slow")
   void clientIsSharedBy256Threads() throws Exception {
     FakeNode node = node(Reply.ok("{}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class ThirdPartyLibrariesTest {
   private final DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
 
   @Test
+  @Tag("slow")
   void javaSpiffeSourceSurvivesCaRotation(@TempDir Path directory) throws Exception {
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
         X509Source x509 = DefaultX509Source.newSource(DefaultX509Source.X509SourceOptions.builder().initTimeout(TIMEOUT)

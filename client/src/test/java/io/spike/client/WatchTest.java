@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -80,6 +81,7 @@ class WatchTest {
   }
 
   @Test
+  @Tag("slow")
   void failsOverWhenNodeGoesSilent() {
     first.script(unused -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());

@@ -28,13 +28,15 @@ public final class FinishDistribution {
       "spike-dev-");
 
   private static final String NO_CACHES = "--no-caches";
+  private static final String DEFER_CACHES = "--defer-caches";
 
   private FinishDistribution() {}
 
   /**
    * A failed training run is only a warning, because commands work without an AOT cache, just more slowly.
    *
-   * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches
+   * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches,
+   *     or {@code --defer-caches} to leave them to the launcher's next run
    */
   public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
     System.setProperty("logback.configurationFile", Spike.LOGBACK_CONFIG);
@@ -44,7 +46,11 @@ public final class FinishDistribution {
     List<Path> jars = cliJars(dist);
     Files.writeString(dist.resolve("java"), java + "\n");
     Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n");
-    if (!List.of(args).contains(NO_CACHES))
+    Path pending = dist.resolve("caches-pending");
+    Files.deleteIfExists(pending);
+    if (List.of(args).contains(DEFER_CACHES))
+      Files.createFile(pending);
+    else if (!List.of(args).contains(NO_CACHES))
       train(java, dist, classPath(jars.stream()), log);
     Files.writeString(dist.resolve("built"), "");
     // The Workload API's threads would delay the build by seconds.

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ final class DevClusterLayoutTest {
   }
 
   @Test
+  @Tag("slow")
   void portInUseErrorNamesPortAndNode() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         PortReservations ports = new PortReservations()) {
@@ -78,6 +80,7 @@ final class DevClusterLayoutTest {
   }
 
   @Test
+  @Tag("slow")
   void nodeStartIsUnaffectedByPortConflictOfAnotherNode() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         PortReservations ports = new PortReservations()) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class DevRecoveryShardFileTest {
   }
 
   @Test
+  @Tag("slow")
   void refreshStoresRotatedShardsAndKeepsOldShardOfUnreachableKeeper() throws Exception {
     contribute(OLD, 1, 2, 3);
     assertThat(recovery.refresh()).isTrue();
@@ -72,6 +74,7 @@ final class DevRecoveryShardFileTest {
   }
 
   @Test
+  @Tag("slow")
   void refreshWithTooFewReachableShardsLeavesFileUnchanged() throws Exception {
     contribute(OLD, 1, 2, 3);
     recovery.refresh();
@@ -83,6 +86,7 @@ final class DevRecoveryShardFileTest {
   }
 
   @Test
+  @Tag("slow")
   void refreshAtShutdownUpdatesButNeverCreatesFile() throws Exception {
     contribute(OLD, 1, 2, 3);
     recovery.refreshBeforeStop();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class JavaAgentRejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data-dir data"})
+  @Tag("slow")
   void keyHoldingProcessesRejectAgentFromEnvironment(String command) throws Exception {
     assertThat(runAndFail(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
         "JAVA_TOOL_OPTIONS loads an external agent into a process that holds keys (" + agent()
@@ -55,6 +57,7 @@ class JavaAgentRejectionTest {
 
   /** Startup then continues until it fails on the missing Workload API. */
   @Test
+  @Tag("slow")
   void explicitlyAllowedAgentIsAccepted() throws Exception {
     assertThat(runAndFail(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent(), "SPIKE_ALLOW_AGENTS", "true"), "keeper"))
         .contains("no Workload API").doesNotContain("external agent");

@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.Map;
 import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class ExternalTlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
+  @Tag("slow")
   void keyLoadsInBothFormatsAndMustMatchCertificate(String algorithm) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(algorithm.equals("RSA") ? 2048 : 256);

@@ -29,6 +29,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class FileSvidSourceTest {
 
   @ParameterizedTest
   @CsvSource({"EC,PRIVATE KEY", "EC,EC PRIVATE KEY", "RSA,PRIVATE KEY", "RSA,RSA PRIVATE KEY", "Ed25519,PRIVATE KEY"})
+  @Tag("slow")
   void everyKeyFormatCompletesHandshake(String algorithm, String label) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     if (algorithm.equals("RSA")) {
@@ -92,6 +94,7 @@ class FileSvidSourceTest {
   }
 
   @Test
+  @Tag("slow")
   void followsSymlinkSwapOfMountedSecret() throws Exception {
     Path mount = Files.createDirectory(directory.resolve("mount"));
     Files.createSymbolicLink(mount.resolve("..data"), directory);

@@ -7,6 +7,7 @@ import io.spike.identity.dev.DevSvidSource;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** JSSE fetches the alias, key and chain separately. A rotation in between must not produce a mismatched pair. */
@@ -16,6 +17,7 @@ class KeyManagerRotationTest {
   private static final int HANDSHAKES = 40;
 
   @Test
+  @Tag("slow")
   void handshakesSucceedDuringContinuousRotation() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
     AtomicBoolean stop = new AtomicBoolean();

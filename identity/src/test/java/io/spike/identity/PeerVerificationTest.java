@@ -18,6 +18,7 @@ import javax.net.ssl.SSLException;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -205,6 +206,7 @@ class PeerVerificationTest {
   }
 
   @Test
+  @Tag("slow")
   void sessionIsRejectedAfterCertificateExpires() throws Exception {
     Instant end = Instant.now().plusSeconds(2);
     SvidSource brief = source(Shape.of(ID).valid(Instant.now().minusSeconds(10), end));

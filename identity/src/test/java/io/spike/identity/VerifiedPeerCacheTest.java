@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which checks are skipped for a cached leaf certificate, and which are repeated. */
@@ -58,6 +59,7 @@ class VerifiedPeerCacheTest {
   }
 
   @Test
+  @Tag("slow")
   void cachedLeafExpiresWithItsChain() throws Exception {
     Instant end = Instant.now().plusSeconds(2);
     Shape intermediate = intermediate().valid(Instant.now().minusSeconds(10), end);

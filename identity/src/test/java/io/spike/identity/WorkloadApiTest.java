@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class WorkloadApiTest {
   }
 
   @Test
+  @Tag("slow")
   void persistentPermissionDeniedIsReported() throws Exception {
     DevSocket socket = listen(Registrations.everyone());
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), SHORT, id -> true))

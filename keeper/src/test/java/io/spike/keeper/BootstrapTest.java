@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
@@ -64,6 +65,7 @@ class BootstrapTest {
   }
 
   @Test
+  @Tag("slow")
   void shardsLeftByInterruptedBootstrapAreReplacedOnlyWithForce() throws Exception {
     nexus.setBehavior(FakeNexus.Behavior.NOT_READY);
     assertFails(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
@@ -77,6 +79,7 @@ class BootstrapTest {
   }
 
   @Test
+  @Tag("slow")
   void concurrentRunsInitializeOnlyOnce() throws Exception {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var outcomes = new ArrayList<String>();
@@ -108,6 +111,7 @@ class BootstrapTest {
   }
 
   @Test
+  @Tag("slow")
   void unreachableKeeperFailsRunUntilForcedRetry() throws Exception {
     var addresses = KeeperFixture.addresses(keepers);
     var run = bootstrap(own, addresses, List.of(nexus.address()), 3, KeeperFixture.TIMEOUT, false);

@@ -32,6 +32,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class EncryptedShardsTest {
   }
 
   @Test
+  @Tag("slow")
   void brokenSealerIsReportedUntilRepaired() throws Exception {
     writeEncrypter("exit 127");
     try (KeeperFixture fixture = new KeeperFixture(); SecretBytes given = KeeperFixture.filled(7)) {

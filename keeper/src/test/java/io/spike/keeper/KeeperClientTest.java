@@ -12,6 +12,7 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeeperClientTest {
@@ -42,6 +43,7 @@ class KeeperClientTest {
   }
 
   @Test
+  @Tag("slow")
   void callsSucceedDuringAuthorityRotation() throws Exception {
     var source = fixture.nexus();
     var client = fixture.client(source, KeeperFixture.addresses(fixture.keepers(1)));

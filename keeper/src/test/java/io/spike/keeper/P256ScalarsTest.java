@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ class P256ScalarsTest {
   /** Uses random values and values at every limb boundary. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Tag("slow")
   void addAndMultiplyMatchBigInteger(long seed) {
     var values = edges();
     var random = new Random(seed);

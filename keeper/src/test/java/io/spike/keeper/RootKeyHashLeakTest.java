@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class RootKeyHashLeakTest {
   }
 
   @Test
+  @Tag("slow")
   void persistedStatePlusOneShareDoesNotRevealRootKey(@TempDir Path directory) throws IOException {
     try (SecretBytes key = SecretBytes.copyOf(ROOT);
         ShareSet shareSet = Shamir.newShareSet(key, 2, 3, new SecureRandom())) {

@@ -3,8 +3,8 @@ package io.spike.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.KeeperState;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShardCollectorTest {
@@ -101,6 +102,7 @@ class ShardCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void collectedShardSurvivesKeeperOutage() throws Exception {
     var temporary = fixture.keeper();
     var two = List.of(KeeperFixture.address(temporary), addresses.get(1));

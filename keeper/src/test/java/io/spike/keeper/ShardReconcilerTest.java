@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.spike.api.KeeperState;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShardReconcilerTest {
@@ -45,6 +46,7 @@ class ShardReconcilerTest {
 
   /** Follows the phases of a root key rotation. */
   @Test
+  @Tag("slow")
   void keyRotationKeepsOldShardsUntilOldKeyIsRetired() throws Exception {
     try (var first = newReconciler()) {
       assertThat(first.distribute()).isTrue();
@@ -175,6 +177,7 @@ class ShardReconcilerTest {
   }
 
   @Test
+  @Tag("slow")
   void inspectionRecomputesShardsOnlyWhenKeeperNeedsRepair() throws Exception {
     try (var reconciler = newReconciler()) {
       assertThat(reconciler.distribute()).isTrue();
@@ -234,6 +237,7 @@ class ShardReconcilerTest {
   }
 
   @Test
+  @Tag("slow")
   void unreachableKeeperIsRetriedBeforeNextPeriod() throws Exception {
     int port = keepers.get(2).port();
     keepers.get(2).close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two tenants have the same paths; no request in one reveals anything of the other. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class Invariant08TenantBoundaryIT {
 
   private static final String PUT = "/v1/store/secrets";

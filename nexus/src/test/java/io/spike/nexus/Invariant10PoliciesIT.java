@@ -14,12 +14,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Policies are granted and revoked on one node while a workload reads and writes through the others. */
 @DisplayName("Invariant 10: a revoked caller neither writes nor reads later writes")
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class Invariant10PoliciesIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.revocations", 12);

@@ -15,12 +15,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** Secrets in valid or invalid requests appear in no log, audit line or error message, even at TRACE level. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class Invariant11NoPlaintextIT {
 
   /** 32 bytes, so that it can be a key as well. */

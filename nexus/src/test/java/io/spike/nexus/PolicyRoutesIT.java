@@ -6,6 +6,7 @@ import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The exact bytes of SPIKE's policy routes on a follower, and policy enforcement on every node. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class PolicyRoutesIT {
 
   private static final String PUT = "/v1/acl/policy";

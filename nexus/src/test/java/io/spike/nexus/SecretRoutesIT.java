@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The exact bytes of SPIKE's secret routes, through a follower so that every write is forwarded. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class SecretRoutesIT {
 
   private static final String PUT = "/v1/store/secrets";

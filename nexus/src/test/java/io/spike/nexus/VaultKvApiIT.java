@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The responses of Vault's KV version 2 API, which serves the same secrets as SPIKE's routes. */
 @ExtendWith(SharedCluster.class)
+@Tag("core")
 class VaultKvApiIT {
 
   private static final String MERGE = "Content-Type: application/merge-patch+json";

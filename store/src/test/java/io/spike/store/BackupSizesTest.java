@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class BackupSizesTest {
   private static final int CHUNK_BYTES = 1 << 20;
 
   @Test
+  @Tag("slow")
   void valuesAroundChunkLimitAreRestored(@TempDir Path directory) throws Exception {
     Random random = new Random(Long.getLong("spike.seed", 1));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -262,6 +263,7 @@ class BackupsTest {
   }
 
   @Test
+  @Tag("slow")
   void backupCanBeRestoredToEarlierLogPosition() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         EventStore whole = EventStore.open(directory.resolve("whole"));

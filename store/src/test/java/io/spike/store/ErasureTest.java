@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class ErasureTest {
   }
 
   @Test
+  @Tag("slow")
   void repeatedErasuresDoNotAccumulateFiles() throws IOException {
     Path live = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(live)) {

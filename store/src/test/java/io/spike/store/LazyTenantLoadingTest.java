@@ -44,6 +44,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class LazyTenantLoadingTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("slow")
   void restartedNodeMatchesRunningNode(long seed) throws Exception {
     Random random = new Random(seed);
     for (int step = 0; step < STEPS; step++) {
@@ -138,6 +140,7 @@ class LazyTenantLoadingTest {
 
   /** The loads race with entries that add a secret and replace a policy, and each reader knows what must be there. */
   @Test
+  @Tag("slow")
   void loadsMissNoConcurrentEntry() {
     for (int round = 0; round < 10; round++) {
       for (int i = 0; i < 40; i++) {

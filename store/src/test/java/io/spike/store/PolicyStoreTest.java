@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class PolicyStoreTest {
 
   /** Covers several tenants, with seals in between. */
   @Test
+  @Tag("slow")
   void pointInTimePoliciesMatchWhatWasLiveDespiteSealing() {
     Random random = new Random(21);
     record Snapshot(long sequence, List<List<String>> policies) {}

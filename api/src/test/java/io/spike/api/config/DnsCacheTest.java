@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class DnsCacheTest {
   }
 
   @Test
+  @Tag("slow")
   void changedDnsRecordIsSeenSoonerThanDefaultJvmCacheExpiry(@TempDir Path directory) throws Exception {
     Process lookup = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Djdk.net.hosts.file=" + directory.resolve("hosts"), "-cp", System.getProperty("java.class.path"),

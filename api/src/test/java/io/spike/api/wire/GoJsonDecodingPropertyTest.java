@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -232,6 +233,7 @@ class GoJsonDecodingPropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
+  @Tag("slow")
   void truncatedRequestIsRejected(long seed) {
     for (int i = 0; i < BODIES / 20; i++) {
       byte[] body = new Writer(seed * BODIES + i).body().strip().getBytes(UTF_8);

@@ -26,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -174,6 +175,7 @@ class AuditProofVerifierTest {
   }
 
   @Test
+  @Tag("slow")
   void proofWithAnyByteChangedIsRejected() {
     byte[] json = log.json(SECRET).getBytes(UTF_8);
     for (int at = 0; at < json.length; at++) {
@@ -213,6 +215,7 @@ class AuditProofVerifierTest {
   // ---- Python verifier
 
   @Test
+  @Tag("slow")
   void pythonVerifierAgreesWithJava() throws Exception {
     List<byte[]> bundles = new ArrayList<>();
     genuine().forEach(json -> bundles.add(json.getBytes(UTF_8)));

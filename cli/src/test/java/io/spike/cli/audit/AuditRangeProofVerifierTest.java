@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ class AuditRangeProofVerifierTest {
   }
 
   @Test
+  @Tag("slow")
   void proofWithMissingLogEntryOrAccessRecordIsRejected() throws Exception {
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
     for (int i = 0; i < span.entries().size(); i++) {

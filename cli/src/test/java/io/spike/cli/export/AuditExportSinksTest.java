@@ -33,6 +33,7 @@ import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class AuditExportSinksTest {
   }
 
   @Test
+  @Tag("slow")
   void writeToStalledServerTimesOut() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     try (SvidSource identity = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));

@@ -42,6 +42,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,6 +97,7 @@ class MtlsServerTest {
   }
 
   @Test
+  @Tag("slow")
   void stalledHandshakesDoNotBlockOthers() throws Exception {
     List<Socket> stalled = new ArrayList<>();
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho());
@@ -187,6 +189,7 @@ class MtlsServerTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
+  @Tag("slow")
   void maxConnectionAgeLosesNoRequests(HttpClient.Version version) throws Exception {
     MtlsServer.Settings settings = TestNet.settings(nexus).withMaxConnectionAge(Duration.ofMillis(400));
     try (MtlsServer server = MtlsServer.start(settings, new PeerEcho());

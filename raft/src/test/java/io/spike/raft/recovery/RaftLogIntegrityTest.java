@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ public class RaftLogIntegrityTest {
   }
 
   @Test
+  @Tag("slow")
   void flippedBitIsNeverTreatedAsTornWrite() {
     byte[] whole = segment(700, 5000, 900);
     int end = LogCheck.scan(whole).end();

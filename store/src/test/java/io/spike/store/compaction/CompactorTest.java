@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -347,6 +348,7 @@ class CompactorTest {
   }
 
   @Test
+  @Tag("slow")
   void longLogIsPackedInSeveralSegments() throws Exception {
     // Far enough that the second byte of a tile's sequence is no valid level of the tree.
     for (int batch = 0; batch < 17; batch++) {

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class RandomCompactionTest {
 
   @ParameterizedTest
   @CsvSource({"1, 0", "2, 6000"})
+  @Tag("slow")
   void packingAndArchivingChangeNoAnswer(long seed, long sizeLimit) throws Exception {
     try (CompactedStore c = run(seed, sizeLimit, true)) {
       assertThat(c.objects.isEmpty()).isEqualTo(sizeLimit == 0);
@@ -94,6 +96,7 @@ class RandomCompactionTest {
   }
 
   @Test
+  @Tag("slow")
   void sealedReplicaStoresSameRowsWithAnyBatching() throws Exception {
     try (CompactedStore c = run(4, 6000, false); EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
       List<byte[]> proposals = new ArrayList<>();
@@ -116,6 +119,7 @@ class RandomCompactionTest {
   }
 
   @Test
+  @Tag("slow")
   void backupRestoresToPackedPositions() throws Exception {
     try (CompactedStore c = run(5, 0, false)) {
       for (int fifth = 1; fifth < 5; fifth++) {

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -259,6 +260,7 @@ class RecordRemovalTest {
   }
 
   @Test
+  @Tag("slow")
   void issuerHistoryIsCompleteAndGrowsWithItsChanges() {
     Random random = new Random(1);
     List<String> roles = new ArrayList<>();

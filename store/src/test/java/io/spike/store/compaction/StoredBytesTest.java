@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class StoredBytesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void countMatchesRowsAfterRandomOperations(long seed) throws Exception {
     Random random = new Random(seed);
     try (CompactedStore c = new CompactedStore(directory, 5)) {
@@ -174,6 +176,7 @@ class StoredBytesTest {
   /** Also fixes the format of the rows. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void countIsRepeatedOnlyAfterOlderVersionWrote(boolean olderVersionWrote) throws Exception {
     Path copy = directory.resolve("copy");
     try (CompactedStore c = new CompactedStore(directory, 5)) {

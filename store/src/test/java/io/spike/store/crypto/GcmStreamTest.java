@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the streaming cipher with {@link Crypto}, which processes whole messages. */
@@ -69,6 +70,7 @@ class GcmStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void flippedBitFailsVerification() throws Exception {
     for (int length : LENGTHS) {
       byte[] encrypted = encrypted(bytes(length));

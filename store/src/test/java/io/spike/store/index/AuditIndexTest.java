@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class AuditIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void recordsAreIndexedAfterTenantUnseal() throws Exception {
     toLevel3();
     recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
@@ -162,6 +164,7 @@ class AuditIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void usageSummaryIsPaged() throws Exception {
     for (int first = 0; first <= IndexReader.MAX_USES; first += 200) {
       recordAccesses(0, IntStream.range(first, first + 200).mapToObj(i -> read(APP, "db" + i, 1, i + 1))
@@ -256,6 +259,7 @@ class AuditIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void requestsThatShareRowsAreFoundAcrossEntriesAndTimes() throws Exception {
     Random random = new Random(7);
     Map<String, List<Long>> timesByRequest = new HashMap<>();
@@ -282,6 +286,7 @@ class AuditIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"expired", "erased"})
+  @Tag("slow")
   void sharedRequestRowsAreRemovedWithTheirRecords(String how) throws Exception {
     toLevel3();
     long entry = recordAccesses(pepsi, LongStream.rangeClosed(1, 500)
@@ -339,6 +344,7 @@ class AuditIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"expired", "expired, then sealed", "erased"})
+  @Tag("slow")
   void removedRecordsAndCountersAreErasedFromDiskAfterRestart(String how) throws Exception {
     toLevel3();
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
@@ -414,6 +420,7 @@ class AuditIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void recordsAreTimeOrderedAtAnyPageSize() throws Exception {
     Random random = new Random(7);
     List<AccessRecord> all = new ArrayList<>();

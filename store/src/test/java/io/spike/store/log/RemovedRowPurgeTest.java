@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class RemovedRowPurgeTest {
   }
 
   @Test
+  @Tag("slow")
   void rewritesOnlyFilesNearRemovedValues() throws Exception {
     int count = 5000;
     for (int i = 0; i < count; i++) {

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExclusionsTest {
@@ -37,6 +38,7 @@ class ExclusionsTest {
   }
 
   @Test
+  @Tag("slow")
   void decisionsAndAnalysesAgreeWithMatchingEveryShortPath() {
     List<String> paths = new ArrayList<>(List.of(""));
     for (int i = 0; paths.get(i).length() < 5; i++) {

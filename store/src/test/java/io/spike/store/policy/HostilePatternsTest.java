@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each expensive pattern is either rejected before compilation, or is small and matches in linear time. */
@@ -40,6 +41,7 @@ class HostilePatternsTest {
   }
 
   @Test
+  @Tag("slow")
   void expensiveRegexIsRejectedOrCompilesWithinSizeLimit() {
     List<String> patterns = new ArrayList<>();
     Stream.of(nestedRepeats(), giantClasses(), backtracking(), long64KiB()).flatMap(family -> family)

@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ class PolicyPatternTest {
 
   /** No mix of quotes, classes and groups can hide a repetition from the check. */
   @Test
+  @Tag("slow")
   void acceptedPatternsCompileWithinSizeLimit() {
     String[] pieces = {"a", "(", ")", "{900}", "{30}", "{1000}", "\\Q", "\\E", "[", "]", "(?:", "*", "|", "\\pL",
         "x{9,}"};

@@ -7,6 +7,7 @@ import io.spike.store.cluster.FeatureLevel;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class SpiffeIdPatternsTest {
 
   /** Compares the index, the literal shortcuts, shadowing and the anchor and scheme checks with RE2 itself. */
   @Test
+  @Tag("slow")
   void optimizedMatchingAndValidationAgreeWithRe2OnRandomPatterns() {
     Random random = new Random(48);
     ActivePolicy previous = new ActivePolicy("previous", 1, 1, 1, 1, text("^spiffe://a/.*$", "^.*$"));

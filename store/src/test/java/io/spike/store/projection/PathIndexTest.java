@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PathIndexTest {
@@ -103,6 +104,7 @@ class PathIndexTest {
 
   /** Each round resets a little later after the merge starts, so that some rounds interrupt it. */
   @Test
+  @Tag("slow")
   void replacingContentsDiscardsInFlightMerge() throws InterruptedException {
     for (int later = 0; later < PathRun.MAX_PATHS; later += 64) {
       add(8 * PathRun.MAX_PATHS + later);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,7 @@ class ConfigCorpusTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Tag("slow")
   void atMostOneRowInTenIsNoiseAndNoCopyIsMissed(long seed) {
     List<Config> configs = ConfigCorpus.generate(seed);
     List<Side> sides = configs.stream().map(config -> side(config.values())).toList();

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -275,6 +276,7 @@ class ValueMatchTest {
       "a:b@", "x://a:@;", "x://a:b@/;aa=", "QUFBQUFBQUFBQUFB\n", "AAAAAAAAAAAAAAA/\n", "; ", "a.", "a=b;", "arn:",
       "pw=a b\n",
       "key ", "token:"})
+  @Tag("slow")
   void repetitiveTextOfMaxSizeTakesLinearTime(String unit) {
     String text = unit.repeat(MAX_VALUE / unit.length()) + "\npassword=k3Jx9QmZ2pLw7RtB";
     assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
@@ -298,6 +300,7 @@ class ValueMatchTest {
   }
 
   @Test
+  @Tag("slow")
   void arbitraryTextIsScannedWithoutFailure() {
     List<String> pieces = List.of("password", "user", "=", ":", ": ", "://", "@", "/", "\\", "\\n", "\\u00", "\"", "'",
         "\n",
