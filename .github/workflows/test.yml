@@ -51,8 +51,12 @@ jobs:
             /tmp/spike-*/**/*.log
 
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The stage pods needs cgroup v1, which GitHub's runners lack.
+        stage: [verify, lint, api, servers, tools, system, upgrade]
     uses: ./.github/workflows/debian.yml
     with:
-      name: ci
-      # The test node needs cgroup v1, which GitHub's runners lack.
-      command: SPIKE_CI_PODS=no .ci/run
+      name: ci-${{ matrix.stage }}
+      command: .ci/run ${{ matrix.stage }}

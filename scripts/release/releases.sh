@@ -14,15 +14,23 @@ select_releases() {
 release_commit() { awk -v name="$1" '$1 == name { print $2 }' config/releases.txt; }
 release_level() { awk -v name="$1" '$1 == name { print $3 }' config/releases.txt; }
 
-# Prints the directory of a built checkout of release $1. The fault harness and the examples use the same directories.
-build_release() {
+# Prints the directory of a checkout of release $1. The fault harness and the examples use the same directories.
+unpack_release() {
   local commit directory
   commit=$(release_commit "$1")
   directory=$PWD/target/released-${commit:0:7}
   if [ ! -f "$directory/cli/target/dist/built" ]; then
     git cat-file -e "$commit" || { echo "this clone does not have release $1; run 'git fetch --unshallow'" >&2; return 1; }
     mkdir -p "$directory"
-    git archive "$commit" | tar -x -C "$directory" && SPIKE_BUILD='' "$directory/spike" version > /dev/null || return
+    git archive "$commit" | tar -x -C "$directory" || return
   fi
+  echo "$directory"
+}
+
+# Prints the directory of a built checkout of release $1.
+build_release() {
+  local directory
+  directory=$(unpack_release "$1") || return
+  [ -f "$directory/cli/target/dist/built" ] || SPIKE_BUILD='' "$directory/spike" version > /dev/null || return
   echo "$directory"
 }

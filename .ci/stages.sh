@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# The stages of .ci/run. Each builds what it needs, so that it can run alone.
+
+. scripts/release/releases.sh
+
+# shellcheck disable=SC2034 # .ci/run uses it
+stages=(verify lint api servers tools system pods upgrade)
+
+stage_verify() {
+  local command='mvn -B verify'
+  if ! grep -qxF "$command" README.md; then
+    echo "ci: README.md does not show the test command '$command' on a line of its own" >&2
+    return 1
+  fi
+  $command
+}
+
+stage_lint() {
+  shellcheck -x spike .ci/{run,*.sh} \
+    scripts/{admission-policies,chaos,compare-api,coverage,find-java,kubernetes,mutations,nightly,release,reproduce,test-tools,test-upgrade}.sh \
+    scripts/{nightly,release}/*.sh scripts/test/{arm64,kube-node,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,x86-64-v2}.sh \
+    console/bundle.sh examples/spring-boot/demo.sh deploy/package.sh deploy/helm/spike/bin/kubectl-spike
+  actionlint
+  scripts/version.py
+  scripts/compatibility.py
+  (cd chaos-tests/porcupine && go vet . && ! gofmt -l . | grep .)
+  npm run --silent --prefix console check
+  # Error Prone compiles a copy of the sources, because other stages are using the build's classes.
+  copy=$(mktemp -d)
+  trap 'rm -rf "$copy"' EXIT
+  cp -r --parents .mvn config pom.xml ./*/pom.xml ./*/src console/{bundle.sh,tsconfig.json} "$copy"
+  (cd "$copy" && mvn -B -T1 -Plint -Dspotless.check.skip test-compile)
+}
+
+# Runs the tests that the arguments select, on a distribution with AOT caches.
+run_tests() {
+  ./spike version
+  # Failsafe would report the failures of an earlier stage again.
+  rm -f ./*/target/failsafe-reports/{,*/}failsafe-summary.xml
+  # The two properties keep the distribution and its AOT caches.
+  mvn -B verify -Dmaven.clean.skip -Dexec.skip "$@"
+}
+
+slower_tests() { run_tests -Pslow,faults,packaging,clients,chaos "$@"; }
+
+# These tests run apart from the slow ones, which fill the shared cluster.
+stage_api() { run_tests -Papi; }
+
+stage_servers() { slower_tests -pl '!chaos-tests' -DskipToolTests; }
+
+stage_tools() { slower_tests -pl '!chaos-tests' -DskipServerTests; }
+
+stage_system() {
+  slower_tests -DskipServerTests -DskipToolTests
+  scripts/test/x86-64-v2.sh
+  scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
+  scripts/test/alert-rules.sh
+  scripts/admission-policies.sh opa kyverno
+  scripts/test/nightly-runner.sh
+}
+
+stage_pods() {
+  if [ "${SPIKE_CI_PODS-}" = no ]; then echo "ci: the pods were NOT TESTED, because SPIKE_CI_PODS is 'no'"; else scripts/kubernetes.sh; fi
+}
+
+newest_release=$(awk 'END { print $1 }' config/releases.txt)
+
+# The part of the release's build that has no timeouts, and so can run at idle priority.
+compile_release() {
+  local directory
+  directory=$(unpack_release "$newest_release") || return
+  [ -f "$directory/cli/target/dist/built" ] || (cd "$directory" && mvn -B -T1 -pl '!chaos-tests' compile)
+}
+
+stage_upgrade() {
+  if git cat-file -e "$(release_commit "$newest_release")"; then
+    scripts/test-upgrade.sh --quick "$newest_release"
+  else
+    echo "ci: the upgrade from $newest_release was NOT TESTED, because this clone lacks its commit; run 'git fetch --unshallow'"
+  fi
+}
