@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Malformed HTTP requests: each gets SPIKE's status and error code, and changes nothing. */
 @ExtendWith(SharedCluster.class)
 @Tag("slow")
+@Tag("smoke")
 class BadRequestIT {
 
   private static final String SECRETS = "/v1/store/secrets";
