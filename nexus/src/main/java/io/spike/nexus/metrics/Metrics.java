@@ -29,6 +29,12 @@ public final class Metrics {
   public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
   private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.create();
+  /** {@link JvmMetrics} keeps its registry forever. With a node's own registry, that would keep the closed node in memory. */
+  private static final PrometheusRegistry JVM = new PrometheusRegistry();
+
+  static {
+    JvmMetrics.builder().register(JVM);
+  }
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final RequestMetrics requests = new RequestMetrics(registry);
@@ -38,7 +44,7 @@ public final class Metrics {
     registry.register(new StateMetrics(node));
     registry.register(new ResourceMetrics(store.log(), identity, directory));
     registry.register(new TenantMetrics(store));
-    JvmMetrics.builder().register(registry);
+    registry.register((MultiCollector) JVM::scrape);
   }
 
   public void registerExpiry(ExpiryMetrics metrics) {
