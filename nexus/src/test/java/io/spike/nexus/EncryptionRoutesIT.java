@@ -167,7 +167,8 @@ class EncryptionRoutesIT {
 
   @Test
   void unauthorizedDecryptIsDeniedBeforeParsingBody(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.OUTSIDER);
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.OUTSIDER + "/cipher");
+    long start = cluster.leaderStore().state().sequence();
     String encryptDenied = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"access_unauthorized\"}";
     String decryptDenied = "{\"plaintext\":null,\"err\":\"access_unauthorized\"}";
     assertResponse(outsider.post(ENCRYPT, "{\"plaintext\":\"AA==\"}"), 401, encryptDenied);
@@ -177,7 +178,7 @@ class EncryptionRoutesIT {
     assertResponse(outsider.octets(DECRYPT, new byte[0]), 401, decryptDenied);
     assertResponse(cluster.client(cluster.follower(), LITE).post("/v1/store/secrets?action=list", "{}"), 401,
         "{\"keys\":null,\"err\":\"access_unauthorized\"}");
-    assertThat(pilot.post("/v1/audit/log", "{\"kind\":\"AccessDenied\"}").body())
+    assertThat(pilot.post("/v1/audit/log", "{\"kind\":\"AccessDenied\",\"from\":" + start + "}").body())
         .contains("\"operation\":\"cipher encrypt\"", "\"operation\":\"cipher decrypt\"");
   }
 
