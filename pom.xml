@@ -59,6 +59,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
+    <integration.test.forks>${test.forks}</integration.test.forks>
     <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
     <tier.default>core</tier.default>
     <tier.api>off</tier.api>
@@ -305,7 +306,7 @@
         <configuration>
           <skipTests>${skipModuleTests}</skipTests>
           <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC ${integration.test.compiler}</argLine>
-          <forkCount>${test.forks}</forkCount>
+          <forkCount>${integration.test.forks}</forkCount>
           <groups>(${tier.default}) | (!core &amp; !nightly &amp; ((${tier.api}) | ${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>

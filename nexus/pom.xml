@@ -44,4 +44,9 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
   </dependencies>
 
+  <profiles>
+    <!-- These tests often wait for elections and periodic tasks. -->
+    <profile><id>faults</id><properties><integration.test.forks>3</integration.test.forks></properties></profile>
+  </profiles>
+
 </project>
