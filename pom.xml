@@ -492,5 +492,37 @@
         </plugins>
       </build>
     </profile>
+    <!-- Mutation tests. scripts/mutations.sh selects the classes and their tests. -->
+    <profile>
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.0</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
+            </dependencies>
+            <configuration>
+              <!-- The modules that the selected one depends on have no mutants. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <!-- PIT kills a JVM that hangs, which leaves its temporary files behind. -->
+              <argLine>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.io.tmpdir=${maven.multiModuleProjectDirectory}/target/mutations/tmp</argLine>
+              <excludedGroups>slow</excludedGroups>
+              <threads>1</threads>
+              <!-- On a busy machine, a shorter timeout would report survivors as hung. -->
+              <timeoutConstant>15000</timeoutConstant>
+              <outputFormats>XML,HTML</outputFormats>
+            </configuration>
+            <executions>
+              <execution><phase>process-test-classes</phase><goals><goal>mutationCoverage</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
