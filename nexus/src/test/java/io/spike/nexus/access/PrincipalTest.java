@@ -95,4 +95,35 @@ class PrincipalTest {
     assertThat(new Scope("tenants/acme", false).prefixInTenant()).isEmpty();
     assertThat(new Scope("tenants/acme", true)).hasToString("scope tenants/acme/role/auditor");
   }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      /web,                                         false, true
+      /spike/pilot/role/superuser,                  true,  false
+      /spike/pilot/role/auditor,                    false, false
+      /spike/workload/role/lite,                    false, false
+      /spike/pilot/scope/tenants/acme,              true,  false
+      /spike/pilot/scope/tenants/acme/team-a,       false, false
+      /spike/pilot/scope/tenants/acme/role/auditor, false, false
+      """)
+  void roleOrScopeDeterminesKindOfCaller(String path, boolean administrator, boolean authorizedByPolicies) {
+    Principal caller = principal(path);
+    assertThat(caller.isAdministrator()).isEqualTo(administrator);
+    assertThat(caller.isAuthorizedByPolicies()).isEqualTo(authorizedByPolicies);
+    assertThat(Role.values()).allMatch(role -> caller.roles().contains(role) == role.path().equals(path));
+  }
+
+  @Test
+  void segmentsAfterPilotRoleNamePersonInsteadOfFolder() {
+    assertThat(principal(SCOPES + "/acme/role/pilot/alice").scope()).contains(new Scope("tenants/acme", false));
+    assertThat(Scope.isNamedPilot(SCOPES + "/acme/role/pilot/alice")).isTrue();
+    assertThat(Scope.isNamedPilot(SCOPES + "/acme/alice")).isFalse();
+  }
+
+  @Test
+  void scopeIsRecoveredFromAuditRule() {
+    Scope scope = new Scope("tenants/acme/team-a", true);
+    assertThat(Scope.ofAuditRule(scope.toString())).contains(scope);
+    assertThat(Scope.ofAuditRule("policy p version 1")).isEmpty();
+  }
 }

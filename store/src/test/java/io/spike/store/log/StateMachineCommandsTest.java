@@ -496,6 +496,14 @@ class StateMachineCommandsTest {
   }
 
   @Test
+  void deletedVersionCanBePrunedExactlyAfterRetention() {
+    Scenario scenario = given(WRITE, new SecretCommand.DeleteVersions(List.of(1L)));
+    long due = scenario.state().logTime() + 30 * DAY;
+    scenario.later(due - scenario.now()).when(new SecretCommand.PruneVersions(List.of(3L), List.of()))
+        .then(new SecretEvent.SecretPruned(List.of(1L), List.of(3L)));
+  }
+
+  @Test
   void liveOrRecentlyDeletedVersionIsNotPruned() {
     given(WRITE, WRITE, new SecretCommand.DeleteVersions(List.of(1L)), new SecretCommand.UndeleteVersions(List.of(1L)),
         new SecretCommand.DeleteVersions(List.of(2L))).later(PruneDecider.HISTORY_PERIOD_NANOS)

@@ -7,6 +7,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.testing.InMemoryLogView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,6 +83,14 @@ class SecretDeciderTest {
     write(1, 2);
     write(3, 10);
     assertThat(state()).isEqualTo("current=4 oldest=3 [3, 4]");
+  }
+
+  @Test
+  void writeWithNewLimitContinuesVersionNumbers() {
+    write(2);
+    InMemoryLogView log = new InMemoryLogView();
+    log.head = existing().encode();
+    assertThat(log.assertAccepts(new SecretCommand.WriteWithMaxVersions(5)).version()).isEqualTo(3);
   }
 
   @Test
