@@ -1,22 +1,30 @@
 package io.spike.nexus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
 import io.spike.api.wire.AuditCodecs;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.PruningProgress;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.secret.SecretCommand;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +43,7 @@ class PruningIT {
   void leaderPrunesDeletedValuesAndAuditRecordsAfterThirtyDays() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
       RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+      fillFirstScanStep(cluster.node(0));
       long old = put(cluster, client, "tenants/acme/db");
       long kept = put(cluster, client, "tenants/acme/db");
       assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[1]}").status())
@@ -81,6 +90,15 @@ class PruningIT {
       TestCluster.await("the tenant was revisited", () -> progress(cluster).deferred().isEmpty());
       assertThat(cluster.node(0).store().log().hasPayload(old, PayloadType.VALUE)).isFalse();
     }
+  }
+
+  /** Writes as many entries as one step scans, so that only a later step finds what follows them. */
+  private static void fillFirstScanStep(NexusNode node) throws Exception {
+    List<Mutation> puts = IntStream.range(0, 1000).mapToObj(i -> Mutation.of("filler/" + i,
+        new SecretCommand.WriteSecret(OptionalLong.empty(), 1), "{}".getBytes(UTF_8))).toList();
+    new LogWriter(node.store(), node.raft()::submit, InstantSource.system()).write("filler", puts,
+        Instant.now().plus(TestCluster.TIMEOUT),
+        _ -> new LogWriter.Authorized(0, new Caller("spiffe://spike.ist/workload/filler", "test", "")));
   }
 
   private void assertProgressIsProvable(TestCluster cluster, RawHttps client) throws Exception {

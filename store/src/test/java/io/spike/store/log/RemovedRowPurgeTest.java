@@ -2,6 +2,7 @@ package io.spike.store.log;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.entry.PayloadType;
 import io.spike.store.rocks.Change;
@@ -105,10 +106,7 @@ class RemovedRowPurgeTest {
     });
 
     try (StoreSnapshot _ = rows.snapshot()) {
-      Thread erasure = Thread.ofPlatform().start(remaining);
-      while (erasure.isAlive() && erasure.getState() != Thread.State.TIMED_WAITING) {
-        Thread.onSpinWait();
-      }
+      startAndAwaitPause(remaining);
       delete(key(1));
     }
 
@@ -129,6 +127,48 @@ class RemovedRowPurgeTest {
     }
     purge();
     assertThat(valuesInFiles()).isEmpty();
+  }
+
+  @Test
+  void waitsForScanThatUsesReplacedFiles() throws Exception {
+    put(key(1), 32);
+    rows.flush();
+    FutureTask<Set<Integer>> remaining = new FutureTask<>(() -> {
+      purge();
+      return valuesInFiles();
+    });
+
+    try (ForwardCursor _ = rows.read(open -> open.cursor(Family.PAYLOADS))) {
+      delete(key(1));
+      startAndAwaitPause(remaining);
+    }
+
+    assertThat(remaining.get()).isEmpty();
+  }
+
+  @Test
+  void failsOnFullDiskAndSucceedsLater(@TempDir Path elsewhere) throws Exception {
+    // The purge measures the free space when it is created, and a missing directory has none.
+    Path moved = Files.move(directory, elsewhere.resolve("moved"));
+    RemovedRowPurge withoutRoom = new RemovedRowPurge(rows, _ -> false);
+    Files.move(moved, directory);
+    put(key(1), 32);
+    rows.flush();
+    delete(key(1));
+
+    assertThatThrownBy(withoutRoom::run).isInstanceOf(IOException.class).hasMessageContaining("the disk has no room");
+
+    purge();
+    assertThat(valuesInFiles()).isEmpty();
+  }
+
+  @Test
+  void failsIfStoreWasReplaced() throws Exception {
+    RemovedRowPurge purge = new RemovedRowPurge(rows, RewriteRunner.IMMEDIATE);
+    close();
+    open();
+
+    assertThatThrownBy(purge::run).isInstanceOf(StoreClosedException.class).hasMessageContaining("was replaced");
   }
 
   @ParameterizedTest
@@ -162,6 +202,13 @@ class RemovedRowPurgeTest {
 
   private void purge() throws IOException, InterruptedException {
     new RemovedRowPurge(rows, RewriteRunner.IMMEDIATE).run();
+  }
+
+  private static void startAndAwaitPause(Runnable erasure) {
+    Thread thread = Thread.ofPlatform().start(erasure);
+    while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
   }
 
   private static byte[] key(long sequence) {

@@ -73,6 +73,15 @@ class ErasureDeciderTest {
   }
 
   @Test
+  void dataErasureWaitsForRemovalOfCompactedData() {
+    log.append(1, new MetadataEvent.MetadataWritten());
+    givenErased(0, 0);
+    log.assertAccepts(new TenantPayloadsErased(1, 1));
+    log.enableCompaction();
+    log.assertRefuses(new TenantPayloadsErased(1, 1), new Refusal.Malformed());
+  }
+
+  @Test
   void erasureIsCertifiedOnceAndOnlyWhenComplete() {
     TenantErasureCertified certificate = new TenantErasureCertified(1, ERASED_AT);
     givenErased(ERASED_AT - 1, 0);
