@@ -124,7 +124,8 @@ class PrunableValuesTest {
       f.accept(secretIds(f, pepsi, "web"));
       long replacement = f.accept(secretIds(f, pepsi, "web")).sequence();
       f.accept(f.encrypt(0, f.store.tenantHeldKeys().switchToTenantHeldKey(pepsi, "pepsi",
-          ShareCommitments.of(f.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)), key)));
+          ShareCommitments.of(f.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)),
+          key)));
       f.store.sealManager().seal();
       f.unseal(f.store);
 

@@ -11,12 +11,15 @@ import static io.spike.nexus.access.AccessFixture.certificate;
 import static io.spike.nexus.access.AccessFixture.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretType;
 import io.spike.identity.Role;
 import io.spike.nexus.access.AuthorizationDecision.Allowed;
 import io.spike.nexus.access.AuthorizationDecision.Denied;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -141,6 +144,27 @@ class AuthorizerRestrictionsTest {
   void recordedDenialsAreClassified(String rule, boolean dueToToken, boolean dueToRole) {
     assertThat(Authorizer.isDueToToken(rule)).isEqualTo(dueToToken);
     assertThat(Authorizer.isDueToRole(rule)).isEqualTo(dueToRole);
+  }
+
+  @Test
+  void restrictedTokenHasSuperPermissionOnlyByPolicy() {
+    Access access = new Access(token(WORKLOAD, "acme"), Operation.SECRET_GET, SECRET);
+    Authorizer readOnly = AUTHORIZER
+        .withPolicies((_, _, permission) -> Optional.of(POLICY).filter(_ -> permission == Permission.GET));
+    assertThat(AUTHORIZER.authorizeWith(Permission.SUPER, access)).isInstanceOf(Allowed.class);
+    assertThat(readOnly.authorizeWith(Permission.SUPER, access)).isInstanceOf(Denied.class);
+  }
+
+  @Test
+  void workloadBindingOnlyNarrowsDecision() {
+    SecretAttributes bound = new SecretAttributes(SecretType.WORKLOAD, certificate(WORKLOAD).toString(), Map.of(),
+        Map.of(), null, null);
+    Allowed allowed = new Allowed("policy all version 1");
+    Denied denied = new Denied("no policy allows read", false);
+    assertThat(WorkloadBinding.narrow(allowed, certificate(WORKLOAD), bound)).isEqualTo(allowed);
+    assertThat(WorkloadBinding.narrow(denied, certificate(WORKLOAD), bound)).isEqualTo(denied);
+    assertThat(WorkloadBinding.narrow(allowed, certificate("/other"), bound))
+        .isEqualTo(new Denied(WorkloadBinding.DENIAL_REASON, true));
   }
 
   private static boolean isAllowed(Authorizer authorizer, Principal caller, Operation operation, String resource) {

@@ -11,18 +11,14 @@ import io.spike.identity.SvidSource;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.RejectedCredentialException;
-import io.spike.nexus.http.StreamingBody;
 import io.spike.nexus.token.TokenFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,7 +62,7 @@ class AuthenticatorChainTest {
     assertThat(callerOf(Map.of("X-Vault-Token", " ", "Authorization", "bearer " + token))).isEqualTo(workload.id());
     assertThat(callerOf(Map.of("Authorization", "Bearer "))).isEqualTo(PEER);
     assertThat(callerOf(Map.of("Authorization", "Digest " + token))).isEqualTo(PEER);
-    assertThatThrownBy(() -> chain.authenticate(new Request("GET", Map.of(), null), Operation.SECRET_GET))
+    assertThatThrownBy(() -> chain.authenticate(new TestRequest("GET", Map.of(), null), Operation.SECRET_GET))
         .isSameAs(Failure.NO_CREDENTIALS);
   }
 
@@ -124,6 +120,14 @@ class AuthenticatorChainTest {
   }
 
   @Test
+  void jwtSvidIsRejectedWithoutConfiguredAudience() {
+    JwtSvids disabled = new JwtSvids(workloadApi, "", "");
+    chain = new AuthenticatorChain(node.tokens, disabled, node::now);
+    assertThatThrownBy(() -> read(JWT_SVID)).isSameAs(Failure.INVALID_TOKEN);
+    assertThatThrownBy(() -> disabled.verify(JWT_SVID)).hasMessageContaining("must set SPIKE_NEXUS_JWT_AUDIENCE");
+  }
+
+  @Test
   void readWithRevokedTokenIsRejected() throws Exception {
     String token = node.issue(workload);
     node.revoke(token);
@@ -131,15 +135,15 @@ class AuthenticatorChainTest {
   }
 
   private SpiffeId callerOf(Map<String, String> headers) throws Exception {
-    return chain.authenticate(new Request("GET", headers, PEER), Operation.SECRET_GET).id();
+    return chain.authenticate(new TestRequest("GET", headers, PEER), Operation.SECRET_GET).id();
   }
 
   private Credential read(String token) throws Exception {
     return chain.authenticate(request("GET", token), Operation.SECRET_GET);
   }
 
-  private static Request request(String method, String token) {
-    return new Request(method, Map.of("X-Vault-Token", token), null);
+  private static TestRequest request(String method, String token) {
+    return new TestRequest(method, Map.of("X-Vault-Token", token), null);
   }
 
   /** Accepts one JWT-SVID, and stops responding when it is closed. */
@@ -168,49 +172,6 @@ class AuthenticatorChainTest {
     @Override
     public void close() {
       isClosed = true;
-    }
-  }
-
-  private record Request(String method, Map<String, String> headers,
-      @Nullable SpiffeId certificate) implements HttpRequest {
-    @Override
-    public Optional<String> header(String name) {
-      return Optional.ofNullable(headers.get(name));
-    }
-
-    @Override
-    public SpiffeId peer() throws PeerRefusedException {
-      return Optional.ofNullable(certificate).orElseThrow(() -> new PeerRefusedException("no certificate"));
-    }
-
-    @Override
-    public String path() {
-      return "/";
-    }
-
-    @Override
-    public Optional<String> query(String name) {
-      return Optional.empty();
-    }
-
-    @Override
-    public byte[] body() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public StreamingBody bodyStream() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean expectsContinue() {
-      return false;
-    }
-
-    @Override
-    public String address() {
-      return "";
     }
   }
 }

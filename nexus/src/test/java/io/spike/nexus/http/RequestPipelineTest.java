@@ -10,6 +10,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
@@ -31,6 +32,8 @@ import java.util.function.BiConsumer;
 import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of the pipeline's steps and its mapping of failures, without a server. */
 class RequestPipelineTest {
@@ -171,6 +174,13 @@ class RequestPipelineTest {
     });
   }
 
+  private void recordDenial() throws Failure {
+    if (full) {
+      throw Failure.notReady(Reason.OVERLOADED, "no room");
+    }
+    steps.add("record");
+  }
+
   private void keep(AccessEvent recorded) throws Failure {
     if (full) {
       throw Failure.notReady(Reason.OVERLOADED, "no room");
@@ -188,7 +198,7 @@ class RequestPipelineTest {
     HttpRequest in = new RecordingRequest(body, peer);
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Pipeline pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer,
-        new Audit((_, _, _) -> steps.add("record"), this::keep),
+        new Audit((_, _, _) -> recordDenial(), this::keep),
         () -> LogState.EMPTY,
         _ -> steps.add("confirm"), () -> notReady, () -> diskFull);
     RequestId id = RequestId.of(Optional.empty());
@@ -301,6 +311,28 @@ class RequestPipelineTest {
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.message()).isEqualTo("no room");
     assertThat(body(refused)).doesNotContain("1");
+  }
+
+  @Test
+  void denialThatCannotBeRecordedReturns503() {
+    full = true;
+    HttpResponse response = run("ok", "spiffe://spike.ist/nobody", NEVER);
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.message()).isEqualTo("no room");
+    assertThat(steps).containsExactly("body", "parse", "peer", "confirm");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rejectedLoginReturns401WithOrWithoutRecord(boolean isRecorded) {
+    RejectedCredentialException rejection = new RejectedCredentialException(Credential.ANONYMOUS, "issuer", "reason",
+        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "login rejected"));
+    HttpResponse response = run("ok", "", new Route<String>(Operation.LOGIN, (_, _) -> {
+      throw isRecorded ? rejection : rejection.unrecorded();
+    }, text -> text, NEVER));
+    assertThat(response.status()).isEqualTo(401);
+    assertThat(response.message()).isEqualTo("login rejected");
+    assertThat(steps.contains("record")).isEqualTo(isRecorded);
   }
 
   @Test

@@ -15,13 +15,22 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.auth.Logins;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.issuer.AccountDirectory;
+import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.IssuerRules;
+import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.issuer.RoleDirectory;
+import io.spike.nexus.issuer.SecretIds;
+import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RequestScope;
+import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.cluster.FeatureLevel;
@@ -68,7 +77,9 @@ public final class TokenFixture implements AutoCloseable {
   public final Tokens tokens;
   final EventStore store;
 
+  private final LogReader reader;
   private final LogWriter writer;
+  private final IssuerRegistry registry;
   private final List<Change> missedChanges = new ArrayList<>();
   private Instant leaderTime = Instant.parse("2020-01-01T00:00:00Z");
   private Duration clockLag = Duration.ZERO;
@@ -93,8 +104,22 @@ public final class TokenFixture implements AutoCloseable {
       apply(store.controlProposals().raiseFeatureLevel(NODE));
     }
     writer = new LogWriter(store, (proposal, _) -> contactLeader().thenApply(_ -> apply(proposal)), this::now);
-    tokens = new Tokens(store, new LogReader(store, _ -> contactLeader(), this::now), writer,
-        new IssuerRegistry(store, ROLES, this::now), this::now, DEFAULT_TTL);
+    reader = new LogReader(store, _ -> contactLeader(), this::now);
+    registry = new IssuerRegistry(store, ROLES, this::now);
+    tokens = new Tokens(store, reader, writer, registry, this::now, DEFAULT_TTL);
+  }
+
+  public Logins newLogins() {
+    Issuers issuers = new Issuers(store, new Tenants(store, reader, writer, false), reader, writer, registry,
+        new IssuerRules(ROLES, DEFAULT_TTL, Tokens.MAX_TTL), this::now);
+    return new Logins(registry, tokens, new GroupDirectory(store, writer, registry),
+        new AccountDirectory(store, writer, registry),
+        new RoleDirectory(store, writer, registry, this::now, "spiffe://spike.ist/spike/nexus"),
+        new SecretIds(store, reader, writer, registry, issuers, this::now), reader, this::now);
+  }
+
+  public TokenRevocations newRevocations() {
+    return new TokenRevocations(store, reader, writer, registry, ROLES, this::now);
   }
 
   /** The time on this node's clock. */
@@ -137,11 +162,20 @@ public final class TokenFixture implements AutoCloseable {
   }
 
   void setRole(Credential login, IssuerRole role, LoginBlock... blocks) throws Exception {
-    Issuer issuer = Issuer.builder(ISSUER).tenant(login.tenant()).issuer(TestIssuer.ISSUER).keys(KEYS)
-        .roles(List.of(role)).blocks(List.of(blocks)).build();
-    long expected = store.issuers().head(tenantOf(login), ISSUER).lastSequence();
-    write(tenantOf(login),
-        Mutation.of(ISSUER, new IssuerCommand.WriteIssuer(expected), Codecs.of(Issuer.class).encode(issuer)));
+    putIssuer(Issuer.builder(ISSUER).tenant(login.tenant()).issuer(TestIssuer.ISSUER).keys(KEYS)
+        .roles(List.of(role)).blocks(List.of(blocks)).build());
+  }
+
+  public TrustedIssuer putIssuer(Issuer issuer) throws Exception {
+    int tenant = store.tenants().number(issuer.tenant()).orElseThrow();
+    long expected = store.issuers().head(tenant, issuer.name()).lastSequence();
+    write(tenant,
+        Mutation.of(issuer.name(), new IssuerCommand.WriteIssuer(expected), Codecs.of(Issuer.class).encode(issuer)));
+    return registry.find(issuer.tenant(), issuer.name()).orElseThrow();
+  }
+
+  void eraseTenant(Credential login) throws Exception {
+    write(0, Mutation.of(login.tenant(), new TenantEvent.TenantErased(tenantOf(login))));
   }
 
   public void setGroups(Credential login, String... groups) throws Exception {
@@ -194,9 +228,13 @@ public final class TokenFixture implements AutoCloseable {
     return store.tenants().number(login.tenant()).orElseThrow();
   }
 
-  private Call call() {
+  public Call call() {
+    return call(newWorkload());
+  }
+
+  public Call call(Credential caller) {
     Authorizer authorizer = new Authorizer(ROLES, store.policies()::findAllowingPolicy, store.tenants()::number);
-    Access access = new Access(authorizer.principal(newWorkload()), Operation.TOKEN_CHANGE, "");
+    Access access = new Access(authorizer.principal(caller), Operation.TOKEN_CHANGE, "");
     return new Call(new Permissions(authorizer, access, ""), UUID.randomUUID().toString(), ReadMode.DEFAULT,
         Call.deadlineFromNow());
   }

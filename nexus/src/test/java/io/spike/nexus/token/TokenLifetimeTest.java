@@ -70,6 +70,16 @@ class TokenLifetimeTest {
     assertThat(issue(login, SERVICE, 10, 0).token().maxExpiresAt()).isEqualTo(inMinutes(1440));
   }
 
+  @ParameterizedTest
+  @CsvSource({"SECRET_ID, true", "TOKEN, false"})
+  void periodicTokenIsUnlimitedForSecretIdButNotForToken(Credential.Method method, boolean isUnlimited)
+      throws Exception {
+    Credential login = node.newLogin();
+    Credential caller = new Credential(login.id(), method, login.tenant(), login.login());
+    assertThat(issue(caller, PERIODIC, 10, 0).token().maxExpiresAt())
+        .isEqualTo(isUnlimited ? Token.UNLIMITED : inMinutes(1440));
+  }
+
   @Test
   void renewalExtendsTokenUpToMaxTtl() throws Exception {
     String token = issue(workload, SERVICE, 10, 30).text();

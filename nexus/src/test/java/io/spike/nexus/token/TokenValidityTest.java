@@ -20,16 +20,19 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.TokenCutoff;
 import io.spike.store.proposal.Revision;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -216,6 +219,31 @@ class TokenValidityTest {
     node.revoke(token);
     node.setTenant(login, TenantSetting.SEALED, false);
     assertInvalid(token, "the token was revoked");
+  }
+
+  @Test
+  void erasedTenantHasNoTokensToRevoke() throws Exception {
+    Credential login = node.newLogin();
+    node.eraseTenant(login);
+    IssuerScopedName name = new IssuerScopedName(login.tenant(), ISSUER, SUBJECT);
+    assertThatThrownBy(() -> node.newRevocations().revoke(node.call(), name, false)).isInstanceOfSatisfying(
+        TenantClosedException.class, closed -> assertThat(closed.state()).isEqualTo(Tenant.State.ERASED));
+  }
+
+  @Test
+  void svidLoginNeedsNoLeader() throws Exception {
+    node.onNextContact(() -> {
+      throw new UnavailableException(UnavailableException.Reason.NO_LEADER, "no leader");
+    });
+    assertValid(tokens.issueToSvid(workload, new Tokens.Lifetime(SERVICE, 0, 0)).text());
+  }
+
+  @Test
+  void oversizedOrTruncatedTokenIsRejected() throws Exception {
+    assertThat(tokens.parse("s." + "A".repeat(Tokens.MAX_LENGTH))).isEmpty();
+    byte[] claims = tokens.parse(node.issue(workload)).orElseThrow().encode();
+    assertThatIllegalArgumentException().isThrownBy(() -> Token.decode(Arrays.copyOf(claims, 4)))
+        .withMessage("truncated token");
   }
 
   @Test
