@@ -17,10 +17,10 @@ head_commit() { git rev-parse HEAD 2> /dev/null || echo unknown; }
 
 lock_results() {
   local lock=$results/nightly.lock
-  if [ "$results" != "$default_results" ]; then
+  if [ "$results" != "$default_results" ] || [ -L "$results" ]; then
     # Each step deletes the subdirectory of its name, such as "backup".
     [ ! -e "$results" ] || [ -e "$lock" ] || [ -z "$(ls -A "$results")" ] || refuse "$results has other files; name a new or empty directory"
-    [[ $results/ != "$root"/* ]] || git check-ignore -q "$lock" || refuse "$results would modify the working tree; name a directory outside it"
+    [[ $(realpath -m "$results")/ != "$root"/* ]] || git check-ignore -q "$lock" || refuse "$results would modify the working tree; name a directory outside it"
   fi
   mkdir -p "$results"
   exec 9> "$lock"

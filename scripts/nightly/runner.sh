@@ -25,7 +25,7 @@ can_run() { "${requirements[$1]}" 2>&1; }
 
 # Whether the running step may use the files of step $1. Files of another commit or of a failed attempt would test the wrong build.
 can_use_output() {
-  if [ -z "$(uncommitted_files)" ] && has_passed_on_head "$1" && compgen -G "$results/$1/*" > /dev/null; then return 0; fi
+  if [ -z "$(uncommitted_files)" ] && has_passed_on_head "$1" && [ -n "$(ls -A "$results/$1" 2> /dev/null)" ]; then return 0; fi
   echo "$1: skipped as an input, because that step has no files from a pass on this commit"
   return 1
 }
@@ -53,6 +53,8 @@ run_step() {
     if contains "$result_status" missing outdated unavailable; then
       rm -rf --one-file-system "$output" "$output".{txt,err}
       write_result "$name" unavailable "$(head_commit)" 0 "$reason"
+    elif ! has_passed "$name"; then
+      failed+=("$name")
     fi
     return
   fi

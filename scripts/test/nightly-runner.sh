@@ -80,7 +80,7 @@ TOOL=yes release_requires c
 
 scenario='failure remains when its step can no longer run'
 TOOL=yes C=false nightly 1 C
-nightly 0 ''
+nightly 1 ''
 release_requires c
 TOOL=yes nightly 0 C
 
@@ -143,6 +143,15 @@ scenario='selected directory survives cleaning, and is locked'
 # shellcheck disable=SC2016 # the step expands the variable
 A='scripts/nightly.sh --results "$results" c || echo "$?" >> "$WORK/ran"' B='rm -r target' nightly 0 'A 2 B' --results ../results
 release_starts --results ../results
+
+scenario='linked directory with other files is refused'
+mkdir -p target
+ln -s "$WORK/bin" target/nightly
+nightly 2 ''
+rm target/nightly
+
+scenario='files are found in a directory with brackets'
+B='can_use_output pair-a' nightly 0 'A B' --results '../my [results]'
 
 scenario='invalid arguments run nothing'
 nightly 2 '' pair-a unknown
