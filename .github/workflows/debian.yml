@@ -54,6 +54,7 @@ jobs:
             target/*.log
             /tmp/spike-*/**/*.log
             target/chaos
+            target/ci
             target/nightly
             !target/nightly/arm64/**
             !target/nightly/image/**

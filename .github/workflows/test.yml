@@ -33,7 +33,7 @@ jobs:
         run: TMPDIR=/tmp scripts/test/quick-start.sh ./spike
       - name: Test
         if: runner.os == 'Linux'
-        run: mvn -B verify
+        run: mvn -B verify && mvn -B verify -Papi && mvn -B test -Pslow
       # The clusters inside a test's JVM reserve their ports in a way that needs Linux.
       - name: Run the smoke tests
         if: runner.os == 'macOS'
