@@ -103,6 +103,7 @@
   <profiles>
     <profile><id>aot</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
     <profile><id>packaging</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>chaos</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
     <profile><id>nightly</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
   </profiles>
 

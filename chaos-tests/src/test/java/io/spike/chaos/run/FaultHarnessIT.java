@@ -46,7 +46,9 @@ class FaultHarnessIT {
     List<String> command = new ArrayList<>(
         List.of(Spike.root().resolve("scripts/chaos.sh").toString(), "--seed", SEED, "--rate", RATE));
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("SPIKE_BUILD", "never");
+    Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     System.out.print(output);
     assertThat(process.waitFor()).as(output).isZero();
