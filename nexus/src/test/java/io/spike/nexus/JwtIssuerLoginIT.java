@@ -172,9 +172,11 @@ class JwtIssuerLoginIT {
     assertThat(call(anonymous, 403, "POST", "login-bad/auth/ci/login",
         "{\"role\":\"none\",\"jwt\":\"" + issuer.jwt("a") + "\"}").body()).contains("no role 'none'");
 
-    assertThat(records("tenants/login-bad/auth/ci")).filteredOn(record -> record.operation().equals("login"))
+    // Anonymous callers share ten immediate denials a second, and the rest follow within a second.
+    await().untilAsserted(() -> assertThat(records("tenants/login-bad/auth/ci"))
+        .filteredOn(record -> record.operation().equals("login"))
         .allMatch(record -> record.outcome().equals("denied")).extracting(AuditRecord::policy)
-        .containsAll(jwts.keySet()).contains("the issuer has no role 'none'");
+        .containsAll(jwts.keySet()).contains("the issuer has no role 'none'"));
     expect(400, login(anonymous, "login-bad", "unknown", "", issuer.jwt("a")));
     assertThat(call(anonymous, 403, "POST", "auth/unknown/login", "{}").body()).contains("spike auth issuer list");
   }
