@@ -11,6 +11,8 @@
   <description>The fault harness, and black-box tests on real processes</description>
   <properties>
     <skipModuleTests>${skipTests}</skipModuleTests>
+    <test.forks>2</test.forks>
+    <integration.test.forks>1</integration.test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
