@@ -79,9 +79,8 @@
     <skipToolTests>${skipTests}</skipToolTests>
     <test.jvm.agent></test.jvm.agent>
     <test.jvm.platform.flags></test.jvm.platform.flags>
-    <!-- Test JVMs are short-lived, so growing the heap and verifying classes would take much of their time. -->
-    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
-    <integration.test.compiler>-XX:TieredStopAtLevel=1</integration.test.compiler>
+    <!-- Test JVMs are short-lived, so growing the heap, the optimizing compiler and verifying classes would take much of their time. -->
+    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
     <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
     <integration.test.gc>Serial</integration.test.gc>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
@@ -290,7 +289,7 @@
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
           <groups>${unit.tests}</groups>
-          <argLine>${test.jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>${test.jvm.flags} -XX:+UseSerialGC</argLine>
           <forkCount>${test.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -305,7 +304,7 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipModuleTests}</skipTests>
-          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC ${integration.test.compiler}</argLine>
+          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
           <forkCount>${integration.test.forks}</forkCount>
           <groups>(${tier.default}) | (!core &amp; !nightly &amp; ((${tier.api}) | ${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
@@ -394,7 +393,6 @@
         <tier.default>off</tier.default>
         <unit.tests>slow</unit.tests>
         <skipUnitTests>${skipModuleTests}</skipUnitTests>
-        <integration.test.compiler>-XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/config/test-compiler-directives.json"</integration.test.compiler>
       </properties>
     </profile>
     <profile>

@@ -46,7 +46,8 @@ slower_tests() { run_tests -Pslow,faults,packaging,clients,chaos "$@"; }
 # These tests run apart from the slow ones, which fill the shared cluster.
 stage_api() { run_tests -Papi; }
 
-stage_servers() { slower_tests -pl '!chaos-tests' -DskipToolTests; }
+# One module at a time, because the load tests of one would starve the short timeouts of another.
+stage_servers() { slower_tests -T1 -pl '!chaos-tests' -DskipToolTests; }
 
 stage_tools() { slower_tests -pl '!chaos-tests' -DskipServerTests; }
 
