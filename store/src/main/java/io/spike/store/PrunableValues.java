@@ -69,7 +69,12 @@ public final class PrunableValues {
    * @param replacingEntries entries of metadata records whose previous content is due, for {@link #proposeErasure}
    */
   public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants,
-      List<Long> replacingEntries) {}
+      List<Long> replacingEntries) {
+
+    public ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {
+      this(upTo, mutations, Set.of(), List.of());
+    }
+  }
 
   /** Identifies a secret. */
   private record SecretId(int tenant, BlindedName stream) {}
