@@ -1,6 +1,5 @@
 package io.spike.nexus;
 
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.SharedFixture;
 import java.nio.file.Path;
 
@@ -13,9 +12,6 @@ final class SharedCluster extends SharedFixture<TestCluster> {
 
   @Override
   protected TestCluster start(Path directory) throws Exception {
-    TestCluster cluster = TestCluster.ready(directory, 3);
-    TestCluster.await("the newest feature level",
-        () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
-    return cluster;
+    return TestCluster.ready(directory, 3);
   }
 }

@@ -177,6 +177,8 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     TestCluster cluster = uninitialized(data, size, variables);
     cluster.bootstrap(false).run();
     cluster.awaitServing();
+    // Otherwise the entries that raise the level would land among a test's own.
+    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     return cluster;
   }
 
