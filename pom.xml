@@ -80,7 +80,8 @@
     <test.jvm.agent></test.jvm.agent>
     <test.jvm.platform.flags></test.jvm.platform.flags>
     <!-- Test JVMs are short-lived, so growing the heap, the optimizing compiler and verifying classes would take much of their time. -->
-    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
+    <test.jvm.compiler.level>1</test.jvm.compiler.level>
+    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=${test.jvm.compiler.level} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
     <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
     <integration.test.gc>Serial</integration.test.gc>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->

@@ -57,7 +57,10 @@ tests() {
   failsafe "$1" "${classes:1}" "${all_tiers[@]}" "${@:3}"
 }
 
-nightly_tests() { failsafe "$1" "$(test_classes "$1")" -Pnightly; }
+nightly_tests() { failsafe "$1" "$(test_classes "$1")" -Pnightly "${@:2}"; }
+
+# For tests that compute for minutes. Only the optimizing compiler uses the processor's SHA and AES instructions.
+optimized=-Dtest.jvm.compiler.level=4
 
 fault_sizes=(-Dspike.chaos.{nightly=true,kills=20,audit-kills=30,rotation-seconds=120,missed-writes=100000,pauses=3,pause-seconds=1260})
 
@@ -135,7 +138,16 @@ mutations() {
 
 chaos_step() { step "$1" --needs has_namespaces scripts/chaos.sh "${@:2}" --output "$results/$1"; }
 
-groups=(faults long-tests)
+# Declares an hour's soak on back end $1, without the scenarios that match $2. It has four steps, so that an interruption loses little.
+soak_steps() {
+  local part scenarios
+  scenarios=$(sed -nE 's/^  ([A-Z_]+)\(.*/\L\1/p' chaos-tests/src/main/java/io/spike/chaos/run/Scenario.java | tr _ - | grep -vxE "$2")
+  for part in 1 2 3 4; do
+    chaos_step "soak-$1-$part" --backend "$1" --hours 0.25 --rounds 1 --scenario "$(sed -n "$part~4p" <<< "$scenarios" | paste -sd ,)"
+  done
+}
+
+groups=(faults long-tests soak soak-netns soak-docker)
 
 step faults-crashes fault_tests AuditIT,ClusterScaleUpIT,HostSuspendIT,LeaderKillIT,SnapshotCatchUpIT
 step faults-pauses fault_tests LeaderPauseIT
@@ -151,17 +163,18 @@ while read -r module; do
     chaos-tests | bench) ;; # The steps faults-* and bench-commands run their tests.
     keeper) step long-tests-keeper with_moto nightly_tests keeper ;;
     rotator) step long-tests-rotator with_mysql nightly_tests rotator ;;
+    cli | nexus | store) step "long-tests-$module" nightly_tests "$module" $optimized ;;
     *) step "long-tests-$module" nightly_tests "$module" ;;
   esac
 done < <(grep -rlF 'Tag("nightly")' ./*/src/test/java | cut -d / -f 2 | sort -u)
 
-chaos_step soak --hours 1
-chaos_step soak-docker --hours 1 --backend docker
+soak_steps netns smoke
+soak_steps docker 'smoke|upgrade'
 chaos_step audit-storage --scenario audit-storage --runs 3
 step small-disks --needs has_namespaces tests chaos-tests SmallDiskIT
 chaos_step lost-disks --scenario lost-disks --runs 20 --rate 20
 chaos_step site-lost --scenario site-lost --runs 20 --rate 20
-step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT -Dspike.property.commands=100000 \
+step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT $optimized -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
 step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringNodeReplacementIT -Dspike.reads.rounds=20

@@ -50,7 +50,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
           --runs N                run each scenario N times, with consecutive seeds (default: 1)
           --rounds N              inject each fault N times per run, up to %d (default: 1, or %d with --hours)
           --rate N                send up to N requests per second, from %d to %d (default: %d)
-          --hours N               repeat the scenarios with new seeds until N hours have been spent under load
+          --hours N               run each scenario, and repeat them with new seeds for N hours under load in all
           --broken NAME,...|all   test the harness instead: run broken builds, and expect a violation in each
           --upgrade-from COMMIT   start the upgrade scenario from this release: %s (default: the newest)
           --release COMMIT        test this release instead of the checkout
@@ -135,6 +135,14 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed, runs,
         rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soakDuration,
         output);
+  }
+
+  /**
+   * Every scenario runs, even if that takes longer than a soak's duration. After that, a failure ends a soak, because a
+   * cluster that cannot start would never accumulate time under load.
+   */
+  boolean needsAnotherRun(int finishedRuns, int failedRuns, Duration timeUnderLoad) {
+    return finishedRuns < scenarios.size() * runs || (failedRuns == 0 && timeUnderLoad.compareTo(soakDuration) < 0);
   }
 
   String backend() {

@@ -31,10 +31,7 @@ final class Suite {
       runBroken(defect);
     }
     List<Scenario> scenarios = options.scenarios();
-    // A soak ends at its first failure, because a cluster that cannot start would never accumulate time under load.
-    for (int i = 0; options.soakDuration().isZero()
-        ? i < scenarios.size() * options.runs()
-        : failedRuns == 0 && totals.timeUnderLoad().compareTo(options.soakDuration()) < 0; i++) {
+    for (int i = 0; options.needsAnotherRun(i, failedRuns, totals.timeUnderLoad()); i++) {
       run(scenarios.get(i % scenarios.size()), options.seed() + i / scenarios.size());
     }
     System.out.println("total on " + options.backend() + ": " + totals);

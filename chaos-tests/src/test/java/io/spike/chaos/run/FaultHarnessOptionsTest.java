@@ -24,6 +24,14 @@ class FaultHarnessOptionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1, 0, PT2H, true", "1, 1, PT1M, true", "2, 0, PT59M, true", "2, 0, PT1H, false", "2, 1, PT1M, false"})
+  void soakRunsEveryScenarioAndThenUntilItsDurationOrAFailure(int finished, int failed, Duration underLoad,
+      boolean continues) {
+    assertThat(parse("--scenario crash,disk --hours 1").needsAnotherRun(finished, failed, underLoad))
+        .isEqualTo(continues);
+  }
+
+  @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"--scenario crash,crush|not 'crush'", "--hours 0|--hours must be a number",
       "--hours NaN|--hours must be a number", "--rounds x|--rounds must be a whole number", "--seed|needs a value",
       "--fast|unknown option", "--backend docker --scenario upgrade|needs --backend netns",
