@@ -25,6 +25,8 @@ stage_lint() {
   scripts/compatibility.py
   (cd chaos-tests/porcupine && go vet . && ! gofmt -l . | grep .)
   npm run --silent --prefix console check
+  scripts/test/alert-rules.sh
+  scripts/admission-policies.sh opa kyverno
   # Error Prone compiles a copy of the sources, because other stages are using the build's classes.
   copy=$(mktemp -d)
   trap 'rm -rf "$copy"' EXIT
@@ -51,12 +53,13 @@ stage_servers() { slower_tests -T1 -pl '!chaos-tests' -DskipToolTests; }
 
 stage_tools() { slower_tests -pl '!chaos-tests' -DskipServerTests; }
 
+# These scripts' servers live for seconds, so the optimizing compiler would only take their processor time.
+without_optimizing_compiler() { SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 "$@"; }
+
 stage_system() {
   slower_tests -DskipServerTests -DskipToolTests
   scripts/test/x86-64-v2.sh
-  scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
-  scripts/test/alert-rules.sh
-  scripts/admission-policies.sh opa kyverno
+  without_optimizing_compiler scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
   scripts/test/nightly-runner.sh
 }
 
@@ -75,7 +78,7 @@ compile_release() {
 
 stage_upgrade() {
   if git cat-file -e "$(release_commit "$newest_release")"; then
-    scripts/test-upgrade.sh --quick "$newest_release"
+    without_optimizing_compiler scripts/test-upgrade.sh --quick "$newest_release"
   else
     echo "ci: the upgrade from $newest_release was NOT TESTED, because this clone lacks its commit; run 'git fetch --unshallow'"
   fi

@@ -12,6 +12,7 @@
 
   <properties>
     <skipModuleTests>${skipToolTests}</skipModuleTests>
+    <integration.test.forks>2</integration.test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
