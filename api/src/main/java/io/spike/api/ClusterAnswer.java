@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param upgrade the feature level and the progress of an upgrade; null before initialization, and from release 0.2.0
  * @param continuousBackup null unless it is on
  * @param frozenAt the final position of a planned move, which has stopped writes; null if there is none
+ * @param problems one for each code, most severe first; null from release 0.3.0 and earlier, which do not check
  */
 @Json
 public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
@@ -28,11 +29,21 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
     @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store,
     @OmitEmpty @Nullable String history, @OmitEmpty boolean rehearsal, @OmitEmpty @Nullable UpgradeStatus upgrade,
     @OmitEmpty @Nullable ContinuousBackupStatus continuousBackup,
-    @OmitEmpty @Nullable Position frozenAt) {
+    @OmitEmpty @Nullable Position frozenAt, @OmitEmpty @Nullable List<ClusterProblem> problems) {
 
   public ClusterAnswer {
     nodes = List.copyOf(nodes);
     keepers = List.copyOf(keepers);
+    problems = problems == null ? null : List.copyOf(problems);
+  }
+
+  /** Without a list of problems. */
+  public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
+      @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
+      @Nullable String backup, @Nullable String store, @Nullable String history, boolean rehearsal,
+      @Nullable UpgradeStatus upgrade, @Nullable ContinuousBackupStatus continuousBackup, @Nullable Position frozenAt) {
+    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, history, rehearsal,
+        upgrade, continuousBackup, frozenAt, null);
   }
 
   /** Without the history and the upgrade status. */
@@ -48,5 +59,10 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
   public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
       @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey) {
     this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, null, null);
+  }
+
+  public ClusterAnswer withProblems(List<ClusterProblem> found) {
+    return new ClusterAnswer(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store,
+        history, rehearsal, upgrade, continuousBackup, frozenAt, found);
   }
 }

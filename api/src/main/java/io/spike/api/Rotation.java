@@ -80,4 +80,8 @@ public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK")
       return valueOf(word.toUpperCase(Locale.ROOT));
     }
   }
+
+  public boolean isFailedOrOverdue() {
+    return state == State.FAILED || state == State.OVERDUE;
+  }
 }

@@ -3,6 +3,7 @@ package io.spike.chaos;
 import static io.spike.chaos.SourceTree.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,15 @@ class DocumentationTest {
       assertThat(link.find()).as("has a runbook_url").isTrue();
       assertThat(sections.get(link.group(1))).contains("`" + rule.lines().findFirst().orElseThrow() + "`");
     });
+  }
+
+  @Test
+  void outagePageHasSectionForEveryProblem() throws IOException {
+    Pattern section = Pattern.compile("(?m)^### ([a-z-]+)\n\n\\*\\*(.+?)\\.\\*\\* \\S");
+    assertThat(section.matcher(prose(ROOT.resolve("docs/operations/outage.md"))).results()
+        .map(match -> match.group(1) + ": " + match.group(2).toLowerCase(Locale.ROOT)))
+        .containsExactlyInAnyOrderElementsOf(Stream.of(ProblemCode.values())
+            .map(code -> code.wire() + ": " + code.severity().wire() + (code.isAcceptable() ? "; can be accepted" : "")).toList());
   }
 
   @Test

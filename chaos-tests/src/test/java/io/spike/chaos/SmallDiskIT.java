@@ -168,7 +168,9 @@ class SmallDiskIT {
       Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
       assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err())
           .contains("spike audit storage set --size-limit");
-      assertThat(cluster.spikeAs(SUPERUSER, "status").out()).contains("spike audit storage set --size-limit");
+      var status = cluster.spikeAs(SUPERUSER, "status");
+      assertThat(status.out()).contains("OUTAGE    disk-full", "spike audit storage set --size-limit");
+      assertThat(status.status()).isEqualTo(6);
       assertThat(spike.audit().storage().enabled()).isFalse();
       cluster.kill("nexus-2");
       cluster.start("nexus-2");

@@ -7,7 +7,6 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
-import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
 import io.spike.api.UpgradeStatus;
 import io.spike.api.wire.ClusterCodecs;
@@ -23,14 +22,16 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import java.io.PrintStream;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code spike status} command: shows the cluster's nodes, leader, seal state and Keepers (the servers that hold
+ * The {@code spike status} command: shows the cluster's problems, nodes, leader, seal state and Keepers (the servers that hold
  * the root key's shards).
  */
 final class Status extends ClusterVerb {
 
+  private static final String CHECK = "--check";
   private static final String REQUIRE_SAVED = "--require-saved-shards";
 
   Status() {
@@ -39,9 +40,10 @@ final class Status extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("status", "", "Show the cluster's nodes, leader, seal state and Keepers.",
-        "Exits with 6 if the cluster is not initialized, has no leader or has no unsealed node." + "\n\nExample:"
-            + "\n  spike status -f json")
+    return Format.addTo(Command.named("status", "", "Show the cluster's problems, nodes, leader, seal state and Keepers.",
+        "Exits with 6 if the cluster serves no reads, and with 2 if no node responds." + "\n\nExamples:"
+            + "\n  spike status --check" + "\n  spike status -f json")
+        .with(Flag.toggle("exit with 10 for any other problem that the nodes' SPIKE_ACCEPTED_PROBLEMS does not list", CHECK))
         .with(Flag.toggle("exit with 10 unless every Keeper has saved its shard with a sealer", REQUIRE_SAVED)));
   }
 
@@ -50,11 +52,16 @@ final class Status extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       ClusterAnswer cluster = client.cluster();
+      StatusProblems problems = StatusProblems.of(cluster, client.credentials(), Instant.now());
       new Renderer(console.out(), format, Renderer.Style.GO)
-          .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster)), () -> printTable(console.out(), cluster));
-      if (!isReady(cluster))
+          .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster.withProblems(problems.all()))), () -> {
+            problems.print(console.out());
+            printTable(console.out(), cluster);
+          });
+      if (problems.hasOutage())
         return ExitCode.NOT_READY;
-      return parsed.has(REQUIRE_SAVED) ? checkSavedShards(cluster, console.err()) : ExitCode.OK;
+      int exitCode = parsed.has(REQUIRE_SAVED) ? checkSavedShards(cluster, console.err()) : ExitCode.OK;
+      return parsed.has(CHECK) && !problems.unaccepted().isEmpty() ? ExitCode.CHANGES : exitCode;
     };
   }
 
@@ -67,16 +74,6 @@ final class Status extends ClusterVerb {
       }
     }
     return exitCode;
-  }
-
-  private static boolean isReady(ClusterAnswer cluster) {
-    if (!cluster.initialized() || cluster.leader() == null)
-      return false;
-    for (ClusterNode node : cluster.nodes()) {
-      if (node.seal() == SealState.UNSEALED)
-        return true;
-    }
-    return false;
   }
 
   private static void printTable(PrintStream out, ClusterAnswer cluster) {

@@ -2,10 +2,22 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.ClusterAnswer;
+import io.spike.api.ClusterProblem;
+import io.spike.api.ProblemCode;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.Credentials;
+import io.spike.identity.SvidSource;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +29,7 @@ class StatusCommandTest {
       + "'seal':'unsealed','version':'0.1.0','clockOffset':1500},{'name':'nexus-2','address':'https://127.0.0.1:8653','role':'unreachable',"
       + "'term':0,'appliedIndex':0,'lag':-1,'seal':'unknown','version':'','reason':'no answer within 1 s'}],"
       + "'keepers':[{'name':'keeper-1','address':'https://127.0.0.1:8443','state':'holds-shard'}],"
-      + "'position':'1.42','leader':'nexus-1','term':3}";
+      + "'position':'1.42','leader':'nexus-1','term':3,'problems':[]}";
 
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
@@ -31,6 +43,8 @@ class StatusCommandTest {
   void tableShowsNodesLeaderSealAndKeepers() {
     assertThat(status("", HEALTHY)).isEqualTo(new Result(ExitCode.OK,
         """
+            Problems  none
+
             Cluster   00ff
             Leader    nexus-1
             Term      3
@@ -44,6 +58,70 @@ class StatusCommandTest {
             keeper-1  holds-shard  https://127.0.0.1:8443
             """,
         ""));
+  }
+
+  private static String withProblem(String severity, boolean accepted) {
+    return HEALTHY.replace("[]", "[{'code':'new-code','severity':'" + severity + "','consequence':'It fails.',"
+        + "'details':['nexus-1: why'],'remedy':'Fix it.','command':'spike status','accepted':" + accepted + "}]");
+  }
+
+  @Test
+  void problemsComeFirstAndFailOnlyCheck() {
+    Result result = status("", withProblem("critical", false));
+    assertThat(result.out()).startsWith("""
+        Problems  1
+
+        CRITICAL  new-code: It fails.
+                  - nexus-1: why
+                  Fix it.
+                  Next: spike status
+
+        Cluster   00ff
+        """);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(status(" --check", withProblem("critical", false)).exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(status(" --check", withProblem("critical", true)).exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(status(" --check", HEALTHY).exitCode()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void outageExitsNotReadyDespiteUnsealedLeader() {
+    assertThat(status("", withProblem("outage", false)).exitCode()).isEqualTo(ExitCode.NOT_READY);
+    assertThat(status(" --check", withProblem("outage", true)).exitCode()).isEqualTo(ExitCode.NOT_READY);
+  }
+
+  @Test
+  void olderNodeFailsCheck() {
+    String older = HEALTHY.replace(",'problems':[]", "");
+    assertThat(status("", older).exitCode()).isEqualTo(ExitCode.OK);
+    Result result = status(" --check -f json", older);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(result.out()).contains("status-incomplete");
+  }
+
+  @Test
+  void clientAddsItsOwnExpiringCertificate() {
+    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null).withProblems(List.of());
+    try (SvidSource source = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS)) {
+      Instant expiry = source.current().chain().getFirst().getNotAfter().toInstant();
+      assertThat(StatusProblems.of(cluster, new Credentials.Svid(source), expiry.minusSeconds(1)).unaccepted())
+          .extracting(ClusterProblem::code).containsExactly("client-certificate-expiring");
+    }
+  }
+
+  /** A command checks its flags and arguments before it connects. */
+  @Test
+  void suggestedCommandsAreValid(@TempDir Path directory) {
+    assertThat(Stream.of(ProblemCode.values()).map(code -> code.toProblem(List.of(), false).command()).distinct())
+        .allSatisfy(command -> {
+          Shell shell = new Shell((_, _) -> {
+            throw new CommandException(ExitCode.UNAVAILABLE, "connecting");
+          });
+          shell.directory = directory;
+          shell.environment.put("HOME", directory.toString());
+          shell.input = ("spike:1:" + "01".repeat(32)).getBytes(StandardCharsets.US_ASCII);
+          assertThat(shell.run(command.substring("spike ".length())).err()).as(command).containsAnyOf("connecting", "--yes");
+        });
   }
 
   @Test
@@ -84,7 +162,7 @@ class StatusCommandTest {
   void unreadyClusterIsShownAndExitsNotReady(String response) {
     Result result = status("", response);
     assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_READY);
-    assertThat(result.out()).startsWith("Cluster ");
+    assertThat(result.out()).contains("\nOUTAGE    ", "\nCluster ");
     assertThat(result.err()).isEmpty();
   }
 }

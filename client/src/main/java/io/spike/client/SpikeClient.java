@@ -462,6 +462,11 @@ public final class SpikeClient implements AutoCloseable {
     return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));
   }
 
+  /** How this client authenticates itself. */
+  public Credentials credentials() {
+    return caller.settings().credentials();
+  }
+
   /** Returns the status of all nodes and Keepers, as seen by the responding node. */
   public ClusterAnswer cluster() {
     return call(OperatorEndpoints.CLUSTER);

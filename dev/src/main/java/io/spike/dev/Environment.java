@@ -43,6 +43,8 @@ final class Environment {
     variables.put("SPIKE_NEXUS_TOKEN_TTL", "24h");
     // The audit stream is stored in the data directory, which must not contain secret names.
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
+    // A development cluster is disposable.
+    variables.put("SPIKE_ACCEPTED_PROBLEMS", "shards-not-exported,no-backup,sealed-after-restart,no-redundancy");
     return variables;
   }
 

@@ -44,8 +44,7 @@ public record Identity(long generation, SpiffeId id, List<X509Certificate> chain
     if (isWithdrawn()) {
       return Optional.of("the Workload API has withdrawn the SVID");
     }
-    Instant expiry = chain.getFirst().getNotAfter().toInstant();
-    return Instant.now().isAfter(expiry) ? Optional.of("the SVID expired at " + expiry) : Optional.empty();
+    return CertificateExpiry.findExpired(this, Instant.now());
   }
 
   /** Shows only names and dates, never the key. */

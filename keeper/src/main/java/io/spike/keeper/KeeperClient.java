@@ -48,6 +48,9 @@ public final class KeeperClient implements AutoCloseable {
   static final String STORAGE_HEADER = "X-Spike-Shard-Storage";
   /** Why the responding Keeper cannot save or read its shard. */
   static final String STORAGE_PROBLEM_HEADER = "X-Spike-Shard-Storage-Problem";
+  /** Which of the responding Keeper's certificates is due for renewal; older Keepers do not send it. */
+  static final String CERTIFICATE_HEADER = "X-Spike-Certificate-Warning";
+  static final String NO_WARNING = "none";
   /** The history of the requesting node's log. */
   static final String HISTORY_HEADER = "X-Spike-History";
   /** {@code true} if a node with another history has recently used the responding Keeper. */
@@ -83,6 +86,11 @@ public final class KeeperClient implements AutoCloseable {
 
   public int size() {
     return keepers.size();
+  }
+
+  /** The names for status output, index 1 first. */
+  public List<String> names() {
+    return KeeperNames.of(keepers);
   }
 
   /** The URL of a Keeper, index from 1. */
@@ -168,6 +176,20 @@ public final class KeeperClient implements AutoCloseable {
   /** What Keeper {@code index} reported in its last response. */
   public StorageReport storage(int index) {
     return lastStorage.getOrDefault(index, StorageReport.UNKNOWN);
+  }
+
+  /** Whether the last response of Keeper {@code index} reported on its certificates. */
+  public boolean reportsCertificates(int index) {
+    return certificateHeader(index).isPresent();
+  }
+
+  /** The certificate that was due for renewal in that response, as a clause. */
+  public Optional<String> certificateWarning(int index) {
+    return certificateHeader(index).filter(text -> !text.equals(NO_WARNING));
+  }
+
+  private Optional<String> certificateHeader(int index) {
+    return Optional.ofNullable(lastHeaders.get(index)).flatMap(headers -> headers.firstValue(CERTIFICATE_HEADER));
   }
 
   /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */

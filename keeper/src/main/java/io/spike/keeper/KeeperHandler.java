@@ -12,9 +12,11 @@ import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.api.wire.KeeperCodecs;
+import io.spike.identity.CertificateExpiry;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidSource;
 import io.spike.identity.http.BodyTooLargeException;
 import io.spike.identity.http.MtlsRequest;
 import io.spike.keeper.HeldShards.Contributor;
@@ -43,13 +45,15 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private static final Logger LOG = LoggerFactory.getLogger(KeeperHandler.class);
 
   private final Roles roles;
+  private final SvidSource identity;
   private final HeldShards shards;
   private final @Nullable EncryptedShards encrypted;
   private final AuditStream auditStream;
   private final RecentHistories histories = new RecentHistories();
 
   /** @param encrypted null if shards are held only in memory */
-  KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, AuditStream auditStream) {
+  KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, SvidSource identity, AuditStream auditStream) {
+    this.identity = identity;
     this.encrypted = encrypted;
     this.roles = roles;
     this.shards = shards;
@@ -105,6 +109,10 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
         EmptyCodecs.checkRequest(body);
       }
       var peer = MtlsRequest.peer(request);
+      if (roles.isNexus(peer)) {
+        response.getHeaders().put(KeeperClient.CERTIFICATE_HEADER, CertificateExpiry
+            .warning(identity.current(), Instant.now()).map(Headers::printable).orElse(KeeperClient.NO_WARNING));
+      }
       String history = request.getHeaders().get(KeeperClient.HISTORY_HEADER);
       if (history != null && roles.isNexus(peer)) {
         response.getHeaders()

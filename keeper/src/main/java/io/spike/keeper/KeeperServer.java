@@ -62,7 +62,7 @@ public final class KeeperServer implements AutoCloseable {
         MAX_BODY_BYTES);
     MtlsServer server = null;
     try {
-      server = MtlsServer.start(settings, new KeeperHandler(roles, shards, encrypted, auditStream));
+      server = MtlsServer.start(settings, new KeeperHandler(roles, shards, encrypted, source, auditStream));
       var plain = health == null
           ? null
           : PlainServer.start("keeper-health", health, new KeeperHealth(shards, encrypted, source, auditStream));

@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
+import io.spike.api.ProblemCode;
 import io.spike.api.wire.AuditStream;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
@@ -29,6 +30,8 @@ import io.spike.nexus.backup.BackupDeletion;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.check.NodeChecks;
+import io.spike.nexus.check.RotationCheck;
 import io.spike.nexus.checkpoint.BackupCheckpoints;
 import io.spike.nexus.checkpoint.CheckpointTask;
 import io.spike.nexus.checkpoint.CheckpointWaiter;
@@ -37,6 +40,7 @@ import io.spike.nexus.cluster.DiskReserve;
 import io.spike.nexus.cluster.DiskReserveTask;
 import io.spike.nexus.cluster.DiskSpaceTask;
 import io.spike.nexus.cluster.Membership;
+import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
@@ -90,6 +94,7 @@ import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.secret.UnfinishedRotations;
 import io.spike.nexus.shipping.BatchBuffer;
@@ -103,6 +108,7 @@ import io.spike.nexus.storage.StorageMonitor;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.TaskFailures;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.ScopeUsageTask;
 import io.spike.nexus.tenant.TenantErasureTask;
@@ -174,8 +180,10 @@ public final class NexusNode implements AutoCloseable {
   static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
       UnaryOperator<RaftSettings> adjustSettings, InstantSource clock) throws IOException {
     StartedComponents components = new StartedComponents();
+    TaskFailures taskFailures = new TaskFailures(clock);
     try {
-      return new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, clock, components);
+      return taskFailures.track(
+() -> new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, clock, components, taskFailures));
     } catch (IOException | RuntimeException e) {
       components.close();
       throw e;
@@ -183,7 +191,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
-      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock, StartedComponents components)
+      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock, StartedComponents components, TaskFailures taskFailures)
       throws IOException {
     this.components = components;
     ClusterMember self = config.self();
@@ -321,12 +329,14 @@ public final class NexusNode implements AutoCloseable {
         .add(new StorageMonitor(store, raft, reserve, archive.isPresent(), compaction::problem));
     state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
         restorer::progress, erasure::mustNotServeReason,
-        () -> Stream
-            .of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(),
-                storage.warning(), scaling.flatMap(ScalingTask::warning),
-                certificate.flatMap(ServerCertificate::warning))
-            .flatMap(Optional::stream)
-            .reduce((a, b) -> a + "; " + b),
+        () -> Stream.of(NodeProblem.of(ProblemCode.REPLICAS_DIFFER, comparisons.dispute()),
+            NodeProblem.of(ProblemCode.KEEPER_INVALID_SHARD, leaderTask.describeWrongShards()),
+            NodeProblem.of(ProblemCode.ZONE_INDISPENSABLE, zones.warning()),
+            NodeProblem.of(ProblemCode.DISK_LOW, disk.warning()),
+            NodeProblem.of(ProblemCode.AUDIT_STORAGE, storage.warning()),
+            NodeProblem.of(ProblemCode.SCALING_BLOCKED, scaling.flatMap(ScalingTask::warning)),
+            NodeProblem.of(ProblemCode.SERVER_CERTIFICATE_UNUSABLE, certificate.flatMap(ServerCertificate::warning)))
+            .flatMap(Optional::stream).toList(),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
         disk::freeBytes, raft::clockOffsets, () -> raft.members().size()));
 
@@ -336,6 +346,14 @@ public final class NexusNode implements AutoCloseable {
         .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups"), continuous));
 
     components.<AutoCloseable>add(ClaimConfirmation.start(store, raft, backupTask)::stop);
+    RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
+    components.<AutoCloseable>add(rotationCheck.task().start()::stop);
+    NodeChecks checks = new NodeChecks(state,
+        new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck, taskFailures));
+    components.<AutoCloseable>add(checks.task().start()::stop);
+    state.useChecks(checks::problems);
+    ClusterStatusCollector clusterStatus = new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence,
+        backupTask::status, store.log(), upgrades::localStatus, continuous::status, config.acceptedProblems());
 
     // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
@@ -363,10 +381,7 @@ public final class NexusNode implements AutoCloseable {
             maxFeatureLevel),
         UpgradeRoutes.of(upgrades, new UpgradeChecks(store, reader, upgrades, auth.issuers())),
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
-        ClusterRoutes.of(state,
-            new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
-                store.log(), upgrades::localStatus, continuous::status),
-            membership),
+        ClusterRoutes.of(state, clusterStatus, membership),
         MoveRoutes.of(new MoveStart(store, reader, writer, continuous, drain,
             new UnfinishedRotations(store, node.newMetadataReader()), config.backups().target()),
             new MoveCancellation(store, reader, writer, backupTask::catalog)),
@@ -374,6 +389,7 @@ public final class NexusNode implements AutoCloseable {
             new BackupDeletion(store, reader, backupTask)))
         .flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
+    metrics.registerProblems(() -> clusterStatus.findProblems(peers.reports()), config.acceptedProblems());
     metrics.registerZones(zones::warning);
     metrics.registerStorage(new StorageMetrics(state, store.log(), reserve, storage));
     metrics.registerQuorumRounds(reader::quorumRounds);

@@ -63,7 +63,7 @@ public final class RotationList extends ClusterVerb {
       if (found.rotations().stream().anyMatch(RotationText::lacksTests))
         console.notice("warning: " + RotationText.NOT_TESTED);
       if (parsed.has(CHECK) && found.rotations().stream()
-          .anyMatch(each -> each.state() == Rotation.State.FAILED || each.state() == Rotation.State.OVERDUE))
+          .anyMatch(Rotation::isFailedOrOverdue))
         return ExitCode.CHANGES;
       if (parsed.has(CHECK)
           && found.rotations().stream().anyMatch(each -> each.displayState().equals(Rotation.UNTESTED))) {

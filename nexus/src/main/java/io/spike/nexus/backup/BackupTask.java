@@ -1,7 +1,9 @@
 package io.spike.nexus.backup;
 
+import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.Await;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class BackupTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
+  private static final String WARNING = "WARNING: ";
   private static final Duration MAX_LISTING_INTERVAL = Duration.ofMinutes(1);
   /** How soon a completed rotation, or another node's backup after it, is noticed. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -120,18 +123,51 @@ public final class BackupTask implements AutoCloseable {
     List<String> clauses = new ArrayList<>();
     clauses.add(
         isRehearsal ? "none, because this cluster is a rehearsal" : last.verified.describe(store.state().cluster()));
-    if (!last.missing.isEmpty()) {
-      clauses.add("WARNING: verified backups have disappeared from the target (missing: " + last.missing.size()
-          + ", newest " + last.missing.getFirst().file() + ")");
-    }
+    describeMissing(last).ifPresent(missing -> clauses.add(WARNING + missing));
     last.others.forEach(other -> clauses.add(other.describe(epoch(), last.start, interval())));
-    claims.stream().limit(1).forEach(claim -> clauses.add(
-        "WARNING: a restore has taken over from this cluster; stop this one or, if that copy is gone, delete " + claim
-            + " at the target"));
-    currentWarnings().forEach(warning -> clauses.add("WARNING: " + warning));
+    describeClaim().ifPresent(claim -> clauses.add(WARNING + claim));
+    currentWarnings().forEach(warning -> clauses.add(WARNING + warning));
     clauses.add(lastError);
     clauses.removeIf(String::isEmpty);
     return target.map(_ -> String.join("; ", clauses));
+  }
+
+  /** What is wrong with the scheduled backups, including that there are none. The node must be unsealed. */
+  public List<NodeProblem> problems() {
+    if (store.log().origin().isRehearsal()) {
+      return List.of();
+    }
+    if (target.isEmpty()) {
+      return List.of(new NodeProblem(ProblemCode.NO_BACKUP, "no backups are scheduled"));
+    }
+    Report last = report;
+    List<NodeProblem> found = new ArrayList<>();
+    // This node learns of another node's backup only with its next listing.
+    Instant oldestExpected = Instant.now().minus(interval().multipliedBy(2)).minus(MAX_LISTING_INTERVAL);
+    if (last.start.equals(Instant.EPOCH)) {
+      found.add(NodeProblem.unknown("the backup target has not been listed yet"));
+    } else if (lastVerifiedTime().filter(oldestExpected::isBefore).isEmpty()) {
+      found.add(new NodeProblem(ProblemCode.BACKUP_OVERDUE, lastVerifiedTime().map(time -> "the newest backup is from " + time)
+          .orElse("no backup has been verified for the current root key")));
+    }
+    last.others.stream().filter(other -> other.isConcurrent(last.start))
+        .forEach(other -> found.add(new NodeProblem(ProblemCode.BACKUP_TARGET_SHARED,
+            other.describe(epoch(), last.start, interval()).replace(WARNING, ""))));
+    NodeProblem.of(ProblemCode.BACKUP_TARGET_SHARED, describeClaim()).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.BACKUP_FAILING, describeMissing(last)).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.BACKUP_FAILING, Optional.of(lastError)).ifPresent(found::add);
+    currentWarnings().forEach(warning -> found.add(new NodeProblem(ProblemCode.BACKUP_FAILING, warning)));
+    return found;
+  }
+
+  private static Optional<String> describeMissing(Report last) {
+    return last.missing.stream().findFirst().map(newest -> "verified backups have disappeared from the target (missing: "
+        + last.missing.size() + ", newest " + newest.file() + ")");
+  }
+
+  private Optional<String> describeClaim() {
+    return claims.stream().findFirst().map(claim ->
+        "a restore has taken over from this cluster; stop this one or, if that copy is gone, delete " + claim + " at the target");
   }
 
   /** Empty without a target, and in a rehearsal. The cluster must be initialized. */

@@ -18,7 +18,7 @@ public final class BootstrapAdvice {
   private BootstrapAdvice() {}
 
   /** @param keepers the state of each Keeper, index 1 first */
-  static String of(boolean initialized, HistoryStatus history, List<KeeperState> keepers) {
+  static String of(boolean initialized, HistoryStatus history, List<KeeperState> keepers, List<String> keeperNames) {
     if (initialized) {
       return "this node has not received the cluster's data yet";
     }
@@ -29,9 +29,9 @@ public final class BootstrapAdvice {
     history.peersThatMayHaveData().forEach(node -> concerns.add(node + " may hold data"));
     for (int i = 0; i < keepers.size(); i++) {
       if (keepers.get(i) == KeeperState.HOLDS_SHARD) {
-        concerns.add("keeper-" + (i + 1) + " holds a shard");
+        concerns.add(keeperNames.get(i) + " holds a shard");
       } else if (keepers.get(i) != KeeperState.EMPTY) {
-        concerns.add("keeper-" + (i + 1) + " may hold a shard");
+        concerns.add(keeperNames.get(i) + " may hold a shard");
       }
     }
     return concerns.isEmpty()

@@ -3,16 +3,19 @@ package io.spike.nexus.cluster;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
+import io.spike.api.ClusterProblem;
 import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.Position;
+import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
 import io.spike.api.UpgradeStatus;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.StorageReport;
 import io.spike.nexus.log.Await;
+import io.spike.nexus.task.BoundedRead;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.PeerReport;
@@ -27,7 +30,9 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -53,12 +58,19 @@ public final class ClusterStatusCollector {
   private final Supplier<Optional<ContinuousBackupStatus>> continuousBackup;
   private final LogStore log;
   private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
+  private final Set<ProblemCode> acceptedProblems;
+  private final BoundedRead<StoredStatus> storeRead = new BoundedRead<>(new StoredStatus(null, Optional.empty(), null, null));
+
+  /** The fields whose computation can read from the disk. */
+  private record StoredStatus(@Nullable String growth, Optional<HistoryOrigin> origin, @Nullable UpgradeStatus upgrade,
+      @Nullable ContinuousBackupStatus continuousBackup) {}
 
   /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
   public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
       Function<String, Optional<String>> divergenceOfNode,
       Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus,
-      Supplier<Optional<ContinuousBackupStatus>> continuousBackup) {
+      Supplier<Optional<ContinuousBackupStatus>> continuousBackup, Set<ProblemCode> acceptedProblems) {
+    this.acceptedProblems = acceptedProblems;
     this.continuousBackup = continuousBackup;
     this.upgradeStatus = upgradeStatus;
     this.backupStatus = backupStatus;
@@ -72,6 +84,22 @@ public final class ClusterStatusCollector {
   public ClusterAnswer collect() throws Exception {
     List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
         Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    // Before initialization no node watches the Keepers.
+    return describe(peers, isInitialized() ? List.of() : keepers.fetchStates());
+  }
+
+  /** The problems according to these reports. Contacts no other server. */
+  public List<ClusterProblem> findProblems(List<PeerReport> peers) {
+    return peers.isEmpty()
+        ? List.of(ProblemCode.STATUS_INCOMPLETE.toProblem(List.of(), false))
+        : Objects.requireNonNull(describe(peers, List.of()).problems());
+  }
+
+  private boolean isInitialized() {
+    return node.logState().cluster() != null || raft.historyStatus().initialized();
+  }
+
+  private ClusterAnswer describe(List<PeerReport> peers, List<KeeperState> keepersBeforeInitialization) {
     Optional<String> leader = node.leaderName();
     long highestTerm = peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
     Optional<PeerReport> leaderReport = peers.stream().filter(peer -> peer.reachable() && peer.role() == Role.LEADER)
@@ -81,23 +109,49 @@ public final class ClusterStatusCollector {
     long median = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
     Cluster cluster = node.logState().cluster();
     HistoryStatus history = raft.historyStatus();
-    boolean initialized = cluster != null || history.initialized();
-    // Before initialization no node watches the Keepers.
+    boolean initialized = isInitialized();
     NodeStatus watcher = findKeeperWatcher(peers, leaderReport);
-    List<KeeperState> keeperStates = initialized ? watcher.keeperStates() : keepers.fetchStates();
+    List<KeeperState> keeperStates = initialized ? watcher.keeperStates() : keepersBeforeInitialization;
     List<StorageReport> keeperStorage = initialized
         ? watcher.keeperStorage()
         : IntStream.rangeClosed(1, keepers.size()).mapToObj(keepers::storage).toList();
-    String advice = BootstrapAdvice.of(initialized, history, keeperStates);
+    String advice = BootstrapAdvice.of(initialized, history, keeperStates, keepers.names());
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
-    Optional<HistoryOrigin> origin = readOrigin();
-    return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
+    Optional<StoredStatus> fresh = storeRead.read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
+        cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null)));
+    StoredStatus stored = fresh.orElseGet(storeRead::last);
+    Optional<HistoryOrigin> origin = stored.origin;
+    ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
-        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null), origin.map(HistoryOrigin::id).orElse(null),
-        origin.filter(HistoryOrigin::isRehearsal).isPresent(),
-        cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null),
+        backupStatus.get().orElse(null), stored.growth, origin.map(HistoryOrigin::id).orElse(null),
+        origin.filter(HistoryOrigin::isRehearsal).isPresent(), stored.upgrade,
+        // An outdated value would report recent changes as safe.
+        fresh.map(StoredStatus::continuousBackup).orElse(null),
         cluster == null || !cluster.isFrozen() ? null : new Position(cluster.clusterEpoch(), cluster.frozenSequence()));
+    ProblemList problems = check(status, peers, cluster);
+    if (fresh.isEmpty()) {
+      problems.add(ProblemCode.STATUS_INCOMPLETE, node.name(), "its store did not respond in time");
+    }
+    return status.withProblems(problems.toList(acceptedProblems));
+  }
+
+  private ProblemList check(ClusterAnswer status, List<PeerReport> peers, @Nullable Cluster cluster) {
+    ProblemList found = new ProblemList();
+    Map<String, List<NodeProblem>> reported = new TreeMap<>();
+    for (PeerReport peer : peers) {
+      Optional.ofNullable(NodeStatus.decode(peer.status()).problemList()).ifPresent(list -> reported.put(peer.id(), list));
+      divergenceOfNode.apply(peer.id()).ifPresent(text -> found.add(ProblemCode.REPLICAS_DIFFER, peer.id(), text));
+    }
+    ClusterProblems rules = new ClusterProblems(status, reported, found);
+    rules.checkNodes();
+    if (cluster != null) {
+      rules.checkKeepers(cluster.threshold());
+      rules.checkSetup(cluster.hasRecoveryShards());
+    } else if (status.initialized()) {
+      found.add(ProblemCode.STATUS_INCOMPLETE, node.name(), "the responding node has no data yet");
+    }
+    return found;
   }
 
   private record HistoryOrigin(String id, boolean isRehearsal) {}
@@ -169,10 +223,11 @@ public final class ClusterStatusCollector {
 
   private List<ClusterKeeper> keepers(List<KeeperState> states, List<StorageReport> storages) {
     List<ClusterKeeper> all = new ArrayList<>();
+    List<String> names = keepers.names();
     for (int i = 0; i < keepers.size(); i++) {
       KeeperState state = i < states.size() ? states.get(i) : KeeperState.UNKNOWN;
       StorageReport storage = i < storages.size() ? storages.get(i) : StorageReport.UNKNOWN;
-      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.address(i + 1).toString(), state,
+      all.add(new ClusterKeeper(names.get(i), keepers.address(i + 1).toString(), state,
           storage.state() == ShardStorage.UNKNOWN ? null : storage.state(),
           storage.problem().isEmpty() ? null : storage.problem()));
     }

@@ -2,6 +2,7 @@ package io.spike.nexus.cluster;
 
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
+import io.spike.api.ProblemCode;
 import io.spike.api.Reason;
 import io.spike.api.SealState;
 import io.spike.identity.SvidSource;
@@ -22,6 +23,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +57,9 @@ public final class NodeState {
   private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
   private volatile Supplier<Optional<String>> catchUpProgress = Optional::empty;
   private volatile Supplier<String> members = () -> "";
+  private volatile Supplier<List<NodeProblem>> checks = () -> List.of(NodeProblem.unknown("the node is starting"));
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
-      Optional::empty, Optional::empty, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
+      Optional::empty, List::of, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
       Map::of, () -> 0);
 
   /**
@@ -75,7 +78,7 @@ public final class NodeState {
    */
   public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> sealedReason,
       Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason,
-      Supplier<Optional<String>> warnings,
+      Supplier<List<NodeProblem>> warnings,
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
       LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets,
       IntSupplier voterCount) {}
@@ -125,6 +128,11 @@ public final class NodeState {
   /** Reports this disk's forecast to peers from now on. */
   public void useDiskForecast(DiskSpaceTask disk) {
     secondsUntilFull = disk::secondsUntilFull;
+  }
+
+  /** Reports these problems to peers from now on. Unlike warnings, they do not affect the choice of a leader. */
+  public void useChecks(Supplier<List<NodeProblem>> results) {
+    checks = results;
   }
 
   /** Reports and enforces the disk reserve from now on. */
@@ -263,15 +271,18 @@ public final class NodeState {
   }
 
   /** Like {@link #notServingReason()}, plus warnings that apply while serving. */
-  private String reasonWithWarnings() {
+  private List<NodeProblem> reasonAndWarnings() {
     Optional<String> pausedClock = role() == NodeRole.LEADER
         ? Clocks.stalledLogTimeWarning(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
-    return Stream.of(Optional.of(notServingReason()).filter(reason -> !reason.isEmpty()),
-        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()),
-        diskReserve.flatMap(DiskReserveTask::warning),
-        components.warnings.get(),
-        pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
+    List<NodeProblem> found = new ArrayList<>();
+    NodeProblem.of(ProblemCode.NODE_NOT_SERVING, Optional.of(notServingReason())).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.HISTORY_CONFLICT, history.get().map(HistoryStatus::problem)).ifPresent(found::add);
+    NodeProblem.of(diskFullFailure().isPresent() ? ProblemCode.DISK_FULL : ProblemCode.WRITES_REFUSED,
+        diskReserve.flatMap(DiskReserveTask::warning)).ifPresent(found::add);
+    found.addAll(components.warnings.get());
+    NodeProblem.of(ProblemCode.CLOCK_BEHIND, pausedClock).ifPresent(found::add);
+    return found;
   }
 
   /**
@@ -294,11 +305,14 @@ public final class NodeState {
   public NodeStatus status() {
     List<KeeperReport> reports = keepers();
     List<KeeperState> keepers = reports.stream().map(KeeperReport::state).toList();
-    return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
+    List<NodeProblem> warnings = reasonAndWarnings();
+    String summary = warnings.stream().map(NodeProblem::detail).distinct().collect(Collectors.joining("; "));
+    return new NodeStatus(sealState(), self.address().toString(), version, summary, keepers,
         store.sealManager().isUnsealed(),
         maxFeatureLevel, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
         diskReserve.map(DiskReserveTask::nodeSpace).orElse(DiskSpace.AMPLE),
-        reports.stream().map(KeeperReport::storage).toList(), upgradeHold);
+        reports.stream().map(KeeperReport::storage).toList(), upgradeHold,
+        Stream.concat(warnings.stream(), checks.get().stream()).toList());
   }
 
   public boolean isServing() {

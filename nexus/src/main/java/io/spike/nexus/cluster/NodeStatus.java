@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status that a node sends to the other Raft members, for status reports and for choosing a leader. Immutable.
@@ -29,11 +30,13 @@ import java.util.List;
  * @param diskSpace how near that disk is to its {@link DiskReserve}
  * @param keeperStorage whether each Keeper has saved its shard, like {@code keeperStates}; empty if not reported
  * @param upgradeHold whether it is configured to hold the feature level after an upgrade
+ * @param problemList all that it has found, including {@code problems}; null if its version reports no list
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
-    DiskSpace diskSpace, List<StorageReport> keeperStorage, boolean upgradeHold) {
+    DiskSpace diskSpace, List<StorageReport> keeperStorage, boolean upgradeHold,
+    @Nullable List<NodeProblem> problemList) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
@@ -41,6 +44,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
   public NodeStatus {
     keeperStates = List.copyOf(keeperStates);
     keeperStorage = List.copyOf(keeperStorage);
+    problemList = problemList == null ? null : List.copyOf(problemList);
   }
 
   /** With disk space to spare. */
@@ -48,7 +52,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
       long secondsUntilDiskFull) {
     this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false);
+        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false, null);
   }
 
   /** Without a disk forecast. */
@@ -101,6 +105,13 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       out.writeUTF(diskSpace.level().name());
       out.writeLong(diskSpace.freeBytes());
       out.writeLong(diskSpace.reserveBytes());
+      if (problemList != null) {
+        out.writeShort(problemList.size());
+        for (NodeProblem problem : problemList) {
+          out.writeUTF(problem.code().wire());
+          out.writeUTF(problem.detail());
+        }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -130,10 +141,19 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
           ? new DiskSpace(DiskSpace.Level.valueOf(in.readUTF()), in.readLong(), in.readLong())
           : DiskSpace.ofOlderNode(inDiskReserve);
       return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel,
-          zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold);
+          zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold,
+          in.available() > 0 ? readProblems(in) : null);
     } catch (IOException | IllegalArgumentException _) {
       return UNKNOWN;
     }
+  }
+
+  private static List<NodeProblem> readProblems(DataInputStream in) throws IOException {
+    List<NodeProblem> found = new ArrayList<>();
+    for (int n = in.readUnsignedShort(); n > 0; n--) {
+      found.add(NodeProblem.fromWire(in.readUTF(), in.readUTF()));
+    }
+    return found;
   }
 
   private static List<StorageReport> readKeeperStorage(DataInputStream in) throws IOException {

@@ -40,6 +40,7 @@ public final class ZoneTask implements AutoCloseable {
   private final RunCondition isUnsealedLeader;
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
+  private volatile boolean hasChecked;
 
   /** Starts immediately; {@code threshold} is the number of Keeper shards needed to unseal. */
   public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
@@ -57,6 +58,11 @@ public final class ZoneTask implements AutoCloseable {
     return isUnsealedLeader.isMet() ? warning : Optional.empty();
   }
 
+  /** Whether this node leads and has zones configured, but {@link #warning} has no result yet. Never blocks. */
+  public boolean isCheckPending() {
+    return !hasChecked && isUnsealedLeader.isMet() && !(zones.own().isEmpty() && zones.keepers().isEmpty());
+  }
+
   private void tick() throws Exception {
     if (!isUnsealedLeader.isMet()) {
       return;
@@ -71,6 +77,7 @@ public final class ZoneTask implements AutoCloseable {
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),
               text -> Optional.of(text).filter(message -> !message.isEmpty())));
+      hasChecked = true;
     }
     if (!zones.preferredLeaderZone().isEmpty() && !zones.preferredLeaderZone().equals(zones.own())) {
       Optional<PeerReport> candidate = findTransferCandidate(peers);

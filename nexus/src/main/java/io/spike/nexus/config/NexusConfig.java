@@ -1,6 +1,7 @@
 package io.spike.nexus.config;
 
 import io.spike.api.Limits;
+import io.spike.api.ProblemCode;
 import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param auditResources whether audit stream lines include the resource
  * @param statefulSet the StatefulSet that membership follows; null if operators manage it
  * @param upgradeHold whether the feature level waits for an operator after an upgrade
+ * @param acceptedProblems the problems that are deliberate, and do not fail a status check
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Path dataDirectory, List<URI> keepers, Duration keeperUpdateInterval, int threshold, int maxShardIndex,
@@ -67,7 +70,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Comparison comparison,
     Backups backups,
     Zones zones, boolean auditResources, AuditStorageConfig auditStorage,
-    @Nullable StatefulSetConfig statefulSet, boolean upgradeHold) {
+    @Nullable StatefulSetConfig statefulSet, boolean upgradeHold, Set<ProblemCode> acceptedProblems) {
 
   private static final int MAX_SHARES = 255;
   private static final int MAX_SHARD_INDEX = 65_535;
@@ -265,6 +268,18 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return name;
   }
 
+  private static Set<ProblemCode> acceptedProblems(Sources sources) throws ConfigException {
+    String codes = Objects.requireNonNullElse(sources.get(Setting.ACCEPTED_PROBLEMS), "");
+    List<ProblemCode> accepted = new ArrayList<>();
+    for (String code : codes.isEmpty() ? List.<String>of() : splitOnCommas(Setting.ACCEPTED_PROBLEMS, codes)) {
+      accepted.add(ProblemCode.fromWire(code).filter(ProblemCode::isAcceptable)
+          .orElseThrow(() -> new ConfigException(sources.nameOf(Setting.ACCEPTED_PROBLEMS) + " contains '" + code
+              + "'; only these problems can be accepted: " + Stream.of(ProblemCode.values())
+                  .filter(ProblemCode::isAcceptable).map(ProblemCode::wire).collect(Collectors.joining(", ")))));
+    }
+    return Set.copyOf(accepted);
+  }
+
   private static Backups backups(Sources sources) throws ConfigException {
     String target = Objects.requireNonNullElse(sources.get(Setting.BACKUP_TARGET), "");
     String credentials = Objects.requireNonNullElse(sources.get(Setting.BACKUP_CREDENTIALS), "");
@@ -344,7 +359,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         sources.isTrue(Setting.AUDIT_RESOURCES),
         AuditStorageConfig.read(sources, backups(sources)),
         StatefulSetConfig.read(sources),
-        sources.isTrue(Setting.UPGRADE_HOLD));
+        sources.isTrue(Setting.UPGRADE_HOLD), acceptedProblems(sources));
   }
 
   public Roles roles() {

@@ -133,6 +133,8 @@ final class Setting {
       null);
   /** Not under SPIKE_NEXUS_, where earlier releases reject unknown variables: it must not prevent a rollback. */
   static final ServerSetting UPGRADE_HOLD = new ServerSetting("SPIKE_UPGRADE_HOLD", "--upgrade-hold", "false");
+  /** The codes of problems that are deliberate. Not under SPIKE_NEXUS_, for the same reason. */
+  static final ServerSetting ACCEPTED_PROBLEMS = new ServerSetting("SPIKE_ACCEPTED_PROBLEMS", "--accepted-problems", null);
 
   /** All settings that a node recognizes. The address meant for Go SPIKE's clients is ignored. */
   static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(
@@ -146,7 +148,7 @@ final class Setting {
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
       BACKUP_CONTINUOUS, ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
-      AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT, UPGRADE_HOLD),
+      AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT, UPGRADE_HOLD, ACCEPTED_PROBLEMS),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 
   private Setting() {}

@@ -8,18 +8,23 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.api.AuditLine;
+import io.spike.api.ClusterProblem;
 import io.spike.api.ContinuousBackupStatus;
+import io.spike.api.ProblemCode;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.nexus.backup.BackupHealth;
 import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.task.BoundedRead;
 import io.spike.store.EventStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,9 +47,19 @@ public final class Metrics {
   /** @param directory the node's data directory */
   public Metrics(NodeState node, EventStore store, SvidSource identity, Path directory) {
     registry.register(new StateMetrics(node));
-    registry.register(new ResourceMetrics(store.log(), identity, directory));
-    registry.register(new TenantMetrics(store));
+    registerDiskReader(new ResourceMetrics(store.log(), identity, directory));
+    registerDiskReader(new TenantMetrics(store));
     registry.register((MultiCollector) JVM::scrape);
+  }
+
+  /** While the disk hangs, a scrape repeats the collector's last values. */
+  private void registerDiskReader(MultiCollector collector) {
+    BoundedRead<MetricSnapshots> values = new BoundedRead<>(MetricSnapshots.of());
+    registry.register((MultiCollector) () -> values.read(collector::collect).orElseGet(values::last));
+  }
+
+  public void registerProblems(Supplier<List<ClusterProblem>> problems, Set<ProblemCode> accepted) {
+    registry.register(new ProblemMetric(problems, accepted));
   }
 
   public void registerExpiry(ExpiryMetrics metrics) {
@@ -56,12 +71,12 @@ public final class Metrics {
   }
 
   public void registerStorage(StorageMetrics metrics) {
-    registry.register(metrics);
+    registerDiskReader(metrics);
   }
 
   public void registerBackups(Supplier<Optional<BackupHealth>> health,
       Supplier<Optional<ContinuousBackupStatus>> continuous) {
-    registry.register(new ContinuousBackupMetrics(continuous));
+    registerDiskReader(new ContinuousBackupMetrics(continuous));
     registry.register(new BackupMetrics(health));
   }
 

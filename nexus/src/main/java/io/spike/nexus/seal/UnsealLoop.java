@@ -3,6 +3,7 @@ package io.spike.nexus.seal;
 import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
 import io.spike.api.ShardStorage;
+import io.spike.keeper.KeeperNames;
 import io.spike.keeper.KeeperReport;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.log.LogReader;
@@ -138,8 +139,9 @@ public final class UnsealLoop implements AutoCloseable {
     List<KeeperReport> unreadable = keepers.stream()
         .filter(report -> report.storage().state() == ShardStorage.UNREADABLE).toList();
     if (!unreadable.isEmpty() && keepers.size() - keepersWithoutShard + unreadable.size() >= needed) {
+      List<String> names = KeeperNames.of(keepers.stream().map(KeeperReport::address).toList());
       remedy = "repair the sealer of the Keepers that cannot decrypt their saved shard ("
-          + unreadable.stream().map(report -> "keeper-" + report.index()).collect(Collectors.joining(", "))
+          + unreadable.stream().map(report -> names.get(report.index() - 1)).collect(Collectors.joining(", "))
           + "), or run 'spike operator shards submit' with the recovery shards";
     }
     return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed"

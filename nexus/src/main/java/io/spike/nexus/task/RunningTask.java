@@ -22,6 +22,7 @@ public final class RunningTask {
   private final PauseStrategy pauseStrategy;
   private final Semaphore wakeSignal = new Semaphore(0);
   private final Thread thread;
+  private final TaskFailures failures = TaskFailures.current();
   private volatile boolean stopped;
   /** The last logged failure; null if the last run succeeded. */
   private @Nullable String lastFailure;
@@ -91,9 +92,11 @@ public final class RunningTask {
   private Duration runOnce() throws InterruptedException {
     try {
       if (!task.condition().isMet()) {
+        failures.clear(task.name());
         return task.interval();
       }
       Duration pause = task.run().run();
+      failures.clear(task.name());
       if (lastFailure != null) {
         LOG.info("{}: recovered", task.name());
         lastFailure = null;
@@ -105,6 +108,7 @@ public final class RunningTask {
       LOG.debug("{}: waiting for unseal", task.name(), e);
       return task.interval();
     } catch (Exception e) {
+      failures.recordFailure(task.name());
       logFailure(e);
       return task.afterFailure();
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BootstrapAdviceTest {
 
   private static final String ADVICE = "spike bootstrap";
+  private static final List<String> NAMES = List.of("keeper-1", "keeper-2");
   private static final List<KeeperState> EMPTY_KEEPERS = List.of(KeeperState.EMPTY, KeeperState.EMPTY);
 
   private static HistoryStatus history(boolean hasData, String... unconfirmed) {
@@ -20,26 +21,26 @@ class BootstrapAdviceTest {
 
   @Test
   void emptyClusterIsAdvisedToBootstrapOnlyAtFirstInstallation() {
-    assertThat(BootstrapAdvice.of(false, history(false), EMPTY_KEEPERS))
+    assertThat(BootstrapAdvice.of(false, history(false), EMPTY_KEEPERS, NAMES))
         .containsSubsequence("lost its data, restore a backup", "Only for a first installation", ADVICE);
   }
 
   @Test
   void adviceNamesNodeThatMayHoldData() {
-    assertThat(BootstrapAdvice.of(false, history(false, "nexus-3"), EMPTY_KEEPERS)).contains("nexus-3 may hold data")
+    assertThat(BootstrapAdvice.of(false, history(false, "nexus-3"), EMPTY_KEEPERS, NAMES)).contains("nexus-3 may hold data")
         .doesNotContain(ADVICE);
   }
 
   @ParameterizedTest
   @EnumSource(names = "EMPTY", mode = EnumSource.Mode.EXCLUDE)
   void adviceNamesKeeperThatMayHoldKeyShard(KeeperState state) {
-    assertThat(BootstrapAdvice.of(false, history(false), List.of(KeeperState.EMPTY, state))).contains("keeper-2")
+    assertThat(BootstrapAdvice.of(false, history(false), List.of(KeeperState.EMPTY, state), NAMES)).contains("keeper-2")
         .doesNotContain(ADVICE, "keeper-1");
   }
 
   @Test
   void interruptedRestoreAdvisesRestoreInsteadOfBootstrap() {
-    assertThat(BootstrapAdvice.of(false, history(true), EMPTY_KEEPERS)).contains("backup restore")
+    assertThat(BootstrapAdvice.of(false, history(true), EMPTY_KEEPERS, NAMES)).contains("backup restore")
         .doesNotContain(ADVICE);
   }
 }

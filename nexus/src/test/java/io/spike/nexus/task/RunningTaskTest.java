@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.spike.store.crypto.SealedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -95,6 +96,22 @@ class RunningTaskTest {
         .extracting(ILoggingEvent::getFormattedMessage).filteredOn(text -> text.startsWith("test: "))
         .containsExactly("test: failed, will retry: the disk is full",
             "test: failed, will retry: a bug", "test: recovered");
+  }
+
+  @Test
+  void lastingFailureIsReportedUntilRecovery() throws Exception {
+    AtomicInteger runs = new AtomicInteger();
+    TaskFailures failures = new TaskFailures(() -> Instant.ofEpochSecond(30L * runs.get()));
+    List<List<String>> beforeEachRun = new ArrayList<>();
+    PeriodicTask task = PeriodicTask.of("pruning", INTERVAL, () -> {
+      beforeEachRun.add(failures.describe());
+      return runs.incrementAndGet() <= 3 ? fail(new IOException("tenants/acme/db")) : INTERVAL;
+    });
+
+    failures.track(() -> pausesOf(task, 6));
+
+    assertThat(beforeEachRun.subList(0, 5)).containsExactly(List.of(), List.of(), List.of(),
+        List.of("the task 'pruning' has been failing since 1970-01-01T00:00:30Z"), List.of());
   }
 
   @Test

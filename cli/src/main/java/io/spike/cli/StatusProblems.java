@@ -1,0 +1,64 @@
+package io.spike.cli;
+
+import io.spike.api.ClusterAnswer;
+import io.spike.api.ClusterProblem;
+import io.spike.api.ProblemCode;
+import io.spike.api.SealState;
+import io.spike.client.Credentials;
+import io.spike.identity.CertificateExpiry;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The list of problems that {@code spike status} prints: the server's, and those that only the client can see. */
+record StatusProblems(List<ClusterProblem> all) {
+
+  private static final String INDENT = " ".repeat(10);
+
+  static StatusProblems of(ClusterAnswer cluster, Credentials credentials, Instant now) {
+    List<ClusterProblem> reported = cluster.problems();
+    List<ClusterProblem> all = new ArrayList<>(reported == null ? ofOlderNode(cluster) : reported);
+    if (credentials instanceof Credentials.Svid svid)
+      CertificateExpiry.warning(svid.source().current(), now)
+          .ifPresent(warning -> all.add(ProblemCode.CLIENT_CERTIFICATE_EXPIRING.toProblem(List.of(warning), false)));
+    return new StatusProblems(all);
+  }
+
+  private static List<ClusterProblem> ofOlderNode(ClusterAnswer cluster) {
+    ClusterProblem incomplete = ProblemCode.STATUS_INCOMPLETE
+        .toProblem(List.of("the responding node runs 0.3.0 or earlier, and reports no list of problems"), false);
+    boolean mayServe = cluster.initialized() && cluster.leader() != null
+        && cluster.nodes().stream().anyMatch(node -> node.seal() == SealState.UNSEALED);
+    return mayServe ? List.of(incomplete) : List.of(ProblemCode.NO_SERVING_NODE.toProblem(List.of(), false), incomplete);
+  }
+
+  boolean hasOutage() {
+    return all.stream().anyMatch(ClusterProblem::isOutage);
+  }
+
+  List<ClusterProblem> unaccepted() {
+    return all.stream().filter(problem -> !problem.accepted()).toList();
+  }
+
+  /** Details are indented, so that a script that looks for a node's row by its name finds only that row. */
+  void print(PrintStream out) {
+    List<ClusterProblem> open = unaccepted();
+    out.println("Problems  " + (open.isEmpty() ? "none" : open.size()));
+    List<String> accepted = all.stream().filter(ClusterProblem::accepted).map(ClusterProblem::code).toList();
+    if (!accepted.isEmpty())
+      out.println("Accepted  " + String.join(", ", accepted));
+    out.print("\n");
+    for (ClusterProblem problem : open) {
+      out.println(String.format("%-9s %s: %s", problem.severity().toUpperCase(Locale.ROOT), problem.code(), problem.consequence()));
+      for (String detail : problem.details())
+        out.println(INDENT + "- " + detail);
+      out.println(INDENT + problem.remedy());
+      if (ProblemCode.fromWire(problem.code()).filter(ProblemCode::isAcceptable).isPresent())
+        out.println(INDENT + "If this is deliberate, add the code to SPIKE_ACCEPTED_PROBLEMS on every node.");
+      out.println(INDENT + "Next: " + problem.command());
+      out.print("\n");
+    }
+  }
+}
