@@ -78,6 +78,7 @@ after(async () => {
 test("the link opens the cluster page, and works only once", async () => {
   const { page } = admin;
   await panel(page, "Nodes").getByText("zone-1").waitFor();
+  await page.getByText(/^Accepted: .*no-backup/).click();
   await page.getByText("Set SPIKE_NEXUS_BACKUP_TARGET").waitFor();
   await inspect(page, "cluster");
   assert.doesNotMatch(page.url(), /token/);
@@ -372,7 +373,7 @@ test("a sealed tenant and a sealed cluster are reported", async () => {
   await link(page, "Cluster").click();
   await page.reload();
   await page.getByText("The cluster is sealed", { exact: true }).waitFor();
-  await page.getByText("nexus-1 is sealed").waitFor();
+  await page.getByText(/^nexus-1.*: sealed by an operator/).waitFor();
   await page.getByText("Open incidents could not be listed").waitFor();
   await inspect(page, "cluster-sealed");
   assert.deepEqual(problems, []);

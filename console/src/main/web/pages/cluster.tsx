@@ -1,12 +1,12 @@
 import { useEffect } from "preact/hooks";
 import { Badge, Facts, Heading, Panel, Tile } from "../components/layout";
-import { Loaded, Notice } from "../components/states";
+import { Loaded } from "../components/states";
 import { Table } from "../components/tables";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { count, number, sentence } from "../lib/text";
-import { warnings } from "./cluster-warnings";
+import { Problems } from "./cluster-problems";
 import { OpenIncidents } from "./incidents";
 
 const REFRESH_MILLIS = 5000;
@@ -37,7 +37,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
   const zone = (name: string) => members.find((member) => member.name === name)?.zone ?? "";
   const unsealed = nodes.filter((node) => node.seal === "unsealed").length;
   const holding = keepers.filter((keeper) => keeper.state === "holds-shard").length;
-  const problems = warnings(cluster, members);
+  const joining = members.filter((member) => member.state !== "voter");
   return (
     <>
       <dl class="tiles">
@@ -52,12 +52,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
         </Tile>
         <Tile label="Log position">{cluster.position ?? "None"}</Tile>
       </dl>
-      {problems.length === 0 && <Notice tone="good" title="No cluster warnings" />}
-      {problems.map(({ title, remedy }) => (
-        <Notice key={title} tone="warning" title={title}>
-          {remedy}
-        </Notice>
-      ))}
+      <Problems problems={cluster.problems} />
       <Panel title="Nodes">
         <Table
           rows={nodes.toSorted((a, b) => zone(a.name).localeCompare(zone(b.name)) || a.name.localeCompare(b.name))}
@@ -76,6 +71,11 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
           }}
         />
       </Panel>
+      {joining.length > 0 && (
+        <Panel title="Joining nodes">
+          <Facts facts={Object.fromEntries(joining.map(({ name, reason }) => [name, sentence(reason)]))} />
+        </Panel>
+      )}
       <div class="columns">
         <Panel title="Keepers">
           <Table

@@ -259,7 +259,9 @@ public enum ProblemCode {
   /** Whether the problem can be a deliberate choice, which an operator may accept. */
   public boolean isAcceptable() {
     return switch (this) {
-      case SHARDS_NOT_EXPORTED, NO_BACKUP, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE, DISK_LOW, UPGRADE_NOT_FINALIZED, ROTATION_FAILING, REHEARSAL, KEEPER_NOT_CHECKED, TENANTS_NOT_CHECKED -> true;
+      case SHARDS_NOT_EXPORTED, NO_BACKUP, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE, DISK_LOW,
+          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, REHEARSAL, KEEPER_NOT_CHECKED, TENANTS_NOT_CHECKED ->
+        true;
       default -> false;
     };
   }

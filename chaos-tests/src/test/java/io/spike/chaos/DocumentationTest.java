@@ -64,7 +64,8 @@ class DocumentationTest {
     assertThat(section.matcher(prose(ROOT.resolve("docs/operations/outage.md"))).results()
         .map(match -> match.group(1) + ": " + match.group(2).toLowerCase(Locale.ROOT)))
         .containsExactlyInAnyOrderElementsOf(Stream.of(ProblemCode.values())
-            .map(code -> code.wire() + ": " + code.severity().wire() + (code.isAcceptable() ? "; can be accepted" : "")).toList());
+            .map(code -> code.wire() + ": " + code.severity().wire() + (code.isAcceptable() ? "; can be accepted" : ""))
+            .toList());
   }
 
   @Test

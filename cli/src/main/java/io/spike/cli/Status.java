@@ -40,10 +40,12 @@ final class Status extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("status", "", "Show the cluster's problems, nodes, leader, seal state and Keepers.",
-        "Exits with 6 if the cluster serves no reads, and with 2 if no node responds." + "\n\nExamples:"
-            + "\n  spike status --check" + "\n  spike status -f json")
-        .with(Flag.toggle("exit with 10 for any other problem that the nodes' SPIKE_ACCEPTED_PROBLEMS does not list", CHECK))
+    return Format.addTo(Command
+        .named("status", "", "Show the cluster's problems, nodes, leader, seal state and Keepers.",
+            "Exits with 6 if the cluster serves no reads, and with 2 if no node responds." + "\n\nExamples:"
+                + "\n  spike status --check" + "\n  spike status -f json")
+        .with(Flag.toggle("exit with 10 for any other problem that the nodes' SPIKE_ACCEPTED_PROBLEMS does not list",
+            CHECK))
         .with(Flag.toggle("exit with 10 unless every Keeper has saved its shard with a sealer", REQUIRE_SAVED)));
   }
 

@@ -31,7 +31,9 @@ record StatusProblems(List<ClusterProblem> all) {
         .toProblem(List.of("the responding node runs 0.3.0 or earlier, and reports no list of problems"), false);
     boolean mayServe = cluster.initialized() && cluster.leader() != null
         && cluster.nodes().stream().anyMatch(node -> node.seal() == SealState.UNSEALED);
-    return mayServe ? List.of(incomplete) : List.of(ProblemCode.NO_SERVING_NODE.toProblem(List.of(), false), incomplete);
+    return mayServe
+        ? List.of(incomplete)
+        : List.of(ProblemCode.NO_SERVING_NODE.toProblem(List.of(), false), incomplete);
   }
 
   boolean hasOutage() {
@@ -51,7 +53,8 @@ record StatusProblems(List<ClusterProblem> all) {
       out.println("Accepted  " + String.join(", ", accepted));
     out.print("\n");
     for (ClusterProblem problem : open) {
-      out.println(String.format("%-9s %s: %s", problem.severity().toUpperCase(Locale.ROOT), problem.code(), problem.consequence()));
+      out.println(String.format("%-9s %s: %s", problem.severity().toUpperCase(Locale.ROOT), problem.code(),
+          problem.consequence()));
       for (String detail : problem.details())
         out.println(INDENT + "- " + detail);
       out.println(INDENT + problem.remedy());

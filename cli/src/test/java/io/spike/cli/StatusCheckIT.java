@@ -28,8 +28,10 @@ class StatusCheckIT {
   @Test
   void checkPassesOnlyWhileClusterIsProtectedAndServes(@TempDir Path data) throws Exception {
     // The disk of the test machine may be nearly full.
-    try (RealNexus nexus = new RealNexus(data, Map.of("SPIKE_ACCEPTED_PROBLEMS", "sealed-after-restart,no-redundancy,disk-low",
-        "SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(data.resolve("target")).toString()), true)) {
+    try (RealNexus nexus = new RealNexus(data,
+        Map.of("SPIKE_ACCEPTED_PROBLEMS", "sealed-after-restart,no-redundancy,disk-low",
+            "SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(data.resolve("target")).toString()),
+        true)) {
       nexus.run("secret put db password=x", "status");
       awaitCheck(nexus, ExitCode.CHANGES, "CRITICAL  shards-not-exported: ");
 

@@ -101,7 +101,8 @@ class StatusCommandTest {
 
   @Test
   void clientAddsItsOwnExpiringCertificate() {
-    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null).withProblems(List.of());
+    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null)
+        .withProblems(List.of());
     try (SvidSource source = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS)) {
       Instant expiry = source.current().chain().getFirst().getNotAfter().toInstant();
       assertThat(StatusProblems.of(cluster, new Credentials.Svid(source), expiry.minusSeconds(1)).unaccepted())
@@ -120,7 +121,8 @@ class StatusCommandTest {
           shell.directory = directory;
           shell.environment.put("HOME", directory.toString());
           shell.input = ("spike:1:" + "01".repeat(32)).getBytes(StandardCharsets.US_ASCII);
-          assertThat(shell.run(command.substring("spike ".length())).err()).as(command).containsAnyOf("connecting", "--yes");
+          assertThat(shell.run(command.substring("spike ".length())).err()).as(command).containsAnyOf("connecting",
+              "--yes");
         });
   }
 

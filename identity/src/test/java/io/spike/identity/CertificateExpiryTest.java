@@ -38,7 +38,8 @@ class CertificateExpiryTest {
 
   @Test
   void expiredCaMakesValidSvidUnusable() {
-    assertThat(identity("P30D", "P335D", ca("P31D", "-P1D")).problem().orElse("")).startsWith("the CA 'CN=root' expired at ");
+    assertThat(identity("P30D", "P335D", ca("P31D", "-P1D")).problem().orElse(""))
+        .startsWith("the CA 'CN=root' expired at ");
   }
 
   @Test

@@ -52,7 +52,8 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private final RecentHistories histories = new RecentHistories();
 
   /** @param encrypted null if shards are held only in memory */
-  KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, SvidSource identity, AuditStream auditStream) {
+  KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, SvidSource identity,
+      AuditStream auditStream) {
     this.identity = identity;
     this.encrypted = encrypted;
     this.roles = roles;

@@ -11,7 +11,8 @@ class KeeperNamesTest {
 
   @ParameterizedTest
   @CsvSource({"spike-keeper-0.spike-keeper.svc, spike-keeper-1.spike-keeper.svc, spike-keeper-0, spike-keeper-1",
-      "keeper.east.test, keeper.west.test, keeper.east.test, keeper.west.test", "10.0.0.1, 11.0.0.1, keeper-1, keeper-2",
+      "keeper.east.test, keeper.west.test, keeper.east.test, keeper.west.test",
+      "10.0.0.1, 11.0.0.1, keeper-1, keeper-2",
       "[::1], [::2], keeper-1, keeper-2", "host:1, host:2, keeper-1, keeper-2"})
   void namesComeFromDistinctHostNames(String first, String second, String firstName, String secondName) {
     assertThat(KeeperNames.of(List.of(URI.create("https://" + first), URI.create("https://" + second))))

@@ -183,7 +183,8 @@ public final class NexusNode implements AutoCloseable {
     TaskFailures taskFailures = new TaskFailures(clock);
     try {
       return taskFailures.track(
-() -> new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, clock, components, taskFailures));
+          () -> new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, clock, components,
+              taskFailures));
     } catch (IOException | RuntimeException e) {
       components.close();
       throw e;
@@ -191,7 +192,8 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
-      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock, StartedComponents components, TaskFailures taskFailures)
+      UnaryOperator<RaftSettings> adjustSettings, InstantSource clock, StartedComponents components,
+      TaskFailures taskFailures)
       throws IOException {
     this.components = components;
     ClusterMember self = config.self();
@@ -349,10 +351,12 @@ public final class NexusNode implements AutoCloseable {
     RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
     components.<AutoCloseable>add(rotationCheck.task().start()::stop);
     NodeChecks checks = new NodeChecks(state,
-        new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck, taskFailures));
+        new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck,
+            taskFailures));
     components.<AutoCloseable>add(checks.task().start()::stop);
     state.useChecks(checks::problems);
-    ClusterStatusCollector clusterStatus = new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence,
+    ClusterStatusCollector clusterStatus = new ClusterStatusCollector(state, raft, keepers,
+        comparisons::describeDivergence,
         backupTask::status, store.log(), upgrades::localStatus, continuous::status, config.acceptedProblems());
 
     // Services.

@@ -35,13 +35,15 @@ class ProblemListIT {
     URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
     try (InputStream in = metrics.toURL().openStream()) {
       return Pattern.compile("(?m)^spike_problem\\{accepted=\"false\",code=\"([a-z-]+)\",severity=\"[a-z]+\"} 1\\.0$")
-          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8)).results().map(match -> match.group(1)).toList();
+          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8)).results().map(match -> match.group(1))
+          .toList();
     }
   }
 
   private static void awaitUnaccepted(TestCluster cluster, String... codes) {
     Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-      assertThat(problems(cluster)).filteredOn(problem -> !problem.accepted()).extracting(ClusterProblem::code).containsExactly(codes);
+      assertThat(problems(cluster)).filteredOn(problem -> !problem.accepted()).extracting(ClusterProblem::code)
+          .containsExactly(codes);
       assertThat(codesInMetric(cluster)).containsExactlyInAnyOrder(codes);
     });
   }
@@ -67,7 +69,8 @@ class ProblemListIT {
       post(admin, "/v1/store/secrets", "{'path':'other','values':{'password':'x'}}");
       awaitUnaccepted(cluster, "no-backup", "sealed-after-restart", "zone-indispensable", "rotation-failing");
       assertThat(problems(cluster).toString()).contains("failed or overdue rules: 1").doesNotContain("acme");
-      assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/acme").get(Routes.CLUSTER).status()).isEqualTo(401);
+      assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/acme").get(Routes.CLUSTER).status())
+          .isEqualTo(401);
 
       post(admin, "/v1/tenants?action=seal", "{'name':'acme'}");
       cluster.advanceAllClocks(Duration.ofMinutes(20));
@@ -75,7 +78,8 @@ class ProblemListIT {
 
       for (String code : List.of("quorum-lost", "no-backups")) {
         cluster.setVariable("SPIKE_ACCEPTED_PROBLEMS", code);
-        assertThatThrownBy(() -> cluster.config(0)).hasStackTraceContaining("contains '" + code + "'; only these problems can be accepted: ");
+        assertThatThrownBy(() -> cluster.config(0))
+            .hasStackTraceContaining("contains '" + code + "'; only these problems can be accepted: ");
       }
     }
   }

@@ -147,8 +147,9 @@ public final class BackupTask implements AutoCloseable {
     if (last.start.equals(Instant.EPOCH)) {
       found.add(NodeProblem.unknown("the backup target has not been listed yet"));
     } else if (lastVerifiedTime().filter(oldestExpected::isBefore).isEmpty()) {
-      found.add(new NodeProblem(ProblemCode.BACKUP_OVERDUE, lastVerifiedTime().map(time -> "the newest backup is from " + time)
-          .orElse("no backup has been verified for the current root key")));
+      found.add(new NodeProblem(ProblemCode.BACKUP_OVERDUE,
+          lastVerifiedTime().map(time -> "the newest backup is from " + time)
+              .orElse("no backup has been verified for the current root key")));
     }
     last.others.stream().filter(other -> other.isConcurrent(last.start))
         .forEach(other -> found.add(new NodeProblem(ProblemCode.BACKUP_TARGET_SHARED,
@@ -161,13 +162,15 @@ public final class BackupTask implements AutoCloseable {
   }
 
   private static Optional<String> describeMissing(Report last) {
-    return last.missing.stream().findFirst().map(newest -> "verified backups have disappeared from the target (missing: "
-        + last.missing.size() + ", newest " + newest.file() + ")");
+    return last.missing.stream().findFirst()
+        .map(newest -> "verified backups have disappeared from the target (missing: "
+            + last.missing.size() + ", newest " + newest.file() + ")");
   }
 
   private Optional<String> describeClaim() {
-    return claims.stream().findFirst().map(claim ->
-        "a restore has taken over from this cluster; stop this one or, if that copy is gone, delete " + claim + " at the target");
+    return claims.stream().findFirst()
+        .map(claim -> "a restore has taken over from this cluster; stop this one or, if that copy is gone, delete "
+            + claim + " at the target");
   }
 
   /** Empty without a target, and in a rehearsal. The cluster must be initialized. */

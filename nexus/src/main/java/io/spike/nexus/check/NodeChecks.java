@@ -35,7 +35,8 @@ public final class NodeChecks {
 
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
-      BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations, TaskFailures tasks) {}
+      BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
+      TaskFailures tasks) {}
 
   /** The seal state and the role decide which checks run, so a result is complete only for those. */
   private record Snapshot(List<NodeProblem> problems, SealState seal, NodeRole role, long nanos) {}
@@ -57,7 +58,8 @@ public final class NodeChecks {
   public List<NodeProblem> problems() {
     Snapshot last = snapshot;
     List<NodeProblem> found = new ArrayList<>(last.problems);
-    if (last.seal != node.sealState() || last.role != node.role() || System.nanoTime() - last.nanos > MAX_RESULT_AGE.toNanos()) {
+    if (last.seal != node.sealState() || last.role != node.role()
+        || System.nanoTime() - last.nanos > MAX_RESULT_AGE.toNanos()) {
       found.add(NodeProblem.unknown("its checks have no current result"));
     }
     sources.tasks.describe().forEach(task -> found.add(new NodeProblem(ProblemCode.TASK_FAILING, task)));
@@ -88,7 +90,8 @@ public final class NodeChecks {
 
   private void checkOwnCertificates(List<NodeProblem> found) {
     Instant now = Instant.now();
-    NodeProblem.of(ProblemCode.CERTIFICATE_EXPIRING, CertificateExpiry.warning(sources.identity.current(), now)).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.CERTIFICATE_EXPIRING, CertificateExpiry.warning(sources.identity.current(), now))
+        .ifPresent(found::add);
     NodeProblem.of(ProblemCode.CERTIFICATE_EXPIRING,
         sources.certificate.flatMap(served -> CertificateExpiry.warning(served, now))).ifPresent(found::add);
   }
@@ -99,9 +102,11 @@ public final class NodeChecks {
     for (KeeperReport keeper : node.keepers()) {
       int index = keeper.index();
       keepers.certificateWarning(index).ifPresent(warning -> found
-          .add(new NodeProblem(ProblemCode.CERTIFICATE_EXPIRING, keepers.names().get(index - 1) + " reports that " + warning)));
+          .add(new NodeProblem(ProblemCode.CERTIFICATE_EXPIRING,
+              keepers.names().get(index - 1) + " reports that " + warning)));
       if (keeper.state() == KeeperState.HOLDS_SHARD && !keepers.reportsCertificates(index)) {
-        found.add(new NodeProblem(ProblemCode.KEEPER_NOT_CHECKED, keepers.names().get(index - 1) + " does not report on its certificates"));
+        found.add(new NodeProblem(ProblemCode.KEEPER_NOT_CHECKED,
+            keepers.names().get(index - 1) + " does not report on its certificates"));
       }
     }
   }

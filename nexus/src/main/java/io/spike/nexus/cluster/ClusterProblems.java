@@ -41,7 +41,8 @@ final class ClusterProblems {
         found.add(ProblemCode.NOT_INITIALIZED, node.name(), reasonOf(node));
       } else {
         problemsOf(node).forEach(problem -> found
-            .add(stopsReads(problem) ? outage.orElse(ProblemCode.NODE_NOT_SERVING) : problem.code(), node.name(), problem.detail()));
+            .add(stopsReads(problem) ? outage.orElse(ProblemCode.NODE_NOT_SERVING) : problem.code(), node.name(),
+                problem.detail()));
       }
     }
     outage.ifPresent(found::add);
@@ -115,10 +116,12 @@ final class ClusterProblems {
       }
       ShardStorage storage = keeper.storage();
       if (storage != null && storage.isFailure()) {
-        found.add(ProblemCode.KEEPER_SEALER_FAILING, keeper.name(), Objects.requireNonNullElse(keeper.reason(), storage.wire()));
+        found.add(ProblemCode.KEEPER_SEALER_FAILING, keeper.name(),
+            Objects.requireNonNullElse(keeper.reason(), storage.wire()));
       }
       // A Keeper that has not responded is already listed, and may well have a sealer.
-      if (storage == ShardStorage.SAVED || keeper.state() == KeeperState.UNKNOWN || keeper.state() == KeeperState.UNREACHABLE) {
+      if (storage == ShardStorage.SAVED || keeper.state() == KeeperState.UNKNOWN
+          || keeper.state() == KeeperState.UNREACHABLE) {
         mayHaveSaved++;
       }
     }

@@ -59,7 +59,8 @@ public final class ClusterStatusCollector {
   private final LogStore log;
   private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
   private final Set<ProblemCode> acceptedProblems;
-  private final BoundedRead<StoredStatus> storeRead = new BoundedRead<>(new StoredStatus(null, Optional.empty(), null, null));
+  private final BoundedRead<StoredStatus> storeRead = new BoundedRead<>(
+      new StoredStatus(null, Optional.empty(), null, null));
 
   /** The fields whose computation can read from the disk. */
   private record StoredStatus(@Nullable String growth, Optional<HistoryOrigin> origin, @Nullable UpgradeStatus upgrade,
@@ -117,11 +118,13 @@ public final class ClusterStatusCollector {
         : IntStream.rangeClosed(1, keepers.size()).mapToObj(keepers::storage).toList();
     String advice = BootstrapAdvice.of(initialized, history, keeperStates, keepers.names());
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
-    Optional<StoredStatus> fresh = storeRead.read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
-        cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null)));
+    Optional<StoredStatus> fresh = storeRead
+        .read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
+            cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null)));
     StoredStatus stored = fresh.orElseGet(storeRead::last);
     Optional<HistoryOrigin> origin = stored.origin;
-    ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
+    ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()),
+        initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
         backupStatus.get().orElse(null), stored.growth, origin.map(HistoryOrigin::id).orElse(null),
@@ -140,7 +143,8 @@ public final class ClusterStatusCollector {
     ProblemList found = new ProblemList();
     Map<String, List<NodeProblem>> reported = new TreeMap<>();
     for (PeerReport peer : peers) {
-      Optional.ofNullable(NodeStatus.decode(peer.status()).problemList()).ifPresent(list -> reported.put(peer.id(), list));
+      Optional.ofNullable(NodeStatus.decode(peer.status()).problemList())
+          .ifPresent(list -> reported.put(peer.id(), list));
       divergenceOfNode.apply(peer.id()).ifPresent(text -> found.add(ProblemCode.REPLICAS_DIFFER, peer.id(), text));
     }
     ClusterProblems rules = new ClusterProblems(status, reported, found);

@@ -28,7 +28,8 @@ final class ProblemList {
   }
 
   private Set<String> servers(ProblemCode code, String detail) {
-    return serversByDetail.computeIfAbsent(code, _ -> new LinkedHashMap<>()).computeIfAbsent(detail, _ -> new TreeSet<>());
+    return serversByDetail.computeIfAbsent(code, _ -> new LinkedHashMap<>()).computeIfAbsent(detail,
+        _ -> new TreeSet<>());
   }
 
   /** Most severe first. */
@@ -40,6 +41,8 @@ final class ProblemList {
   }
 
   private static String describe(Map.Entry<String, Set<String>> detail) {
-    return detail.getValue().isEmpty() ? detail.getKey() : String.join(", ", detail.getValue()) + ": " + detail.getKey();
+    return detail.getValue().isEmpty()
+        ? detail.getKey()
+        : String.join(", ", detail.getValue()) + ": " + detail.getKey();
   }
 }

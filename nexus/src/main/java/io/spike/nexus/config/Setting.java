@@ -134,7 +134,8 @@ final class Setting {
   /** Not under SPIKE_NEXUS_, where earlier releases reject unknown variables: it must not prevent a rollback. */
   static final ServerSetting UPGRADE_HOLD = new ServerSetting("SPIKE_UPGRADE_HOLD", "--upgrade-hold", "false");
   /** The codes of problems that are deliberate. Not under SPIKE_NEXUS_, for the same reason. */
-  static final ServerSetting ACCEPTED_PROBLEMS = new ServerSetting("SPIKE_ACCEPTED_PROBLEMS", "--accepted-problems", null);
+  static final ServerSetting ACCEPTED_PROBLEMS = new ServerSetting("SPIKE_ACCEPTED_PROBLEMS", "--accepted-problems",
+      null);
 
   /** All settings that a node recognizes. The address meant for Go SPIKE's clients is ignored. */
   static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(

@@ -20,7 +20,8 @@ record ProblemMetric(Supplier<List<ClusterProblem>> problems, Set<ProblemCode> a
         .help("1 while the cluster has this problem, as this node sees it. 'spike status' shows the details.");
     for (ProblemCode code : ProblemCode.values()) {
       gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-          .labels(Labels.of("code", code.wire(), "severity", code.severity().wire(), "accepted", Boolean.toString(accepted.contains(code))))
+          .labels(Labels.of("code", code.wire(), "severity", code.severity().wire(), "accepted",
+              Boolean.toString(accepted.contains(code))))
           .value(present.contains(code.wire()) ? 1 : 0).build());
     }
     return new MetricSnapshots(gauge.build());

@@ -27,7 +27,8 @@ class BootstrapAdviceTest {
 
   @Test
   void adviceNamesNodeThatMayHoldData() {
-    assertThat(BootstrapAdvice.of(false, history(false, "nexus-3"), EMPTY_KEEPERS, NAMES)).contains("nexus-3 may hold data")
+    assertThat(BootstrapAdvice.of(false, history(false, "nexus-3"), EMPTY_KEEPERS, NAMES))
+        .contains("nexus-3 may hold data")
         .doesNotContain(ADVICE);
   }
 

@@ -23,7 +23,8 @@ class ClusterProblemsTest {
 
   private static final List<NodeProblem> NOT_SERVING = List.of(new NodeProblem(ProblemCode.NODE_NOT_SERVING, "why"));
 
-  private final Map<String, List<NodeProblem>> reported = new HashMap<>(Map.of("a", List.of(), "b", List.of(), "c", List.of()));
+  private final Map<String, List<NodeProblem>> reported = new HashMap<>(
+      Map.of("a", List.of(), "b", List.of(), "c", List.of()));
   private @Nullable String leader = "a";
   private SealState seal = SealState.UNSEALED;
   private NodeRole roleOfC = NodeRole.FOLLOWER;
@@ -32,13 +33,15 @@ class ClusterProblemsTest {
   private @Nullable UpgradeStatus upgrade;
 
   private ClusterNode node(String name, NodeRole role) {
-    return new ClusterNode(name, "", role, 1, 1, 0, role == NodeRole.UNREACHABLE ? SealState.UNKNOWN : seal, "0.3.0", null, null);
+    return new ClusterNode(name, "", role, 1, 1, 0, role == NodeRole.UNREACHABLE ? SealState.UNKNOWN : seal, "0.3.0",
+        null, null);
   }
 
   private List<ClusterProblem> problems() {
     ClusterAnswer cluster = new ClusterAnswer("00", true,
         List.of(node("a", NodeRole.LEADER), node("b", NodeRole.FOLLOWER), node("c", roleOfC)),
-        List.of(new ClusterKeeper("k", "", keeperState, storage, null)), null, leader, 1, null, null, null, null, false, upgrade, null, null);
+        List.of(new ClusterKeeper("k", "", keeperState, storage, null)), null, leader, 1, null, null, null, null, false,
+        upgrade, null, null);
     ProblemList found = new ProblemList();
     ClusterProblems rules = new ClusterProblems(cluster, reported, found);
     rules.checkNodes();
