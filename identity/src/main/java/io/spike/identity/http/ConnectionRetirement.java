@@ -32,6 +32,7 @@ import org.eclipse.jetty.util.thread.Scheduler;
 final class ConnectionRetirement extends Handler.Wrapper implements Connection.Listener {
 
   private static final String NOT_AFTER = "io.spike.identity.http.notAfter";
+  private static final String RETIRED = "io.spike.identity.http.retired";
   private static final long JITTER_DIVISOR = 4;
   private static final long MIN_IDLE_MILLIS = 1_000;
   private static final long DRAIN_MILLIS = 2_000;
@@ -70,6 +71,21 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
       closeWhenDue(connection.getEndPoint(), notAfter, request, response);
     }
     return super.handle(request, response, callback);
+  }
+
+  void retireNow(Request request, Response response) {
+    ConnectionMetaData connection = request.getConnectionMetaData();
+    if (!(connection.getConnection() instanceof HTTP2Connection http2)) {
+      response.getHeaders().put(HttpHeader.CONNECTION, "close");
+    } else if (connection.setAttribute(RETIRED, true) == null) {
+      // After the response, because some clients fail all open requests when GOAWAY arrives.
+      Request.addCompletionListener(request, unused -> {
+        Scheduler.Task scheduled = goAways.get(http2);
+        if (scheduled != null && scheduled.cancel()) {
+          goAway(http2);
+        }
+      });
+    }
   }
 
   private Scheduler.Task goAwayLater(HTTP2Connection connection, long notAfter) {

@@ -11,6 +11,7 @@ import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,16 @@ public final class MtlsRequest {
   /** The executor for blocking handler work: a bounded number of virtual threads, with a queue. */
   public static Executor virtualThreads(Request request) {
     return VirtualThreads.getVirtualThreadsExecutor(request.getComponents().getExecutor());
+  }
+
+  /**
+   * Makes the client use a new connection after this response, which a load balancer can send to another server. Other
+   * requests on the connection complete. Call it before writing the response.
+   */
+  public static void retireConnection(Request request, Response response) {
+    if (attribute(request, MtlsServer.RETIREMENT) instanceof ConnectionRetirement retirement) {
+      retirement.retireNow(request, response);
+    }
   }
 
   private static int limitOf(Request request) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class MtlsServer implements AutoCloseable {
 
   static final String VERIFIER = "io.spike.identity.http.verifier";
+  static final String RETIREMENT = "io.spike.identity.http.retirement";
   static final String MAX_BODY = "io.spike.identity.http.maxBody";
 
   private static final int ACCEPTORS = 1;
@@ -130,7 +131,8 @@ public final class MtlsServer implements AutoCloseable {
     ConnectionRetirement retiring = new ConnectionRetirement(settings.maxConnectionAge, settings.idleTimeout);
     retiring.setHandler(handler);
     Server server = RunningServer.newServer(settings.name, settings.maxIoThreads, settings.maxBlockingTasks,
-        settings.gracePeriod, retiring);
+        settings.gracePeriod, new DrainingHandler(retiring));
+    server.setAttribute(RETIREMENT, retiring);
     server.setAttribute(VERIFIER, new PeerVerifier(settings.source));
     server.setAttribute(MAX_BODY, settings.maxBodyBytes);
 
@@ -178,6 +180,11 @@ public final class MtlsServer implements AutoCloseable {
   /** The bound port, also when port 0 was requested. */
   public int port() {
     return running.port();
+  }
+
+  /** Closes all connections immediately, which aborts their requests. The server keeps accepting new ones. */
+  public void closeConnections() {
+    running.closeConnections();
   }
 
   /** Stops accepting connections, waits up to the grace period for requests in flight, then stops. */

@@ -7,6 +7,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.GracefulHandler;
 
 /**
  * A plaintext HTTP/1.1 server for liveness, readiness and metrics. Bind it to loopback unless configured otherwise.
@@ -31,7 +32,7 @@ public final class PlainServer implements AutoCloseable {
    * @throws IOException naming the host and port if they cannot be bound
    */
   public static PlainServer start(String name, InetSocketAddress bind, Handler handler) throws IOException {
-    Server server = RunningServer.newServer(name, MAX_IO_THREADS, MAX_BLOCKING_TASKS, GRACE, handler);
+    Server server = RunningServer.newServer(name, MAX_IO_THREADS, MAX_BLOCKING_TASKS, GRACE, new GracefulHandler(handler));
     ServerConnector connector = new ServerConnector(server, 1, 1,
         new HttpConnectionFactory(RunningServer.newConfiguration()));
     connector.setIdleTimeout(IDLE.toMillis());

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumSet;
 import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -34,7 +34,7 @@ final class RunningServer implements AutoCloseable {
     this.connector = connector;
   }
 
-  static Server newServer(String name, int ioThreads, int maxBlockingTasks, Duration grace, Handler handler) {
+  static Server newServer(String name, int ioThreads, int maxBlockingTasks, Duration grace, GracefulHandler handler) {
     VirtualThreadPool blocking = new VirtualThreadPool();
     blocking.setName(name + "-blocking");
     blocking.setMaxConcurrentTasks(maxBlockingTasks);
@@ -46,7 +46,7 @@ final class RunningServer implements AutoCloseable {
     server.setErrorHandler(new PlainErrors());
     server.setStopTimeout(grace.toMillis());
     server.setStopAtShutdown(false);
-    server.setHandler(new GracefulHandler(handler));
+    server.setHandler(handler);
     return server;
   }
 
@@ -93,6 +93,10 @@ final class RunningServer implements AutoCloseable {
 
   int port() {
     return connector.getLocalPort();
+  }
+
+  void closeConnections() {
+    connector.getConnectedEndPoints().forEach(EndPoint::close);
   }
 
   /** Stops accepting connections, waits up to the grace period for requests in flight, then stops. */

@@ -36,9 +36,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
+import org.awaitility.Awaitility;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -360,6 +363,46 @@ class MtlsServerTest {
       assertThat(pending.get().body()).isEqualTo("done");
       closing.join();
       assertThatThrownBy(() -> get(client, port)).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void stoppingServerServesRequestOnKeptConnection() throws Exception {
+    CompletableFuture<Server> jetty = new CompletableFuture<>();
+    Handler handler = new Handler.Wrapper(new PeerEcho()) {
+      @Override
+      public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        jetty.complete(getServer());
+        return super.handle(request, response, callback);
+      }
+    };
+    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), handler);
+        RawClient client = new RawClient(Tls.client(pilot, _ -> true), server.port())) {
+      client.get();
+      // Only the first step of a stop: the next closes idle connections after a second.
+      jetty.get().getDescendant(GracefulHandler.class).shutdown().get();
+      assertThat(client.get()).contains("200 OK", TestNet.PILOT.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(HttpClient.Version.class)
+  @Tag("slow")
+  void clientLeavesRetiredConnection(HttpClient.Version version) throws Exception {
+    Handler retiring = new Handler.Wrapper(new PeerEcho()) {
+      @Override
+      public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        MtlsRequest.retireConnection(request, response);
+        return super.handle(request, response, callback);
+      }
+    };
+    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), retiring);
+        HttpClient client = TestNet.client(pilot, version)) {
+      Set<String> connections = new HashSet<>();
+      Awaitility.await().atMost(TIMEOUT).until(() -> {
+        connections.add(get(client, server.port()).headers().firstValue("X-Connection").orElseThrow());
+        return connections.size() == 3;
+      });
     }
   }
 
