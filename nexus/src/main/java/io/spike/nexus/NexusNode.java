@@ -45,6 +45,7 @@ import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.ScalingTask;
+import io.spike.nexus.cluster.StorageProgress;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ReplicaComparisonTask;
 import io.spike.nexus.comparison.ReplicaComparisons;
@@ -270,6 +271,7 @@ public final class NexusNode implements AutoCloseable {
         .add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = components.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accessRecordProgress(tenant, self.name()).processStart()));
+    state.useStorageProgress(StorageProgress.watch(raft, journal));
     RecordingMode.TenantModeLookup modes = tenant -> RecordingMode.of(store.state(), tenant);
     JournalTask journalTask = components.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
         new JournalLossCheck(markers, store, reader::catchUp, self.name())));
@@ -436,6 +438,9 @@ public final class NexusNode implements AutoCloseable {
             nativeTls.orElse(null),
             ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
+    // Requests that already wait for the disk cannot be given a response.
+    raft.onStepAside(http::closeConnections);
+    vaultHttp.ifPresent(server -> raft.onStepAside(server::closeConnections));
     // Closed before the port, which waits for all responses to finish.
     components.add(secrets.watches());
     components.add(probes.attach(state, metrics));
@@ -495,7 +500,8 @@ public final class NexusNode implements AutoCloseable {
         config.members().stream().map(ClusterMember::raft).toList(), directory(config, "raft"));
     return settings.withConnectionMaxAge(quarterOfSvidLifetime(identity)).withHalt(Halt.PROCESS)
         .withSnapshots(settings.snapshotEveryBytes(), log.snapshotEntries(), log.keptEntries())
-        .withSegmentBytes(log.segmentBytes()).withFreeSpaceMin(DiskReserve.START_BYTES);
+        .withSegmentBytes(log.segmentBytes()).withFreeSpaceMin(DiskReserve.START_BYTES)
+        .withStallTimeout(log.stallTimeout());
   }
 
   private static Path directory(NexusConfig config, String name) throws IOException {

@@ -141,6 +141,7 @@ class LifecycleIT {
       Response refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT,
           "{\"path\":\"there\",\"values\":{}}");
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");
+      assertThat(refused.header("Connection")).isEqualTo("close");
       assertThat(refused.header("X-Spike-Message")).contains("lost quorum", "spike status");
     }
   }

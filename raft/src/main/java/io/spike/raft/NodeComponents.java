@@ -55,6 +55,8 @@ import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.raft.snapshot.SnapshotService;
 import io.spike.raft.snapshot.SnapshotTaker;
+import io.spike.raft.stall.StallFailover;
+import io.spike.raft.stall.StallMonitor;
 import io.spike.raft.write.Batcher;
 import io.spike.raft.write.ProposalRouter;
 import io.spike.raft.write.RequestRetrier;
@@ -69,6 +71,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -112,6 +115,7 @@ final class NodeComponents {
   final JoinAnnouncer joinAnnouncer;
   final LeadershipTransfer transfer;
   final DeadLeaderDetector deadLeaderDetector;
+  final StallMonitor stallMonitor;
 
   private final Supplier<byte[]> statusSupplier;
   private final NodeDirectory directory;
@@ -198,7 +202,7 @@ final class NodeComponents {
           .setParameters(
               commitDemand.addTo(Transport.parameters(settings, self, identity, isPeer, addresses,
                   emptyStartCheck::isStillAlone, history,
-                  () -> group().term(),
+                  () -> group().term(), () -> stallMonitor().isRefusingRaftRequests(),
                   List.of(peerService.definition(),
                       ServerInterceptors.intercept(snapshotService.definition(), Grpc.requireSameHistory(history))))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
@@ -227,20 +231,22 @@ final class NodeComponents {
     membershipRequests = new MembershipRequests(settings.self(), changes, members, announcements, clientFactory,
         candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), executor);
     joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
-    deadLeaderDetector = new DeadLeaderDetector(self, members, group,
-        () -> candidates.canLead(reports.ownReport(settings.self())),
-        executor, timer);
+    BooleanSupplier eligible = () -> candidates.canLead(reports.ownReport(settings.self()));
+    StallFailover stallFailover = new StallFailover(self, members, group, eligible);
+    stallMonitor = new StallMonitor(settings, directory.temporary(), group, replica, stallFailover,
+        snapshotInstaller::isInProgress);
+    deadLeaderDetector = new DeadLeaderDetector(self, members, group, eligible, executor, timer);
     selfCheck = new SelfCheck(settings, directory.log(), group,
         new ClockSkewTransfer(clockGuard, candidates, settings.self()),
         () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT),
         snapshots,
-        snapshotInstaller, joinAnnouncer, () -> closing);
+        snapshotInstaller, joinAnnouncer, () -> stallMonitor.stall().isPresent(), () -> closing);
     rpcHandler = new PeerRpcHandler(settings, this::selfReport, () -> selfReport(new byte[0]), directory.log(), batcher,
         reads, applicationRpc, group,
         members,
         announcements,
         membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector,
-        () -> closing, executor);
+        stallMonitor, stallFailover, () -> closing, executor);
   }
 
   /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
@@ -273,6 +279,10 @@ final class NodeComponents {
     return selfCheck;
   }
 
+  private StallMonitor stallMonitor() {
+    return stallMonitor;
+  }
+
   private PeerRpcHandler rpcHandler() {
     return rpcHandler;
   }
@@ -289,6 +299,7 @@ final class NodeComponents {
     selfCheck.copyMetaFiles();
     members.onConfiguration(group.members());
     deadLeaderDetector.start();
+    stallMonitor.start();
     timer.scheduleWithFixedDelay(() -> {
       waiters.expire();
       retrier.expire();
@@ -356,6 +367,7 @@ final class NodeComponents {
     batcher.refuseQueued(Reason.CLOSED, "this node is shutting down");
     snapshotInstaller.cancelFetch();
     snapshots.close();
+    stallMonitor.close();
     RatisServers.closeQuietly(server);
     selfCheck.copyMetaFiles();
     retrier.close();

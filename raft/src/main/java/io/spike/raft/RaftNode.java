@@ -13,6 +13,7 @@ import io.spike.raft.model.RaftMeters;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
+import io.spike.raft.model.Stall;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
@@ -42,6 +43,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -163,6 +166,32 @@ public final class RaftNode implements AutoCloseable {
   /** How far this node is with a snapshot transfer or a replay of the log, as a clause; empty without one. */
   public Optional<String> catchUpProgress() {
     return components.snapshotInstaller.progress().or(components.replayProgress::describe);
+  }
+
+  /** Whether linearizable reads fail here until a snapshot transfer or a replay of the log has advanced. */
+  public boolean isFarBehind() {
+    return components.snapshotInstaller.isInProgress() || components.replayProgress.isFarBehind();
+  }
+
+  /** Empty while this node's storage makes progress. Cheap enough for every request. */
+  public Optional<Stall> stall() {
+    return components.stallMonitor.stall();
+  }
+
+  /**
+   * Includes other storage in {@link #stall}.
+   *
+   * @param component its name in messages, such as "the journal"
+   * @param pendingOperation a number that changes with any progress, or -1 if no work is pending; must not block
+   * @return whether that component is stalled at the moment
+   */
+  public BooleanSupplier watchProgress(String component, LongSupplier pendingOperation) {
+    return components.stallMonitor.watch(component, pendingOperation);
+  }
+
+  /** Runs the listener on a platform thread whenever this node {@linkplain Stall#steppedAside steps aside}. */
+  public void onStepAside(Runnable listener) {
+    components.stallMonitor.onStepAside(listener);
   }
 
   /** How this node's data relates to its peers'; makes no network call. */

@@ -32,7 +32,8 @@ public final class PlainServer implements AutoCloseable {
    * @throws IOException naming the host and port if they cannot be bound
    */
   public static PlainServer start(String name, InetSocketAddress bind, Handler handler) throws IOException {
-    Server server = RunningServer.newServer(name, MAX_IO_THREADS, MAX_BLOCKING_TASKS, GRACE, new GracefulHandler(handler));
+    Server server = RunningServer.newServer(name, MAX_IO_THREADS, MAX_BLOCKING_TASKS, GRACE,
+        new GracefulHandler(handler));
     ServerConnector connector = new ServerConnector(server, 1, 1,
         new HttpConnectionFactory(RunningServer.newConfiguration()));
     connector.setIdleTimeout(IDLE.toMillis());

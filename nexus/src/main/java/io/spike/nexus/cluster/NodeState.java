@@ -56,6 +56,7 @@ public final class NodeState {
   private volatile Supplier<Optional<String>> historyConflict = Optional::empty;
   private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
   private volatile Supplier<Optional<String>> catchUpProgress = Optional::empty;
+  private volatile StorageProgress storage = StorageProgress.UNWATCHED;
   private volatile Supplier<String> members = () -> "";
   private volatile Supplier<List<NodeProblem>> checks = () -> List.of(NodeProblem.unknown("the node is starting"));
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
@@ -118,6 +119,16 @@ public final class NodeState {
   /** From now on, a node that is not serving reports how far it has caught up. */
   public void useCatchUpProgress(Supplier<Optional<String>> progress) {
     catchUpProgress = progress;
+  }
+
+  /** From now on, this node is not serving while its storage hangs or lags. */
+  public void useStorageProgress(StorageProgress progress) {
+    storage = progress;
+  }
+
+  /** Why requests that need this node's disk are refused; empty unless it hangs and other nodes can serve. */
+  public Optional<Failure> stallFailure() {
+    return storage.refusalReason().map(why -> Failure.notReady(Reason.LAGGING, why));
   }
 
   /** From now on, this node is not serving while its SVID is unusable. */
@@ -244,16 +255,21 @@ public final class NodeState {
   /** Why the node is not serving, as a clause; empty if it is. */
   public String notServingReason() {
     String reason = describeObstacle();
-    return reason.isEmpty() ? "" : catchUpProgress.get().map(progress -> progress + "; " + reason).orElse(reason);
+    // A stalled node is behind, but not catching up.
+    return reason.isEmpty() || storage.warning().isPresent()
+        ? reason
+        : catchUpProgress.get().map(progress -> progress + "; " + reason).orElse(reason);
   }
 
   private String describeObstacle() {
-    Optional<String> problem = identityProblem.get().or(historyConflict);
+    Optional<String> problem = identityProblem.get().or(historyConflict).or(storage::refusalReason);
     if (problem.isPresent()) {
       return problem.get();
     }
     return switch (sealState()) {
-      case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.pendingErasureReason.get().orElse("");
+      case UNSEALED -> leaderName().isEmpty()
+          ? "no leader is known"
+          : components.pendingErasureReason.get().or(storage::unreadyReason).orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator shards submit'"
@@ -267,7 +283,7 @@ public final class NodeState {
 
   /** Why an unsealed node must not serve. */
   private Optional<String> obstacle() {
-    return historyConflict.get().or(components.pendingErasureReason);
+    return historyConflict.get().or(storage::refusalReason).or(components.pendingErasureReason);
   }
 
   /** Like {@link #notServingReason()}, plus warnings that apply while serving. */
@@ -277,6 +293,7 @@ public final class NodeState {
         : Optional.empty();
     List<NodeProblem> found = new ArrayList<>();
     NodeProblem.of(ProblemCode.NODE_NOT_SERVING, Optional.of(notServingReason())).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.STORAGE_STALLED, storage.warning()).ifPresent(found::add);
     NodeProblem.of(ProblemCode.HISTORY_CONFLICT, history.get().map(HistoryStatus::problem)).ifPresent(found::add);
     NodeProblem.of(diskFullFailure().isPresent() ? ProblemCode.DISK_FULL : ProblemCode.WRITES_REFUSED,
         diskReserve.flatMap(DiskReserveTask::warning)).ifPresent(found::add);
@@ -317,7 +334,7 @@ public final class NodeState {
 
   public boolean isServing() {
     return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
-        && identityProblem.get().isEmpty();
+        && identityProblem.get().isEmpty() && storage.unreadyReason().isEmpty();
   }
 
   public Instant now() {

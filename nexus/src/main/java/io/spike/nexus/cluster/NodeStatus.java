@@ -1,6 +1,7 @@
 package io.spike.nexus.cluster;
 
 import io.spike.api.KeeperState;
+import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
 import io.spike.keeper.StorageReport;
@@ -64,19 +65,24 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
   }
 
   /**
-   * Ranks this node as the target of a leadership transfer; higher is better. 0 if it is not unsealed, 1 if it has
+   * Ranks this node as the target of a leadership transfer; higher is better. 0 if it is sealed or stalled, 1 if it has
    * problems, 2 if it is healthy but outside the preferred zone, and otherwise 3.
    *
    * @param preferredLeaderZone the preferred leader zone; empty for none
    */
   public int leaderPriority(String preferredLeaderZone) {
-    if (sealState != SealState.UNSEALED) {
+    if (sealState != SealState.UNSEALED || isStalled()) {
       return 0;
     }
     if (!problems.isEmpty()) {
       return 1;
     }
     return preferredLeaderZone.isEmpty() || zone.equals(preferredLeaderZone) ? 3 : 2;
+  }
+
+  /** Whether its storage hangs, so that it could not save a vote for itself. */
+  public boolean isStalled() {
+    return problemList != null && problemList.stream().anyMatch(found -> found.code() == ProblemCode.STORAGE_STALLED);
   }
 
   public byte[] encode() {

@@ -87,13 +87,14 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static final String HOME = "~/";
 
   /**
-   * Raft log retention. Lower numbers make snapshots more frequent; the defaults are meant for production.
+   * Settings of the Raft log. Lower numbers make snapshots more frequent; the defaults are meant for production.
    *
    * @param snapshotEntries the maximum number of entries between snapshots
    * @param keptEntries how many entries are retained after a snapshot
    * @param segmentBytes the size of a segment file, the unit in which the log is purged
+   * @param stallTimeout how long its disk may hang before the node steps aside
    */
-  public record RaftLog(int snapshotEntries, int keptEntries, int segmentBytes) {}
+  public record RaftLog(int snapshotEntries, int keptEntries, int segmentBytes, Duration stallTimeout) {}
 
   /**
    * Divergence detection settings.
@@ -346,7 +347,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         sources.isTrue(Setting.AUTO_CREATE_TENANTS),
         new RaftLog(number(sources, Setting.SNAPSHOT_ENTRIES, 1, MAX_ENTRIES),
             number(sources, Setting.KEPT_ENTRIES, 1, MAX_ENTRIES),
-            number(sources, Setting.SEGMENT_BYTES, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES)),
+            number(sources, Setting.SEGMENT_BYTES, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES),
+            durationOfAtLeastOneSecond(sources, Setting.STALL_TIMEOUT, DAY)),
         rotationInterval(sources, Setting.ROOT_ROTATION_INTERVAL),
         rotationInterval(sources, Setting.TENANT_ROTATION_INTERVAL),
         sources.duration(Setting.ERASURE_INTERVAL),

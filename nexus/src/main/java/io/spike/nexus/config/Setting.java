@@ -77,6 +77,8 @@ final class Setting {
   /** How many Raft entries are retained after a snapshot, for peers that were briefly offline. */
   static final ServerSetting KEPT_ENTRIES = new ServerSetting("SPIKE_NEXUS_RAFT_KEPT_ENTRIES",
       "--raft-kept-entries", "1000");
+  /** How long the disk may hang before the node leaves leadership and requests to the others. */
+  static final ServerSetting STALL_TIMEOUT = new ServerSetting("SPIKE_NEXUS_STALL_TIMEOUT", "--stall-timeout", "2s");
   /** Size of a Raft log file, the unit in which the log is purged. */
   static final ServerSetting SEGMENT_BYTES = new ServerSetting("SPIKE_NEXUS_RAFT_SEGMENT_BYTES",
       "--raft-segment-bytes", "33554432");
@@ -145,7 +147,8 @@ final class Setting {
       MAX_VERSIONS, NODE, MEMBERS, CLUSTER, HEALTH_PORT, MAX_CIPHERTEXT, VAULT_PORT, TOKEN_TTL, JWT_AUDIENCE,
       SERVER_CERT, SERVER_KEY, TOKEN_TLS,
       JWT_TENANT, CONSOLE_URL, CONSOLE_ISSUER, AUTO_CREATE_TENANTS, SNAPSHOT_ENTRIES,
-      KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
+      KEPT_ENTRIES, SEGMENT_BYTES, STALL_TIMEOUT,
+      ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
       BACKUP_CONTINUOUS, ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,

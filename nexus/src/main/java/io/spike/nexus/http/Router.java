@@ -34,6 +34,7 @@ public final class Router extends Handler.Abstract {
   public static final int MAX_THREADS = 2 * AdmissionControl.MAX_REQUESTS;
 
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int SERVICE_UNAVAILABLE = 503;
 
   /** No route reads a body for these methods, and over HTTP/2 they do not declare that they have none. */
   private static final Set<String> METHODS_WITHOUT_BODY = Set.of("GET", "HEAD", "DELETE", "LIST", "SCAN");
@@ -147,6 +148,11 @@ public final class Router extends Handler.Abstract {
       if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
         throw notReady.get();
       }
+      // Even a route that works on an unready node would hang when its response is recorded.
+      Optional<Failure> stalled = node.stallFailure();
+      if (stalled.isPresent() && match.route().operation().isRecorded()) {
+        throw stalled.get();
+      }
       return match;
     }
 
@@ -199,6 +205,10 @@ public final class Router extends Handler.Abstract {
             writer::addHeader);
         if (result.status() == TOO_MANY_REQUESTS) {
           writer.addHeader("Retry-After", "1");
+        }
+        if (result.status() == SERVICE_UNAVAILABLE && !node.isServing()) {
+          // A load balancer avoids an unready node only for new connections.
+          MtlsRequest.retireConnection(request, response);
         }
         writer.write(callback);
       } catch (Throwable e) {

@@ -59,6 +59,12 @@ public final class Journal implements AutoCloseable {
   private long nextFileNumber;
   private long bytes;
   private boolean rejecting;
+  private long writeCount;
+  /** These two are written under the lock, and read without it: a write that hangs holds the lock. */
+  private volatile long pendingWrite = -1;
+  private volatile Pending pending = new Pending(0, null);
+
+  private record Pending(long bytes, @Nullable Instant since) {}
 
   private static final class RecordCounter {
     private final long runId;
@@ -110,6 +116,7 @@ public final class Journal implements AutoCloseable {
       bytes += file.bytes();
       nextFileNumber = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
     }
+    publishBacklog();
     this.runId = Math.max(Clocks.nanos(clock), highestRunId + 1);
     this.syncTask = PeriodicTask.every("journal-sync", SYNC_INTERVAL, this::sync).onPlatformThread().start();
   }
@@ -149,9 +156,12 @@ public final class Journal implements AutoCloseable {
     lock.lock();
     try {
       if (record.stored == null && record.refusal.isEmpty()) {
+        pendingWrite = writeCount++;
         writeQueued();
+        publishBacklog();
       }
     } finally {
+      pendingWrite = -1;
       lock.unlock();
     }
     PendingRecord stored = record.stored;
@@ -249,6 +259,7 @@ public final class Journal implements AutoCloseable {
     try {
       files.remove(file);
       bytes -= file.bytes();
+      publishBacklog();
     } finally {
       lock.unlock();
     }
@@ -261,19 +272,26 @@ public final class Journal implements AutoCloseable {
     lock.lock();
     try {
       bytes += file.bytes() - before;
+      publishBacklog();
     } finally {
       lock.unlock();
     }
   }
 
+  private void publishBacklog() {
+    JournalFile oldest = files.peek();
+    pending = new Pending(bytes, oldest == null ? null : oldest.pendingSince());
+  }
+
+  /** Never blocks. */
   public Backlog backlog() {
-    lock.lock();
-    try {
-      JournalFile oldest = files.peek();
-      return oldest == null ? Backlog.NONE : new Backlog(bytes, age(oldest.pendingSince()));
-    } finally {
-      lock.unlock();
-    }
+    Pending now = pending;
+    return now.since == null ? Backlog.NONE : new Backlog(now.bytes, age(now.since));
+  }
+
+  /** The number of the write in progress; -1 if there is none. Never blocks. */
+  public long pendingWrite() {
+    return pendingWrite;
   }
 
   private Duration age(Instant since) {

@@ -211,6 +211,7 @@ public final class LeaderKeyTask implements AutoCloseable {
           .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
           // Not "unsealed": no node is until a leader with the key has distributed the shards.
           .filter(peer -> NodeStatus.decode(peer.status()).hasRootKey())
+          .filter(peer -> !NodeStatus.decode(peer.status()).isStalled())
           .max(Comparator.comparingLong(PeerReport::appliedIndex));
       if (candidate.isPresent()) {
         LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());

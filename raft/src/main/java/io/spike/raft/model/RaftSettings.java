@@ -28,11 +28,12 @@ import java.util.UUID;
  * @param freeSpaceMin free bytes required at start
  * @param clock timestamps batches
  * @param halt terminates the process when it would otherwise keep running in a broken state
+ * @param stallTimeout how long a small write may hang before this node counts as stalled
  */
 public record RaftSettings(UUID groupId, String self, List<Member> members, Path directory, String bindHost,
     Duration electionMin, Duration electionMax, long snapshotEveryBytes, long snapshotEveryEntries, long keptEntries,
     long segmentBytes, long snapshotBytesPerSecond, Duration connectionMaxAge, long freeSpaceMin, InstantSource clock,
-    Halt halt) {
+    Halt halt, Duration stallTimeout) {
 
   private static final long MIB = 1 << 20;
   /** The largest Raft entry. A larger one would make the leader step down, so batches are limited to less. */
@@ -63,7 +64,7 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
     return new RaftSettings(groupId, self, members, directory, ListenHost.of(host), Duration.ofMillis(1000),
         Duration.ofMillis(2000),
         256 * MIB, 100_000, 1000, 32 * MIB, 64 * MIB, Duration.ofMinutes(15), 1024 * MIB, InstantSource.system(),
-        Halt.PROCESS);
+        Halt.PROCESS, Duration.ofSeconds(2));
   }
 
   public Member localMember() {
@@ -73,44 +74,55 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
   public RaftSettings withElection(Duration min, Duration max) {
     return new RaftSettings(groupId, self, members, directory, bindHost, min, max, snapshotEveryBytes,
         snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock,
-        halt);
+        halt, stallTimeout);
   }
 
   public RaftSettings withSnapshots(long everyBytes, long everyEntries, long kept) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, everyBytes,
-        everyEntries, kept, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock, halt);
+        everyEntries, kept, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock, halt,
+        stallTimeout);
   }
 
   public RaftSettings withSegmentBytes(long bytes) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
-        snapshotEveryEntries, keptEntries, bytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock, halt);
+        snapshotEveryEntries, keptEntries, bytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock, halt,
+        stallTimeout);
   }
 
   public RaftSettings withSnapshotBytesPerSecond(long bytes) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
-        snapshotEveryEntries, keptEntries, segmentBytes, bytes, connectionMaxAge, freeSpaceMin, clock, halt);
+        snapshotEveryEntries, keptEntries, segmentBytes, bytes, connectionMaxAge, freeSpaceMin, clock, halt,
+        stallTimeout);
   }
 
   /** A copy with another maximum connection age: at least one second, ideally half an SVID's lifetime. */
   public RaftSettings withConnectionMaxAge(Duration age) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
-        snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, age, freeSpaceMin, clock, halt);
+        snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, age, freeSpaceMin, clock, halt,
+        stallTimeout);
   }
 
   public RaftSettings withFreeSpaceMin(long bytes) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
-        snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, bytes, clock, halt);
+        snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, bytes, clock, halt,
+        stallTimeout);
   }
 
   public RaftSettings withClock(InstantSource source) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
         snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, source,
-        halt);
+        halt, stallTimeout);
+  }
+
+  public RaftSettings withStallTimeout(Duration timeout) {
+    return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
+        snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock,
+        halt, timeout);
   }
 
   public RaftSettings withHalt(Halt newHalt) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
         snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock,
-        newHalt);
+        newHalt, stallTimeout);
   }
 }

@@ -1,9 +1,9 @@
 package io.spike.raft.node;
 
+import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.HistoryExchange;
 import io.spike.raft.membership.JoinAnnouncer;
-import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.Members;
 import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.NodeAnnouncements;
@@ -18,6 +18,8 @@ import io.spike.raft.peer.SelfReport;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.read.Reads;
 import io.spike.raft.recovery.MetaFiles;
+import io.spike.raft.stall.StallFailover;
+import io.spike.raft.stall.StallMonitor;
 import io.spike.raft.write.Batcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +46,8 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfRep
     MembershipRequests membershipRequests,
     JoinAnnouncer joinAnnouncer,
     EmptyStartCheck emptyStartCheck, HistoryExchange historyExchange,
-    NodeReplacements replacements, DeadLeaderDetector deadLeaderDetector, BooleanSupplier closing, Executor executor) {
+    NodeReplacements replacements, DeadLeaderDetector deadLeaderDetector, StallMonitor stallMonitor,
+    StallFailover stallFailover, BooleanSupplier closing, Executor executor) {
 
   /** Handles one request; does not block, and fails with {@link UnavailableException}. */
   public CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] content) {
@@ -70,6 +73,8 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfRep
       case HISTORY -> CompletableFuture.supplyAsync(() -> historyExchange.respond(content), executor);
       case HOLD -> deadLeaderDetector.handleLongPoll();
       case GONE -> CompletableFuture.supplyAsync(() -> deadLeaderDetector.handleSuspicion(content), executor);
+      case PROGRESS -> CompletableFuture.supplyAsync(stallMonitor::handleProgressRequest, executor);
+      case TAKE_OVER -> CompletableFuture.supplyAsync(() -> stallFailover.handleTakeOver(content), executor);
       case APPLICATION -> applicationRpc.handleBroadcast(content);
       case TASK -> applicationRpc.handleTask(content);
     };

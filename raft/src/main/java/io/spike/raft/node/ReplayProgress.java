@@ -1,6 +1,8 @@
 package io.spike.raft.node;
 
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +13,11 @@ public final class ReplayProgress {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayProgress.class);
   private static final int CHECKS_PER_LOG_LINE = 5;
   private static final int CHECKS_UNTIL_STALLED = 10;
+  /** A read waits about this many seconds for the node to catch up. */
+  private static final int MAX_LAG_CHECKS = 8;
 
+  private final Queue<Long> recentCommitted = new ArrayDeque<>();
+  private volatile boolean farBehind;
   private long previousCommitted = -1;
   private long previousApplied = -1;
   private long start;
@@ -40,6 +46,8 @@ public final class ReplayProgress {
       LOG.info("replayed the Raft log up to index {}", applied);
       reset();
     }
+    recentCommitted.add(committed);
+    farBehind = recentCommitted.size() > MAX_LAG_CHECKS && applied < recentCommitted.remove();
     previousCommitted = committed;
     previousApplied = applied;
   }
@@ -48,7 +56,14 @@ public final class ReplayProgress {
   public synchronized void reset() {
     previousCommitted = -1;
     checksBehind = 0;
+    recentCommitted.clear();
+    farBehind = false;
     description = Optional.empty();
+  }
+
+  /** Whether the node lags by so many seconds that its linearizable reads time out. */
+  public boolean isFarBehind() {
+    return farBehind;
   }
 
   /** A clause; empty unless the node was behind at the last check. */

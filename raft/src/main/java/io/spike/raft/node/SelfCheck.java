@@ -43,6 +43,7 @@ public final class SelfCheck {
   private final SnapshotInstaller snapshotInstaller;
   private final JoinAnnouncer joinAnnouncer;
   private final MetaFileCopy metaFileCopy;
+  private final BooleanSupplier stalled;
   private final BooleanSupplier closing;
   private final AtomicBoolean halting = new AtomicBoolean();
 
@@ -52,13 +53,14 @@ public final class SelfCheck {
    * @param logDirectory Ratis' {@code current} directory
    * @param collectReports collects all members' self-reports
    * @param transfer transfers leadership to the named node
+   * @param stalled whether this node's storage hangs
    * @param closing whether this node is shutting down, which needs no report
    */
   public SelfCheck(RaftSettings settings, Path logDirectory, RatisGroup group, ClockSkewTransfer clockSkewTransfer,
       Supplier<CompletableFuture<List<PeerReport>>> collectReports,
       Function<String, CompletableFuture<@Nullable Void>> transfer,
       SnapshotTaker snapshots, SnapshotInstaller snapshotInstaller, JoinAnnouncer joinAnnouncer,
-      BooleanSupplier closing) {
+      BooleanSupplier stalled, BooleanSupplier closing) {
     this.settings = settings;
     this.logDirectory = logDirectory;
     this.group = group;
@@ -69,6 +71,7 @@ public final class SelfCheck {
     this.snapshotInstaller = snapshotInstaller;
     this.joinAnnouncer = joinAnnouncer;
     this.metaFileCopy = new MetaFileCopy(logDirectory);
+    this.stalled = stalled;
     this.closing = closing;
   }
 
@@ -79,6 +82,12 @@ public final class SelfCheck {
     }
     if (!group.isAlive()) {
       halt("Ratis has shut down in " + settings.directory(), "the Raft server is not running");
+      return;
+    }
+    // An append that waits for the disk is no reason to exit: this process may hold the last copy of the keys.
+    // The other checks would each leave one more thread waiting.
+    if (stalled.getAsBoolean()) {
+      stuckFollower.reset();
       return;
     }
     if (stuckFollower.check(group.roleInfo())) {

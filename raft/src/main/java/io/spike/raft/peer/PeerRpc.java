@@ -76,6 +76,10 @@ public final class PeerRpc {
      * {@link HistoryReport}.
      */
     HISTORY(14),
+    /** A stalled node asks whether the peer's storage works. Response: a {@code ProgressReport}. */
+    PROGRESS(15),
+    /** A stalled leader asks the peer to start an election. Content: the leader's term (u64). The response is empty. */
+    TAKE_OVER(16),
     /** An application request; request and response are opaque here. */
     APPLICATION(32),
     /** An application task for one node, which may take seconds; request and result are opaque here. */

@@ -61,10 +61,11 @@ public final class Transport {
    *
    * @param startedAlone whether this node started alone and no node has joined it
    * @param term this node's current Raft term
+   * @param stalled whether Ratis requests must be refused because the disk hangs
    */
   public static Parameters parameters(RaftSettings settings, PeerName self, SvidSource identity,
       Predicate<SpiffeId> isPeer, AddressBook addresses, BooleanSupplier startedAlone, LocalHistory history,
-      LongSupplier term,
+      LongSupplier term, BooleanSupplier stalled,
       List<ServerServiceDefinition> services) {
     GrpcTlsConfig tls = tls(identity, isPeer);
     SslContext server = GrpcUtil.buildSslContextForServer(tls);
@@ -81,6 +82,7 @@ public final class Transport {
       InboundConnections connections = new InboundConnections(server);
       // The last interceptor runs first.
       return builder.callExecutor(new StreamOnEventLoop()).intercept(new HistoryGuard(history, term))
+          .intercept(new StallGuard(stalled))
           .intercept(new AddresseeGuard(self, startedAlone))
           .intercept(new PeerGuard(new PeerVerifier(identity), isPeer, connections))
           .protocolNegotiator(connections)

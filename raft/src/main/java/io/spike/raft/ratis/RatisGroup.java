@@ -158,6 +158,11 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return division.getRaftLog().getLastCommittedIndex();
   }
 
+  /** The last index that is on this node's disk. Takes no lock. */
+  public long flushedIndex() {
+    return division.getRaftLog().getFlushIndex();
+  }
+
   @Override
   public long lastIndex() {
     TermIndex last = lastEntry();

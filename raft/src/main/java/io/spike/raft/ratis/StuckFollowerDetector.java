@@ -18,6 +18,11 @@ public final class StuckFollowerDetector {
 
   private int stuckChecks;
 
+  /** Forgets the earlier checks. */
+  public void reset() {
+    stuckChecks = 0;
+  }
+
   /** Performs one check; true if this follower hears from no leader and is waiting for an append that never ends. */
   public boolean check(RoleInfoProto role) {
     FollowerInfoProto follower = role.getFollowerInfo();

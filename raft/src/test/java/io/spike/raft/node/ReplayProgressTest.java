@@ -8,6 +8,21 @@ class ReplayProgressTest {
   private final ReplayProgress progress = new ReplayProgress();
 
   @Test
+  void onlyLagOfManySecondsIsFarBehind() {
+    ReplayProgress replay = new ReplayProgress();
+    for (int second = 3; second < 20; second++) {
+      replay.check(second - 3, second);
+      assertThat(replay.isFarBehind()).isFalse();
+    }
+    for (int second = 20; second < 26; second++) {
+      replay.check(16, second);
+    }
+    assertThat(replay.isFarBehind()).isTrue();
+    replay.check(25, 26);
+    assertThat(replay.isFarBehind()).isFalse();
+  }
+
+  @Test
   void nodeThatKeepsUpWithWritesIsNotReplaying() {
     for (long applied = 0; applied < 5000; applied += 1000) {
       progress.check(applied, applied + 50);

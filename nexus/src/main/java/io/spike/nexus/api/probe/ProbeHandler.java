@@ -6,6 +6,11 @@ import io.spike.nexus.cluster.Health;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.metrics.Metrics;
 import java.nio.ByteBuffer;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
@@ -23,9 +28,13 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
   /** 200 if the node is serving, otherwise 503. */
   private static final String READY = "/ready";
   private static final String METRICS = "/metrics";
+  private static final int MAX_QUEUED_SCRAPES = 32;
 
   private record Running(NodeState node, Metrics metrics) {}
 
+  /** A scrape reads the store and the file system. If they hang, the probes must still get responses. */
+  private final Executor scrapes = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
+      new ArrayBlockingQueue<>(MAX_QUEUED_SCRAPES), Thread.ofPlatform().daemon().name("metrics").factory());
   private volatile @Nullable Running running;
 
   /** Reports on {@code node} until the result is closed. */
@@ -52,12 +61,29 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
       Response.writeError(request, response, callback, get ? status : HttpStatus.METHOD_NOT_ALLOWED_405);
       return true;
     }
-    boolean isMetrics = path.equals(METRICS);
-    byte[] body = isMetrics ? metrics.scrape() : ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node));
     response.setStatus(status);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, isMetrics ? Metrics.CONTENT_TYPE : "application/json")
-        .put(HttpHeader.CACHE_CONTROL, "no-store");
-    response.write(true, ByteBuffer.wrap(body), callback);
+    if (!path.equals(METRICS)) {
+      send(response, "application/json", ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), callback);
+      return true;
+    }
+    try {
+      scrapes.execute(() -> scrape(metrics, response, callback));
+    } catch (RejectedExecutionException _) {
+      Response.writeError(request, response, callback, HttpStatus.SERVICE_UNAVAILABLE_503);
+    }
     return true;
+  }
+
+  private static void scrape(Metrics metrics, Response response, Callback callback) {
+    try {
+      send(response, Metrics.CONTENT_TYPE, metrics.scrape(), callback);
+    } catch (RuntimeException e) {
+      callback.failed(e);
+    }
+  }
+
+  private static void send(Response response, String contentType, byte[] body, Callback callback) {
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType).put(HttpHeader.CACHE_CONTROL, "no-store");
+    response.write(true, ByteBuffer.wrap(body), callback);
   }
 }
