@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name. Not used
  *     with a {@link HostTrust}
  * @param deadline the time limit for a call including retries, at most {@link CallOptions#MAX_DEADLINE}
- * @param attemptTimeout the timeout for one attempt at one address
+ * @param attemptTimeout the timeout for one attempt at one address; it grows within a call whose attempts keep timing out
  * @param oneShot whether the SVID and the bundle never rotate, so that waiting cannot fix a rejected handshake
  * @param leaderFirst whether to prefer the leader once it is known; if false, only {@code addresses} are used, in
  *     order, for example to read from a nearby node. Ignored with a token

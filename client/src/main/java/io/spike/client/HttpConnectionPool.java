@@ -1,8 +1,10 @@
 package io.spike.client;
 
+import io.spike.identity.ResolvingHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -26,7 +28,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One JDK HTTP client with its connections, and a count of its requests in flight, so that it can be replaced without
+ * One HTTP client with its connections, and a count of its requests in flight, so that it can be replaced without
  * aborting them. {@code users} is that count, and is negative once the pool is to close after the last request.
  * Thread-safe.
  */
@@ -37,7 +39,8 @@ final class HttpConnectionPool {
   private static final int LIFETIME_DIVISOR = 3;
   private static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(1);
 
-  private final HttpClient client;
+  private final ResolvingHttpClient client;
+  private final HttpClient.Version version;
   private final Duration maxSilence;
   private final Consumer<URI> onUnreachable;
   private final Consumer<HttpConnectionPool> onShutdown;
@@ -56,9 +59,10 @@ final class HttpConnectionPool {
    * @param onUnreachable called with an address that has become unusable
    * @param onShutdown called when the pool has closed, possibly twice
    */
-  HttpConnectionPool(HttpClient client, Duration maxSilence, Consumer<URI> onUnreachable,
+  HttpConnectionPool(ResolvingHttpClient client, HttpClient.Version version, Duration maxSilence, Consumer<URI> onUnreachable,
       Consumer<HttpConnectionPool> onShutdown) {
     this.client = client;
+    this.version = version;
     this.maxSilence = maxSilence;
     this.onUnreachable = onUnreachable;
     this.onShutdown = onShutdown;
@@ -67,7 +71,7 @@ final class HttpConnectionPool {
   /** As {@link Transport#send}. */
   HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, HttpResponse.BodyHandler<byte[]> handler,
       @Nullable StreamedCall streamed, long timeout) throws IOException, InterruptedException {
-    LimiterKey key = new LimiterKey(address, streamed == null ? client.version() : HttpClient.Version.HTTP_1_1);
+    LimiterKey key = new LimiterKey(address, streamed == null ? version : HttpClient.Version.HTTP_1_1);
     ConnectionLimiter limiter = limiters.get(key);
     if (limiter == null)
       limiter = limiters.computeIfAbsent(key, HttpConnectionPool::newLimiter);
@@ -113,7 +117,8 @@ final class HttpConnectionPool {
 
   /** Whether the other connections to the address are probably dead too. One closed connection does not imply that. */
   private static boolean isUnreachable(Exception e) {
-    return e instanceof ConnectException || e instanceof SSLException || e instanceof UnresolvedAddressException;
+    return e instanceof ConnectException || e instanceof SSLException || e instanceof UnresolvedAddressException
+ || e instanceof UnknownHostException;
   }
 
   /**

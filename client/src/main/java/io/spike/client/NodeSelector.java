@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class NodeSelector {
   private final List<URI> configured;
   private final boolean leaderFirst;
   private final String zone;
+  private final Consumer<List<URI>> onMembers;
   private final Map<URI, Long> failedAt = new ConcurrentHashMap<>();
   private volatile @Nullable Leader leader;
   private volatile Members members;
@@ -39,8 +41,10 @@ final class NodeSelector {
   /**
    * @param leaderFirst whether a known leader is tried first
    * @param zone the zone preferred for requests that any node can serve; empty for none
+   * @param onMembers called with all addresses when the list of members changes
    */
-  NodeSelector(List<URI> configured, boolean leaderFirst, String zone) {
+  NodeSelector(List<URI> configured, boolean leaderFirst, String zone, Consumer<List<URI>> onMembers) {
+    this.onMembers = onMembers;
     this.zone = zone;
     this.configured = configured;
     this.members = new Members(configured, List.of(), "");
@@ -130,6 +134,7 @@ final class NodeSelector {
       }
     }
     members = new Members(List.copyOf(all), List.copyOf(sameZone), addresses);
+    onMembers.accept(members.known);
   }
 
   /** Records that {@code address} refused the request or did not respond. */

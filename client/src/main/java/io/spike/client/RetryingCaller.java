@@ -14,11 +14,13 @@ import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
+import io.spike.identity.AddressRefresher;
 import io.spike.identity.Identity;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,6 +58,7 @@ final class RetryingCaller implements AutoCloseable {
 
   private final ClientSettings settings;
   private final CallObserver observer;
+  private final AddressRefresher refresher = new AddressRefresher();
   private final NodeSelector nodeSelector;
   private final Transport transport;
   /** Null for mutual TLS. */
@@ -79,13 +83,19 @@ final class RetryingCaller implements AutoCloseable {
     this.tokens = settings.credentials() instanceof Credentials.Token token ? token.source() : null;
     // Leader and member hints name mutual TLS ports, and a token must go only to the configured addresses.
     this.nodeSelector = new NodeSelector(settings.addresses(), settings.leaderFirst() && tokens == null,
-        settings.zone());
+        settings.zone(), this::trackAddresses);
     this.transport = new Transport(settings, HttpClient.Builder::build, nodeSelector::recordFailure);
+    trackAddresses(settings.addresses());
     byte[] random = new byte[12];
     new SecureRandom().nextBytes(random);
     this.idPrefix = HexFormat.of().formatHex(random) + "-";
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().onChange(withdrawalListener);
+  }
+
+  private void trackAddresses(List<URI> addresses) {
+    if (settings.hostTrust().isEmpty())
+      refresher.track(addresses);
   }
 
   ClientSettings settings() {
@@ -192,6 +202,7 @@ final class RetryingCaller implements AutoCloseable {
     caches.close();
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().removeListener(withdrawalListener);
+    refresher.close();
     transport.close();
   }
 
@@ -208,6 +219,11 @@ final class RetryingCaller implements AutoCloseable {
     private boolean outcomeUnknown;
     private long retries;
     private int attempts;
+    /**
+     * Half of the time that this call has lost to timeouts. Attempts get at least this long: the first ones pass over a
+     * dead node quickly, and later ones wait for a slow one.
+     */
+    private long extendedTimeoutNanos;
     /** The decision that all addresses share in this round, if any; null before the first attempt. */
     private @Nullable RetryDecision commonDecision;
     private boolean decisionsDiffer;
@@ -231,7 +247,7 @@ final class RetryingCaller implements AutoCloseable {
         checkOpen();
         URI address = nodeSelector.next(triedAddresses, operation.endpoint().prefersNearestNode());
         if (address == null) {
-          if (lastFailure == null || isRetryFutile())
+          if (lastFailure == null || isRetryFutile(lastFailure))
             throw toException(lastFailure);
           pauseBetweenRounds(lastFailure);
           continue;
@@ -349,9 +365,10 @@ final class RetryingCaller implements AutoCloseable {
       // A silent node must leave time for another one.
       if (settings.addresses().size() > 1)
         serverWait = Math.min(serverWait, timeLimit(options).toNanos() / 3 * 2);
+      long timeout = Math.max(extendedTimeoutNanos, settings.attemptTimeout().toNanos());
       return operation.streamed() != null && operation.streamed().isLarge()
           ? CallOptions.MAX_DEADLINE.toNanos()
-          : Math.min(remainingNanos(), Math.max(serverWait, settings.attemptTimeout().toNanos()));
+          : Math.min(remainingNanos(), Math.max(serverWait, timeout));
     }
 
     private void recordFailure(URI address, AttemptFailure failure) {
@@ -366,9 +383,9 @@ final class RetryingCaller implements AutoCloseable {
     }
 
     /** Whether another round would end the same way or cost too much, such as resending a large body for minutes. */
-    private boolean isRetryFutile() {
+    private boolean isRetryFutile(AttemptFailure lastFailure) {
       if (operation.streamed() != null && outcomeUnknown)
-        return true;
+        return operation.streamed().isLarge() || !(lastFailure.cause() instanceof HttpTimeoutException);
       return !decisionsDiffer
           && (commonDecision == RetryDecision.UNINITIALIZED
               || commonDecision == RetryDecision.UNTRUSTED && settings.oneShot());
@@ -390,10 +407,15 @@ final class RetryingCaller implements AutoCloseable {
 
     private Result attempt(URI address) {
       attempts++;
+      long start = System.nanoTime();
       HttpResponse<byte[]> response;
       try {
         response = transport.send(address, () -> request(address), operation.streamed(), attemptTimeoutNanos());
       } catch (IOException | UnresolvedAddressException e) {
+        if (e instanceof HttpTimeoutException)
+          extendedTimeoutNanos += (System.nanoTime() - start) / 2;
+        if (e instanceof HttpConnectTimeoutException)
+          transport.extendConnectTimeout(Duration.ofNanos(Math.min(extendedTimeoutNanos, remainingNanos())));
         return new Result(EMPTY, noResponse(address, e));
       } catch (InterruptedException e) {
         throw interruptedError(address, e);
@@ -556,6 +578,8 @@ final class RetryingCaller implements AutoCloseable {
       case HttpTimeoutException ignored ->
         noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
       case ConnectException ignored -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
+      case UnknownHostException ignored ->
+        noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
       case UnresolvedAddressException ignored ->
         noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
       // The node responded, so the request may have taken effect.

@@ -4,6 +4,7 @@ import io.spike.identity.HostTrust;
 import io.spike.identity.Identity;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.PeerVerifier;
+import io.spike.identity.ResolvingHttpClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.Tls;
 import java.io.IOException;
@@ -57,6 +58,8 @@ final class Transport implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   /** Changed only while holding the lock, and never after close. */
   private volatile HttpConnectionPool current;
+  /** Guarded by the lock. */
+  private Duration currentConnectTimeout = CONNECT_TIMEOUT;
   private volatile boolean closed;
 
   /**
@@ -72,7 +75,7 @@ final class Transport implements AutoCloseable {
       case Credentials.Svid svid -> new PeerVerifier(svid.source())::verifyServer;
       case Credentials.Token token -> settings.hostTrust().isPresent() ? null : token.bundle()::verifyServer;
     };
-    this.current = newPool();
+    this.current = newPool(CONNECT_TIMEOUT);
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().onChange(rotationListener);
   }
@@ -159,6 +162,18 @@ final class Transport implements AutoCloseable {
     throw new IOException("the client is closed");
   }
 
+  /** Gives handshakes at least this long, until the pool is next replaced. A request's own timeout still applies. */
+  void extendConnectTimeout(Duration minimum) {
+    lock.lock();
+    try {
+      // A JDK client's connect timeout is fixed. Doubling keeps concurrent calls from each replacing the pool.
+      if (minimum.compareTo(currentConnectTimeout) > 0)
+        replace(current, minimum.multipliedBy(2));
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void rotate() {
     lock.lock();
     try {
@@ -170,12 +185,17 @@ final class Transport implements AutoCloseable {
 
   /** Switches later requests to new connections, unless another thread already has. */
   private void replace(HttpConnectionPool old) {
+    replace(old, CONNECT_TIMEOUT);
+  }
+
+  private void replace(HttpConnectionPool old, Duration connectTimeout) {
     lock.lock();
     try {
       if (closed || current != old)
         return;
       try {
-        current = newPool();
+        current = newPool(connectTimeout);
+        currentConnectTimeout = connectTimeout;
       } catch (UncheckedIOException | OutOfMemoryError ignored) {
         // Out of file descriptors or threads: keep using the current pool for now.
         old.postponeReplacement();
@@ -187,22 +207,27 @@ final class Transport implements AutoCloseable {
     }
   }
 
-  private HttpConnectionPool newPool() {
-    HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
-    SSLContext tls = switch (settings.credentials()) {
+  private SSLContext newTlsContext() {
+    return switch (settings.credentials()) {
       case Credentials.Svid svid -> Tls.briefClient(svid.source(), settings.isNexus());
       case Credentials.Token token -> settings.hostTrust().map(HostTrust::context)
           .orElseGet(() -> Tls.clientWithoutSvid(token.bundle(), settings.isNexus()));
     };
+  }
+
+  private HttpConnectionPool newPool(Duration connectTimeout) {
+    HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
+    boolean verifiesHostName = verifier == null;
     // A proxy in front of the token listener may lack TLS 1.3.
-    SSLParameters parameters = verifier == null ? Tls.parametersForStrangers() : Tls.parameters();
-    HttpClient client = clientFactory.apply(HttpClient.newBuilder().version(version).connectTimeout(CONNECT_TIMEOUT)
-        .executor(executor).sslContext(tls)
-        .sslParameters(parameters).followRedirects(HttpClient.Redirect.NEVER));
+    Supplier<SSLParameters> parameters = verifiesHostName ? Tls::parametersForStrangers : Tls::parameters;
+    ResolvingHttpClient client = new ResolvingHttpClient(settings.addresses().getFirst(),
+        builder -> clientFactory.apply(builder.version(version).connectTimeout(connectTimeout).executor(executor)
+            .sslContext(newTlsContext()).followRedirects(HttpClient.Redirect.NEVER)),
+        parameters, verifiesHostName);
     Duration limit = settings.attemptTimeout();
     Duration unresponsiveAfter = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
     // The JDK client's timers fire up to a millisecond early.
-    HttpConnectionPool pool = new HttpConnectionPool(client, unresponsiveAfter.minusMillis(1), onUnreachable,
+    HttpConnectionPool pool = new HttpConnectionPool(client, version, unresponsiveAfter.minusMillis(1), onUnreachable,
         pools::remove);
     pools.add(pool);
     return pool;

@@ -19,7 +19,7 @@ class EndpointSelectionTest {
   private static final URI B = URI.create("https://b:1");
   private static final URI C = URI.create("https://c:1");
 
-  private final NodeSelector endpoints = new NodeSelector(List.of(A, B, C), true, "east");
+  private final NodeSelector endpoints = new NodeSelector(List.of(A, B, C), true, "east", unused -> {});
 
   private List<URI> round() {
     Set<URI> tried = new HashSet<>();
@@ -44,7 +44,7 @@ class EndpointSelectionTest {
 
   @Test
   void disabledDiscoveryIgnoresLeaderHint() {
-    NodeSelector given = new NodeSelector(List.of(B), false, "");
+    NodeSelector given = new NodeSelector(List.of(B), false, "", unused -> {});
     given.learnLeader("https://c:1");
     assertThat(given.next(Set.of(), false)).isEqualTo(B);
     assertThat(given.next(Set.of(B), false)).isNull();

@@ -15,9 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIServerName;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -78,6 +83,8 @@ final class FakeNode implements AutoCloseable {
   }
 
   final List<RecordedRequest> seen = new CopyOnWriteArrayList<>();
+  /** The names that clients requested in their handshakes. */
+  final Set<SNIServerName> serverNames = ConcurrentHashMap.newKeySet();
   private final DevSvidSource source;
   private final MtlsServer server;
   private volatile Function<RecordedRequest, Reply> script;
@@ -140,6 +147,8 @@ final class FakeNode implements AutoCloseable {
           String.valueOf(request.getHeaders().get(Headers.CONSISTENCY)), Request.getRemotePort(request),
           String.valueOf(request.getHeaders().get("Authorization")));
       seen.add(call);
+      var tls = (EndPoint.SslSessionData) request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE);
+      serverNames.addAll(((ExtendedSSLSession) tls.sslSession()).getRequestedServerNames());
       Reply reply = script.apply(call);
       switch (reply.status) {
         case 0 -> {

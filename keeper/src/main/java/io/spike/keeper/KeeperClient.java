@@ -77,7 +77,7 @@ public final class KeeperClient implements AutoCloseable {
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers, Duration timeout) {
     validateAddresses(keepers);
     this.keepers = List.copyOf(keepers);
-    this.http = new PeerHttp(source, roles::isKeeper, timeout);
+    this.http = new PeerHttp(source, keepers, roles::isKeeper, timeout);
   }
 
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers) {

@@ -44,7 +44,7 @@ final class NexusProbe implements AutoCloseable {
 
   NexusProbe(SvidSource source, Roles roles, List<URI> nodes, Duration timeout) {
     this.nodes = List.copyOf(nodes);
-    this.http = new PeerHttp(source, roles::isNexus, timeout);
+    this.http = new PeerHttp(source, nodes, roles::isNexus, timeout);
   }
 
   /** Queries all nodes; one initialized node overrides the others. */

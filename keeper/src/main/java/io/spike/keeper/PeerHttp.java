@@ -1,18 +1,23 @@
 package io.spike.keeper;
 
+import io.spike.identity.AddressRefresher;
 import io.spike.identity.Identity;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.PeerVerifier;
+import io.spike.identity.ResolvingHttpClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,20 +43,25 @@ final class PeerHttp implements AutoCloseable {
   private final Duration timeout;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotationListener = _ -> replaceClient();
-  private volatile HttpClient client;
+  private final URI firstServer;
+  private final AddressRefresher refresher = new AddressRefresher();
+  private volatile ResolvingHttpClient client;
   private boolean closed;
 
   /**
    * @param source not closed with this
+   * @param servers at least one
    * @param isTrustedServer the server IDs that are accepted
    * @param timeout from the start of a request to the end of its response
    */
-  PeerHttp(SvidSource source, Predicate<SpiffeId> isTrustedServer, Duration timeout) {
+  PeerHttp(SvidSource source, List<URI> servers, Predicate<SpiffeId> isTrustedServer, Duration timeout) {
     this.source = source;
     this.isTrustedServer = isTrustedServer;
     this.verifier = new PeerVerifier(source);
     this.timeout = timeout;
+    this.firstServer = servers.getFirst();
     this.client = newClient();
+    refresher.track(servers);
     source.onChange(rotationListener);
   }
 
@@ -59,7 +69,7 @@ final class PeerHttp implements AutoCloseable {
   HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
     try {
       return sendOnce(request);
-    } catch (ConnectException | HttpTimeoutException | SSLHandshakeException e) {
+    } catch (ConnectException | UnknownHostException | HttpTimeoutException | SSLHandshakeException e) {
       throw e;
     } catch (IOException _) {
       return sendOnce(request);
@@ -112,15 +122,17 @@ final class PeerHttp implements AutoCloseable {
     }
   }
 
-  private HttpClient newClient() {
-    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).executor(threads)
-        .sslContext(Tls.briefClient(source, isTrustedServer)).sslParameters(Tls.parameters())
-        .followRedirects(HttpClient.Redirect.NEVER).build();
+  private ResolvingHttpClient newClient() {
+    return new ResolvingHttpClient(firstServer,
+ builder -> builder.version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).executor(threads)
+        .sslContext(Tls.briefClient(source, isTrustedServer)).followRedirects(HttpClient.Redirect.NEVER).build(),
+ Tls::parameters, /* verifiesHostName= */ false);
   }
 
   /** Closes immediately, cancelling requests in progress. */
   @Override
   public void close() {
+    refresher.close();
     source.removeListener(rotationListener);
     synchronized (this) {
       closed = true;

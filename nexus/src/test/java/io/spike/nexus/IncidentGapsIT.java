@@ -22,6 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -218,6 +221,22 @@ class IncidentGapsIT {
         assertThat(new Responder(t.admin).uses("'actor':'" + SAM + "',")).flatMap(SecretUsesAnswer::uses)
             .hasSize(reads);
       }
+    }
+  }
+
+  @Test
+  void nodeThatCannotCommitDoesNotReportItselfUnreachable() throws Exception {
+    try (TestCluster cluster = start(3)) {
+      IncidentTenant t = new IncidentTenant(cluster, "acme");
+      cluster.stop(1);
+      cluster.stop(2);
+      // The second report finds the pending record of the first.
+      Callable<String> report = () -> t.admin.client()
+          .post("/v1/audit/uses", "{\"actor\":\"" + SAM + "\"}", "X-Spike-Consistency: local").body();
+      var _ = report.call();
+
+      assertThat(Pattern.compile("node_unreachable|records_pending").matcher(report.call()).results()
+          .map(MatchResult::group)).containsExactly("records_pending", "node_unreachable", "node_unreachable");
     }
   }
 

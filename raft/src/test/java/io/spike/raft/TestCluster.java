@@ -35,6 +35,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   private final Map<String, Link> links = new TreeMap<>();
   private final Map<String, FileReplica> replicas = new ConcurrentSkipListMap<>();
   private final Map<String, DevSvidSource> identities = new ConcurrentSkipListMap<>();
+  private String host = "127.0.0.1";
   private boolean useLinks = true;
   private volatile String blocked = "";
   private volatile String preferred = "";
@@ -137,8 +138,14 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return Optional.ofNullable(ports.put(name, port)).orElseThrow();
   }
 
+  /** Makes the members address each other by this name of 127.0.0.1. */
+  TestCluster withHost(String name) {
+    host = name;
+    return this;
+  }
+
   private void addMember(List<Member> members, String name, String other, int port) {
-    members.add(new Member(other, "127.0.0.1:" + (other.equals(name) || !useLinks ? port : link(name, other).port())));
+    members.add(new Member(other, host + ":" + (other.equals(name) || !useLinks ? port : link(name, other).port())));
   }
 
   public RaftNode start(String name) throws IOException {

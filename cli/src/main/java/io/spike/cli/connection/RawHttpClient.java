@@ -27,22 +27,21 @@ import org.jspecify.annotations.Nullable;
 public record RawHttpClient(HttpClient client, URI address, String token,
     @Nullable SvidSource identity) implements AutoCloseable {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
   /** Connects with the same node and identity as other commands. */
   public static RawHttpClient open(Console console, ParsedArguments parsed) throws CommandException {
     List<String> addresses = parsed.values(GlobalOptions.ADDR);
+    Duration timeout = GlobalOptions.of(parsed, console).timeout();
     ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken()) {
       TokenConnection connection = TokenConnection.of(active, addresses);
       String token = active.token(connection.addresses());
-      return new RawHttpClient(client(connection.sslContext(), Tls.parametersForStrangers()),
+      return new RawHttpClient(client(connection.sslContext(), Tls.parametersForStrangers(), timeout),
           ClientSettings.parse(connection.addresses()).getFirst(), token, null);
     }
     ConnectionConfig config = ConnectionConfig.of(active.console(), addresses);
     try {
-      SvidSource identity = config.svid().open(TIMEOUT, _ -> true);
-      return new RawHttpClient(client(Tls.client(identity, config.roles()::isNexus), Tls.parameters()),
+      SvidSource identity = config.svid().open(timeout, _ -> true);
+      return new RawHttpClient(client(Tls.client(identity, config.roles()::isNexus), Tls.parameters(), timeout),
           config.addresses().getFirst(), "",
           identity);
     } catch (IdentityUnavailableException e) {
@@ -50,8 +49,8 @@ public record RawHttpClient(HttpClient client, URI address, String token,
     }
   }
 
-  private static HttpClient client(SSLContext tls, SSLParameters parameters) {
-    return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters).connectTimeout(TIMEOUT).build();
+  private static HttpClient client(SSLContext tls, SSLParameters parameters, Duration timeout) {
+    return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters).connectTimeout(timeout).build();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.config.file.ConfigWriter;
 import io.spike.cli.connection.ExternalHttp;
 import io.spike.cli.connection.RawHttpClient;
@@ -45,7 +46,6 @@ final class VaultImportCommand {
   private static final String VERIFY = "--verify";
   private static final String PRUNE = "--prune";
   private static final String CONFIG_OUTPUT = "--config-output";
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private VaultImportCommand() {}
 
@@ -101,7 +101,7 @@ final class VaultImportCommand {
           .usage("'" + tenant + "' is not a valid tenant name (1 to 63 lowercase letters, digits and hyphens, "
               + "starting with a letter or digit); choose the destination with --to-tenant.");
     }
-    HttpClient client = client(console, from);
+    HttpClient client = client(console, from, GlobalOptions.of(parsed, console).timeout());
     boolean verifies = parsed.has(VERIFY);
     String file = parsed.value(CONFIG_OUTPUT, "");
     if (file.equals("-"))
@@ -201,14 +201,14 @@ final class VaultImportCommand {
     throw CommandException.usage("--from-vault must be an https URL; http is allowed only for loopback addresses.");
   }
 
-  private static HttpClient client(Console console, URI address) throws CommandException {
+  private static HttpClient client(Console console, URI address, Duration timeout) throws CommandException {
     Path ca = file(console, "VAULT_CACERT");
     Path chain = file(console, "VAULT_CLIENT_CERT");
     Path key = file(console, "VAULT_CLIENT_KEY");
     if ((chain == null) != (key == null)) {
       throw CommandException.usage("set both VAULT_CLIENT_CERT and VAULT_CLIENT_KEY, or neither.");
     }
-    HttpClient.Builder client = ExternalHttp.clientFor(address, console).connectTimeout(TIMEOUT);
+    HttpClient.Builder client = ExternalHttp.clientFor(address, console).connectTimeout(timeout);
     if (ca == null && address.getScheme().equals("http")) {
       return client.build();
     }

@@ -22,7 +22,7 @@ final class VaultTransport {
   /** Doubles with each retry, so that all attempts take between half a minute and a minute. */
   static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_ATTEMPTS = 8;
   /** For a server that has never responded: more likely the address is wrong. */
   private static final int ATTEMPTS_BEFORE_FIRST_RESPONSE = 3;
@@ -31,6 +31,7 @@ final class VaultTransport {
   private static final int TOO_MANY_REQUESTS = 429;
 
   private final HttpClient client;
+  private final Duration timeout;
   private final String prefix;
   private final Map<String, String> headers;
   private final Backoff backoff;
@@ -39,11 +40,13 @@ final class VaultTransport {
   /**
    * Creates the transport without connecting.
    *
+   * @param client its connect timeout, if that is long, also applies to responses
    * @param base may have a path, as behind a reverse proxy
    * @param headers sent with each request: the token and namespace
    */
   VaultTransport(HttpClient client, URI base, Map<String, String> headers, Duration firstBackoff) {
     this.client = client;
+    this.timeout = client.connectTimeout().filter(limit -> limit.compareTo(MIN_TIMEOUT) > 0).orElse(MIN_TIMEOUT);
     this.prefix = base.getScheme() + "://" + base.getRawAuthority() + base.getRawPath().replaceAll("(/v1)?/*$", "")
         + "/v1/";
     this.headers = Map.copyOf(headers);
@@ -64,7 +67,7 @@ final class VaultTransport {
   HttpResponse<byte[]> send(String method, String path, String json) throws IOException, InterruptedException {
     URI uri = URI.create(prefix + path);
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT)
+      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(timeout)
           .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
       headers.forEach(request::header);
       HttpResponse<byte[]> response = sendWithRetries(request.build());

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /** Finds what a scan could not see. Each gap becomes an item, so that it is never taken for safety. Not thread-safe. */
 final class GapSearch {
 
+  static final String RECORDS_PENDING = "records_pending";
   static final String NODE_UNREACHABLE = "node_unreachable";
   static final String KUBERNETES_READERS = "kubernetes_readers";
   static final String ACCOUNT_UNKNOWN = "account_unknown";
@@ -73,10 +74,15 @@ final class GapSearch {
       add(AuditGap.RECORDS_TRIMMED, "", "the audit size limit may have removed its uses of transit keys, the cipher and"
           + " backups from before feature level " + FeatureLevel.INCIDENTS);
     }
-    unreachableNodes.forEach(node -> add(unreachable(node)));
+    unreachableNodes.forEach(node -> add(unflushed(node, scan.services().nodeName())));
   }
 
-  static AuditGap unreachable(String node) {
+  /** The gap for a node that could not commit its pending records, as the node {@code self} reports it. */
+  static AuditGap unflushed(String node, String self) {
+    if (node.equals(self)) {
+      return new AuditGap(RECORDS_PENDING, "", "node " + node
+          + " has not committed its latest audit records yet; try again, and check 'spike status' if this persists");
+    }
     return new AuditGap(NODE_UNREACHABLE, "",
         "node " + node + " may hold audit records that are not in the log; bring it back");
   }

@@ -36,7 +36,7 @@ public final class IncidentServices implements AutoCloseable {
   private final RunningTask expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, jobs::expire).start();
 
   /** @param id its SPIFFE ID */
-  public record Node(String id, Roles roles, EventStore store, LogReader reader, LogWriter writer,
+  public record Node(String name, String id, Roles roles, EventStore store, LogReader reader, LogWriter writer,
       MetadataReader metadata, InstantSource clock, CheckpointWaiter checkpoints) {}
 
   /**
@@ -47,7 +47,7 @@ public final class IncidentServices implements AutoCloseable {
       Tokens tokens, Authorizer authorizer, Supplier<List<String>> flushJournals, IntPredicate hasRoom) {
     EventStore store = node.store();
     ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.metadata(), issuers,
-        tokens, authorizer, node.clock());
+        tokens, authorizer, node.clock(), node.name());
     SharedFlush journalFlush = new SharedFlush(flushJournals);
     IncidentScanner scanner = new IncidentScanner(services,
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),

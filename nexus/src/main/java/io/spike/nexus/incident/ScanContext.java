@@ -35,7 +35,7 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
 
   /** The services that outlive a scan. */
   record Services(EventStore store, AuditTrail trail, ExposureReports exposure, MetadataReader metadata,
-      IssuerHistory issuers, Tokens tokens, Authorizer authorizer, InstantSource clock) {}
+      IssuerHistory issuers, Tokens tokens, Authorizer authorizer, InstantSource clock, String nodeName) {}
 
   EventStore store() {
     return services.store;

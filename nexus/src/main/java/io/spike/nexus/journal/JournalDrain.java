@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +26,7 @@ public final class JournalDrain {
   private static final byte[] FLUSH_REQUEST = {65};
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(30);
   /** Outlasts the removal, and ends by itself if the removal fails. */
   private static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
 
@@ -72,25 +72,39 @@ public final class JournalDrain {
     Map<String, CompletableFuture<byte[]>> peers = new TreeMap<>();
     raft.members().stream().filter(node -> !node.equals(self))
         .forEach(node -> peers.put(node, raft.runTask(node, FLUSH_REQUEST.clone(), TIMEOUT)));
-    List<String> failed = new ArrayList<>();
     // This node first, because a silent peer uses up the time.
-    for (String node : Stream.concat(Stream.of(self), peers.keySet().stream()).toList()) {
-      try {
-        CompletableFuture<byte[]> peer = peers.get(node);
-        if (peer == null) {
-          task.flushNow(deadline);
-        } else {
-          Await.on(peer, deadline);
-        }
-      } catch (Exception e) {
-        if (e instanceof InterruptedException) {
-          Thread.currentThread().interrupt();
-        }
-        LOG.debug("node {} cannot commit its pending access records", node, e);
+    boolean flushed = tryFlush(self, () -> task.flushNow(deadline));
+    List<String> failed = new ArrayList<>();
+    peers.forEach((node, response) -> {
+      if (!tryFlush(node, () -> Await.on(response, deadline))) {
         failed.add(node);
       }
+    });
+    // With a quorum, this node is probably only slow.
+    if (!flushed && 2 * failed.size() <= peers.size()) {
+      flushed = tryFlush(self, () -> task.flushNow(Instant.now().plus(SLOW_NODE_TIMEOUT)));
+    }
+    if (!flushed) {
+      failed.addFirst(self);
     }
     return failed;
+  }
+
+  private interface Flush {
+    void run() throws Exception;
+  }
+
+  private static boolean tryFlush(String node, Flush flush) {
+    try {
+      flush.run();
+      return true;
+    } catch (Exception e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      LOG.debug("node {} cannot commit its pending access records", node, e);
+      return false;
+    }
   }
 
   public static boolean isDrainRequest(byte[] peerTask) {

@@ -1,5 +1,6 @@
 package io.spike.raft.membership;
 
+import io.spike.identity.HostAddresses;
 import io.spike.raft.membership.DeadLeaderProtocol.ProbeResult;
 import io.spike.raft.membership.DeadLeaderProtocol.Suspicion;
 import io.spike.raft.model.Member;
@@ -11,6 +12,7 @@ import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.ratis.FollowerView;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -203,7 +205,9 @@ public final class DeadLeaderDetector implements AutoCloseable {
   /** Whether the address immediately refuses a new connection; an existing one may have closed for many reasons. */
   static boolean refusesConnections(Member member) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE_TIMEOUT.toMillis());
+      // The channel to the member keeps its address current.
+      InetAddress address = HostAddresses.SYSTEM.lastKnown(member.host()).getFirst();
+      socket.connect(new InetSocketAddress(address, member.port()), (int) PROBE_TIMEOUT.toMillis());
       return false;
     } catch (ConnectException _) {
       return true;

@@ -1,13 +1,12 @@
 package io.spike.raft.peer;
 
-import java.net.InetAddress;
+import io.spike.identity.HostAddresses;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +39,7 @@ public final class AddressBook implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
   private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration FIRST_LOOKUP_TIMEOUT = Duration.ofSeconds(30);
   private static final String SCHEME = "spike-node";
   /** gRPC registers resolvers per process, and tests run several nodes in one. */
   private static final Map<String, AddressBook> INSTANCES = new ConcurrentHashMap<>();
@@ -77,7 +77,7 @@ public final class AddressBook implements AutoCloseable {
     INSTANCES.remove(instanceId);
   }
 
-  private List<EquivalentAddressGroup> lookUp(String node, String fallback) throws UnknownHostException {
+  private List<EquivalentAddressGroup> lookUp(String node, String fallback) throws UnknownHostException, InterruptedException {
     String address = Objects.requireNonNullElse(addresses.apply(node), fallback);
     try {
       List<EquivalentAddressGroup> found = resolve(address);
@@ -91,10 +91,10 @@ public final class AddressBook implements AutoCloseable {
     }
   }
 
-  private static List<EquivalentAddressGroup> resolve(String address) throws UnknownHostException {
+  private static List<EquivalentAddressGroup> resolve(String address) throws UnknownHostException, InterruptedException {
     int colon = address.lastIndexOf(':');
     int port = Integer.parseInt(address.substring(colon + 1));
-    return Arrays.stream(InetAddress.getAllByName(address.substring(0, colon)))
+    return HostAddresses.SYSTEM.resolve(address.substring(0, colon), FIRST_LOOKUP_TIMEOUT).stream()
         .map(ip -> new EquivalentAddressGroup(new InetSocketAddress(ip, port))).toList();
   }
 
@@ -174,6 +174,8 @@ public final class AddressBook implements AutoCloseable {
             delivered = next;
             listener.onResult(ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(next)).build());
           }
+        } catch (InterruptedException _) {
+          return;
         } catch (UnknownHostException | RuntimeException e) {
           if (requested) {
             delivered = List.of();
