@@ -3,6 +3,7 @@ package io.spike.keeper;
 import io.spike.api.Routes;
 import io.spike.api.ShardStorage;
 import io.spike.api.wire.AuditStream;
+import io.spike.api.wire.StandardError;
 import io.spike.identity.SvidSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -88,12 +89,15 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
         # HELP spike_svid_lifetime_seconds Total validity period of this Keeper's SVID.
         # TYPE spike_svid_lifetime_seconds gauge
         spike_svid_lifetime_seconds %d
+        # HELP spike_log_messages_dropped_total Messages dropped from the operational log because its consumer was too slow.
+        # TYPE spike_log_messages_dropped_total counter
+        spike_log_messages_dropped_total %d
         # HELP spike_audit_stream_dropped_total Requests dropped from the audit stream because its consumer was too slow.
         # TYPE spike_audit_stream_dropped_total counter
         spike_audit_stream_dropped_total %d
         """
         .formatted(svid.getNotAfter().toInstant().getEpochSecond(),
             Duration.between(svid.getNotBefore().toInstant(), svid.getNotAfter().toInstant()).toSeconds(),
-            auditStream.dropped());
+            StandardError.dropped(), auditStream.dropped());
   }
 }

@@ -4,6 +4,7 @@ import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
 import io.spike.api.ProblemCode;
 import io.spike.api.wire.AuditStream;
+import io.spike.api.wire.StandardError;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.ListenAddress;
@@ -397,6 +398,7 @@ public final class NexusNode implements AutoCloseable {
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerProblems(() -> clusterStatus.findProblems(peers.reports()), config.acceptedProblems());
     metrics.registerZones(zones::warning);
+    metrics.registerDroppedLogMessages(StandardError::dropped);
     metrics.registerStorage(new StorageMetrics(state, store.log(), reserve, storage));
     metrics.registerQuorumRounds(reader::quorumRounds);
     ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, node.newMetadataReader()),

@@ -225,6 +225,7 @@ class IncidentGapsIT {
   }
 
   @Test
+  @Tag("nightly")
   void nodeThatCannotCommitDoesNotReportItselfUnreachable() throws Exception {
     try (TestCluster cluster = start(3)) {
       IncidentTenant t = new IncidentTenant(cluster, "acme");

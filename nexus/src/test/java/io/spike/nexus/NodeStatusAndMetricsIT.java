@@ -93,6 +93,7 @@ class NodeStatusAndMetricsIT {
         "spike_raft_role{spike_raft_role=\"leader\"} 1", "spike_raft_role{spike_raft_role=\"follower\"} 0");
     assertThat(text).contains("spike_journal_bytes ", "spike_journal_lag_seconds ", "spike_log_sequence ",
         "spike_entries_left_out 0", "spike_zone_indispensable 0.0", "spike_audit_stream_dropped_total 0.0",
+        "spike_log_messages_dropped_total 0.0",
         "spike_raft_applied_index ", "spike_build_info{version=", "spike_store_bytes ", "spike_store_writes_slowed 0.0",
         "spike_disk_free_bytes ", "jvm_memory_used_bytes{");
     assertThat(number(text, "spike_raft_sync_seconds_count")).isPositive();

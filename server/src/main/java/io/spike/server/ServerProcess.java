@@ -7,6 +7,7 @@ import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
 import io.spike.api.config.Option;
 import io.spike.api.platform.Platform;
+import io.spike.api.wire.ProcessOutput;
 import io.spike.api.wire.StandardError;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
@@ -141,9 +142,14 @@ public abstract class ServerProcess<C> {
     }
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name(name + "-stop").unstarted(() -> {
-      server.stop().run();
-      identity.close();
-      log.info("stopped");
+      try {
+        server.stop().run();
+        identity.close();
+        log.info("stopped");
+      } catch (RuntimeException | Error e) {
+        log.error("the shutdown failed", e);
+      }
+      ProcessOutput.drain();
       stopped.countDown();
     }));
     log.info("ready {} {}", name, server.description());

@@ -50,7 +50,9 @@ public final class AuditStream implements AutoCloseable {
 
   /** Writes to standard output, which nothing else may use. */
   public static AuditStream toStandardOutput(boolean includeResources) {
-    return new AuditStream(new FileOutputStream(FileDescriptor.out)::write, includeResources);
+    AuditStream stream = new AuditStream(new FileOutputStream(FileDescriptor.out)::write, includeResources);
+    ProcessOutput.register(stream.lines);
+    return stream;
   }
 
   /** Reports one request without blocking. */

@@ -8,31 +8,38 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Standard error for a server that must keep running if it is not read. While there is a reader, a write returns only
- * once its line is out, because the process may exit right afterwards. After one write has waited a second, writes stop
- * waiting until reading resumes; some lines are buffered and the rest are counted in a gap line. Thread-safe.
+ * Standard error for a server that must keep running if it is read slowly or not at all. Writes never wait, because
+ * threads log while they hold Raft's locks. Some lines are buffered, and the rest are counted in a gap line. Call
+ * {@link ProcessOutput#drain} before a halt, and at the end of a shutdown hook that logs. Thread-safe.
  */
 public final class StandardError extends OutputStream {
 
   private static final int MAX_WAITING_BYTES = 1 << 20;
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private static volatile @Nullable StandardError installed;
 
   private final BoundedLines lines;
-  private volatile boolean stalled;
 
   StandardError(AuditStream.Sink sink, int maxWaitingBytes) {
-    this.lines = new BoundedLines("standard-error", written -> {
-      sink.write(written);
-      stalled = false;
-    }, maxWaitingBytes, StandardError::gapLine);
+    this.lines = new BoundedLines("standard-error", sink, maxWaitingBytes, StandardError::gapLine);
   }
 
   /** Installs this as {@link System#err}. */
   public static void install() {
-    OutputStream out = new StandardError(new FileOutputStream(FileDescriptor.err)::write, MAX_WAITING_BYTES);
+    StandardError out = new StandardError(new FileOutputStream(FileDescriptor.err)::write, MAX_WAITING_BYTES);
+    installed = out;
+    ProcessOutput.register(out.lines);
+    Runtime.getRuntime().addShutdownHook(new Thread(ProcessOutput::drain, "drain-output"));
     System.setErr(new PrintStream(out, true, System.err.charset()));
+  }
+
+  /** The total number of messages that this process has dropped. */
+  public static long dropped() {
+    StandardError current = installed;
+    return current == null ? 0 : current.lines.dropped();
   }
 
   private static byte[] gapLine(long droppedCount) {
@@ -50,10 +57,7 @@ public final class StandardError extends OutputStream {
     lines.add(Arrays.copyOfRange(bytes, offset, offset + length));
   }
 
-  @Override
-  public void flush() {
-    if (!stalled && !lines.await(TIMEOUT)) {
-      stalled = true;
-    }
+  boolean await(Duration limit) {
+    return lines.await(limit);
   }
 }

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.SynchronousQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class AuditStreamTest {
 
@@ -126,6 +128,7 @@ class AuditStreamTest {
     }, 100);
     PrintStream out = new PrintStream(error, true, UTF_8);
     out.println("first");
+    assertThat(error.await(TIMEOUT)).isTrue();
     assertThat(writes).containsExactly("first\n");
     out.println("message 0");
     started.await();
@@ -139,6 +142,24 @@ class AuditStreamTest {
 
     assertThat(writes.getLast()).startsWith("message 1\n")
         .containsPattern("\n\\(9[0-9][0-9] log messages were dropped");
+  }
+
+  /** A writer that waited a moment for each line would run into the timeout. */
+  @Test
+  @Timeout(20)
+  void slowStderrNeverDelaysLogging() throws Exception {
+    SynchronousQueue<byte[]> reader = new SynchronousQueue<>();
+    for (int i = 0; i < 100; i++) {
+      PrintStream out = new PrintStream(new StandardError(written -> {
+        try {
+          reader.put(written);
+        } catch (InterruptedException e) {
+          throw new IOException(e);
+        }
+      }, 100), true, UTF_8);
+      out.print("message\n");
+      assertThat(reader.take()).asString(UTF_8).isEqualTo("message\n");
+    }
   }
 
   private static void await(CountDownLatch latch) throws IOException {

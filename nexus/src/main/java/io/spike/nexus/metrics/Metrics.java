@@ -80,6 +80,11 @@ public final class Metrics {
     registry.register(new BackupMetrics(health));
   }
 
+  public void registerDroppedLogMessages(LongSupplier count) {
+    registry.register((MultiCollector) () -> new MetricSnapshots(StateMetrics.counter("spike_log_messages_dropped",
+        "Messages dropped from the operational log because its consumer was too slow.", count.getAsLong())));
+  }
+
   /** Reports whether the cluster can survive the loss of a zone; {@code warning} says why not. */
   public void registerZones(Supplier<Optional<String>> warning) {
     registry.register((MultiCollector) () -> new MetricSnapshots(StateMetrics.gauge("spike_zone_indispensable",

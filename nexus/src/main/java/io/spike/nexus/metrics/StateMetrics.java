@@ -148,7 +148,7 @@ final class StateMetrics implements MultiCollector {
         .dataPoint(GaugeDataPointSnapshot.builder().value(value).build()).build();
   }
 
-  private static CounterSnapshot counter(String name, String help, long value) {
+  static CounterSnapshot counter(String name, String help, long value) {
     return CounterSnapshot.builder().name(name).help(help)
         .dataPoint(CounterDataPointSnapshot.builder().value(value).build()).build();
   }

@@ -1,5 +1,6 @@
 package io.spike.raft.model;
 
+import io.spike.api.wire.ProcessOutput;
 import org.slf4j.LoggerFactory;
 
 /** Terminates the process when a node would otherwise keep running in a broken state. Tests substitute their own. */
@@ -10,10 +11,11 @@ public interface Halt {
   int EXIT_CODE = 75;
 
   /**
-   * Logs the message and halts immediately, without shutdown hooks, since nothing in this process can be trusted now.
+   * Logs the message and halts without shutdown hooks, since nothing in this process can be trusted now.
    */
   Halt PROCESS = (message, cause) -> {
     LoggerFactory.getLogger(Halt.class).error("{}; exiting with code {}", message, EXIT_CODE, cause);
+    ProcessOutput.drain();
     Runtime.getRuntime().halt(EXIT_CODE);
   };
 
