@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores a backup of one cluster into another that has different nodes and shards. */
 @ExtendWith(SharedCluster.class)
@@ -328,6 +330,56 @@ class BackupIT {
       cluster.start(0);
       cluster.start(1);
       cluster.awaitServing();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void rehearsalOfOldBackupNeedsAllNodes() throws Exception {
+    try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);
+        TestCluster copy = TestCluster.withZoneDown(data.resolve("copy"))) {
+      List<byte[]> chunks = backUpWithRule(old);
+      Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
+        StringBuilder messages = new StringBuilder();
+        for (byte[] chunk : chunks) {
+          messages.append(copy.client(0, RESTORER).octets(Routes.BACKUP_REHEARSE, chunk).header("X-Spike-Message"));
+        }
+        assertThat(messages).contains("all nodes must be reachable");
+      });
+      assertThat(copy.leaderStore().state().cluster()).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Routes.BACKUP_RESTORE, Routes.BACKUP_REHEARSE})
+  @Tag("nightly")
+  void restoreWorksWhileZoneIsDown(String route) throws Exception {
+    List<byte[]> shards;
+    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+      write(cluster, "backup/last", "acknowledged");
+      shards = shards(cluster);
+    }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    SurvivorBackup.write(data.resolve("nexus-1"), file);
+    List<byte[]> chunks = new ArrayList<>();
+    BackupFile.read(new ByteArrayInputStream(file.toByteArray()), (_, chunk) -> chunks.add(chunk));
+
+    try (TestCluster fresh = TestCluster.withZoneDown(data.resolve("fresh"))) {
+      for (byte[] chunk : chunks) {
+        Awaitility.await().atMost(TestCluster.TIMEOUT)
+.until(() -> fresh.client(0, RESTORER).octets(route, chunk).status() == 200);
+      }
+      submitShard(fresh, 1, shards.get(0));
+      submitShard(fresh, 2, shards.get(1));
+      fresh.awaitServing();
+      write(fresh, "backup/next", "written");
+      TestCluster.await("two Keepers hold their shards", () -> status(fresh).split("holds-shard", -1).length == 3);
+
+      fresh.start(2);
+      fresh.awaitServing();
+      assertThat(
+          fresh.client(2, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/last\"}").body())
+          .contains("acknowledged");
     }
   }
 

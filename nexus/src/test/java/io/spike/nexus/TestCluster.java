@@ -167,6 +167,15 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
+  /** An uninitialized cluster whose third node has never started, and whose third Keeper is down. */
+  static TestCluster withZoneDown(Path data) throws IOException {
+    TestCluster cluster = new TestCluster(data, 3, Duration.ofHours(1));
+    cluster.stopKeeper(2);
+    cluster.start(0);
+    cluster.start(1);
+    return cluster;
+  }
+
   /** Ready for reads and writes on every node. */
   static TestCluster ready(Path data, int size) throws Exception {
     return ready(data, size, Map.of());

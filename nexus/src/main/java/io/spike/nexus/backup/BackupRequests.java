@@ -27,7 +27,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,9 +94,12 @@ public final class BackupRequests {
     if (isRepeated(marked)) {
       return store.state().position();
     }
+    // An older node refuses a store above its own level. Otherwise it would run the rehearsal as a real cluster.
+    boolean needsAllNodes = mode == RestoreMode.REHEARSAL
+        && chunk.findFeatureLevel().filter(level -> level < FeatureLevel.REHEARSALS).isPresent();
     // A node can be replaced during a long upload, and a rehearsal depends on every one.
-    if (chunk.number() == 0 || (chunk.isLast() && mode == RestoreMode.REHEARSAL)) {
-      requireAllNodesSupport(mode, call.deadline());
+    if (chunk.number() == 0 || needsAllNodes || (chunk.isLast() && mode == RestoreMode.REHEARSAL)) {
+      requireNodesSupport(mode, needsAllNodes, call.deadline());
     }
     if (chunk.number() == 0) {
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
@@ -147,17 +150,23 @@ public final class BackupRequests {
     return new Result<>(new RestoreProgressResponse(store.log().unfinishedRestoreId()), store.state().position());
   }
 
-  /** A node on an older version would reject what the others accept, and diverge. */
-  private void requireAllNodesSupport(RestoreMode mode, Instant deadline) throws Exception {
-    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline);
-    boolean allSupportRestore = reports.stream().map(PeerReport::id).collect(Collectors.toSet())
-        .containsAll(raft.members())
-        && reports.stream().allMatch(
-            peer -> peer.reachable()
-                && NodeStatus.decode(peer.status()).maxFeatureLevel() >= FeatureLevel.CLUSTER_EPOCHS);
-    if (!allSupportRestore) {
-      throw Failure.notReady(Reason.UNINITIALIZED,
-          "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);
+  /**
+   * A node on an older version would reject what the others accept, and diverge. A minority may be down, because a
+   * restore often follows the loss of a zone.
+   */
+  private void requireNodesSupport(RestoreMode mode, boolean needsAllNodes, Instant deadline) throws Exception {
+    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline).stream()
+        .filter(PeerReport::reachable).toList();
+    Set<String> members = Set.copyOf(raft.members());
+    long reachable = reports.stream().map(PeerReport::id).filter(members::contains).count();
+    if (2 * reachable <= members.size() || reports.stream()
+        .anyMatch(peer -> NodeStatus.decode(peer.status()).maxFeatureLevel() < FeatureLevel.CLUSTER_EPOCHS)) {
+      throw Failure.notReady(Reason.UNINITIALIZED, "a majority of the nodes must be reachable, and all must run a "
+          + "version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);
+    }
+    if (needsAllNodes && reachable < members.size()) {
+      throw Failure.notReady(Reason.UNINITIALIZED, "all nodes must be reachable to rehearse a backup from before "
+          + "feature level " + FeatureLevel.REHEARSALS + "; start them, or use a cluster with fewer nodes");
     }
     for (PeerReport peer : reports) {
       if (mode == RestoreMode.REHEARSAL
