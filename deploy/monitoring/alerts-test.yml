@@ -202,12 +202,30 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The SVID of a expires in less than five minutes and has not been renewed"
-              description: &agent "Check the SPIRE agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
+              description: &agent "Check the SPIRE server, and the agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
           - exp_labels: {severity: critical, job: spike-keepers, instance: k}
             exp_annotations:
               runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
               summary: "The SVID of k expires in less than five minutes and has not been renewed"
               description: *agent
+  - name: a short-lived SVID alerts in the last quarter of its lifetime
+    interval: 1m
+    input_series:
+      - {series: 'spike_svid_expiry_seconds{instance="overdue"}', values: '3420x5'}
+      - {series: 'spike_svid_lifetime_seconds{instance="overdue"}', values: '14400x5'}
+      - {series: 'spike_svid_expiry_seconds{instance="one-third-left"}', values: '4920x5'}
+      - {series: 'spike_svid_lifetime_seconds{instance="one-third-left"}', values: '14400x5'}
+      - {series: 'spike_svid_expiry_seconds{instance="one-year"}', values: '5184000x5'}
+      - {series: 'spike_svid_lifetime_seconds{instance="one-year"}', values: '31536000x5'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SpikeSvidRenewalOverdue
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: overdue}
+            exp_annotations:
+              runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
+              summary: "The SVID of overdue has not been renewed, and expires in 55m 0s"
+              description: "Check the SPIRE server and agent, or whatever renews the files. If all servers report this, the whole cluster stops when their SVIDs expire."
   - name: a one-year SVID alerts 30 days ahead, and short-lived or regularly renewed ones do not
     interval: 1m
     input_series:

@@ -89,7 +89,18 @@ groups:
         annotations:
           runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
           summary: "The SVID of {{ $labels.instance }} expires in less than five minutes and has not been renewed"
-          description: "Check the SPIRE agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
+          description: "Check the SPIRE server, and the agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
+      - alert: SpikeSvidRenewalOverdue
+        # SpikeSvidExpiresSoon covers longer lifetimes.
+        expr: >-
+          spike_svid_expiry_seconds - time() < spike_svid_lifetime_seconds / 4
+          and spike_svid_lifetime_seconds <= 7 * 86400
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: "docs/operations/outage.md#key-and-certificate-alerts"
+          summary: "The SVID of {{ $labels.instance }} has not been renewed, and expires in {{ $value | humanizeDuration }}"
+          description: "Check the SPIRE server and agent, or whatever renews the files. If all servers report this, the whole cluster stops when their SVIDs expire."
       - alert: SpikeSvidExpiresSoon
         # SPIRE and cert-manager renew an SVID before the last quarter of its lifetime.
         expr: >-

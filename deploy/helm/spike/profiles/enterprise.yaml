@@ -1,4 +1,5 @@
 # Enterprise: one release for semi-trusted teams, which are tenants in it. Needs SPIRE and three zones.
+# Replicate the SPIRE server across the zones; see docs/operations/spire.md#server-outages.
 identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}

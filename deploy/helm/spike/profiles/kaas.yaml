@@ -1,4 +1,5 @@
 # Kubernetes as a service: one release for tenants that run untrusted code. Needs SPIRE, three zones and five nodes.
+# Replicate the SPIRE server across the zones; see docs/operations/spire.md#server-outages.
 identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}
@@ -8,6 +9,7 @@ pilot: {enabled: false, onDemand: true}
 backup: {continuous: true}
 
 # Keep SPIKE off the nodes that run tenants' pods. Give its nodes this label and this taint.
+# SPIRE's agent and the SPIFFE CSI driver need the same toleration, or no pod on these nodes gets an identity.
 nodeSelector: {spike.ist/pool: spike}
 tolerations:
   - {key: spike.ist/pool, operator: Equal, value: spike, effect: NoSchedule}

@@ -1,5 +1,6 @@
 # Software as a service: one release per customer, each in its own namespace. Needs SPIRE and three zones.
 # Add --set tenancy.tenant=NAME.
+# Replicate the SPIRE server across the zones; see docs/operations/spire.md#server-outages.
 identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}

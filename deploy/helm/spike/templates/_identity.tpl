@@ -1,7 +1,6 @@
 {{- define "spike.trustRoots" -}}
 SPIKE_TRUST_ROOT: {{ quote .Values.trustDomain }}
-{{- $root := .Values.trustDomain }}
-{{- with .Values.tenancy.tenant }}{{ $root = printf "tenant/%s" . }}{{ end }}
+{{- $root := include "spike.idPrefix" . | trimPrefix "/" | default .Values.trustDomain }}
 {{- range list "NEXUS" "KEEPER" "BOOTSTRAP" "PILOT" "LITE_WORKLOAD" }}
 SPIKE_TRUST_ROOT_{{ . }}: {{ quote $root }}
 {{- end }}

@@ -62,10 +62,15 @@ rotator: {path: rotator, values: rotator}
 {{- end }}
 {{- end }}
 
+{{/* What precedes /spike in the paths of this release's SPIFFE IDs. The namespace is first, so that the IDs are no tenant's workloads in another release. */}}
+{{- define "spike.idPrefix" -}}
+{{ if .Values.identity.perNamespace }}/release/{{ .Release.Namespace }}{{ end }}{{ with .Values.tenancy.tenant }}/tenant/{{ . }}{{ end }}
+{{- end }}
+
 {{- define "spike.spiffeId" -}}
 {{- $ := first . -}}
 {{- $role := get (include "spike.roles" $ | fromYaml) (last .) -}}
-spiffe://{{ $.Values.trustDomain }}{{ with $.Values.tenancy.tenant }}/tenant/{{ . }}{{ end }}/spike/{{ $role.path }}
+spiffe://{{ $.Values.trustDomain }}{{ include "spike.idPrefix" $ }}/spike/{{ $role.path }}
 {{- end }}
 
 {{- define "spike.svidSecret" -}}
@@ -93,6 +98,7 @@ spiffe://{{ $.Values.trustDomain }}{{ with $.Values.tenancy.tenant }}/tenant/{{ 
 clusterId: {{ include "spike.clusterId" . | quote }}
 trustDomain: {{ quote .Values.trustDomain }}
 identity.mode: {{ quote .Values.identity.mode }}
+identity.perNamespace: {{ .Values.identity.perNamespace | default false | quote }}
 identity.selfSigned.existingSecret: {{ quote .Values.identity.selfSigned.existingSecret }}
 tenancy.mode: {{ quote .Values.tenancy.mode }}
 tenancy.tenant: {{ quote .Values.tenancy.tenant }}

@@ -58,6 +58,9 @@ spec:
   # WARNING: {{ . }}
   {{- end }}
   spiffeIDTemplate: {{ include "spike.spiffeId" $id }}
+  {{- with $identity.spire.clusterSPIFFEIDs.ttl }}
+  ttl: {{ quote . }}
+  {{- end }}
   namespaceSelector:
     matchLabels: {kubernetes.io/metadata.name: {{ quote $.Release.Namespace }}}
   podSelector:

@@ -28,7 +28,13 @@ spec:
   # A Keeper is ready only while it holds its shard, so a rolling update removes one shard at a time.
   # Without a spare Keeper, even that would leave fewer than the threshold.
   updateStrategy:
-    type: {{ gt (int $keeper.replicas) (int $keeper.threshold) | ternary "RollingUpdate" "OnDelete" }}
+    {{- if gt (int $keeper.replicas) (int $keeper.threshold) }}
+    type: RollingUpdate
+    # Without a partition, a pod that is deleted during a stalled rollout can return with the old template.
+    rollingUpdate: {partition: 0}
+    {{- else }}
+    type: OnDelete
+    {{- end }}
   minReadySeconds: {{ $keeper.minReadySeconds }}
   selector:
     matchLabels:

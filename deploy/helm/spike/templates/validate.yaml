@@ -21,7 +21,7 @@
 {{- end }}
 
 {{- $files := $v.identity.files }}
-{{- range $mode, $set := dict "files" (or $files.secrets $files.bundleConfigMap $files.certManager.enabled) "selfSigned" $v.identity.selfSigned.existingSecret "spire" $v.identity.spire.hostPath }}
+{{- range $mode, $set := dict "files" (or $files.secrets $files.bundleConfigMap $files.certManager.enabled) "selfSigned" $v.identity.selfSigned.existingSecret "spire" (or $v.identity.spire.hostPath $v.identity.spire.clusterSPIFFEIDs.ttl) }}
   {{- if and $set (ne $mode $v.identity.mode) }}
     {{- fail (printf "identity.%s has settings, but identity.mode is %s. Remove them, or set identity.mode to %s." $mode $v.identity.mode $mode) }}
   {{- end }}
@@ -69,7 +69,8 @@
 {{- end }}
 
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "spike.name" (list . "nexus")) }}
-  {{- $installed := .metadata.annotations | default dict }}
+  {{- /* Charts up to 0.3.0 have no identity.perNamespace. */}}
+  {{- $installed := merge (.metadata.annotations | default dict) (dict "spike.ist/identity.perNamespace" "false") }}
   {{- $changes := list }}
   {{- range $key, $new := include "spike.immutableValues" $ | fromYaml }}
     {{- $old := dig (print "spike.ist/" $key) $new $installed }}

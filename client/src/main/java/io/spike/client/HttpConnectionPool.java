@@ -59,7 +59,8 @@ final class HttpConnectionPool {
    * @param onUnreachable called with an address that has become unusable
    * @param onShutdown called when the pool has closed, possibly twice
    */
-  HttpConnectionPool(ResolvingHttpClient client, HttpClient.Version version, Duration maxSilence, Consumer<URI> onUnreachable,
+  HttpConnectionPool(ResolvingHttpClient client, HttpClient.Version version, Duration maxSilence,
+      Consumer<URI> onUnreachable,
       Consumer<HttpConnectionPool> onShutdown) {
     this.client = client;
     this.version = version;
@@ -118,7 +119,7 @@ final class HttpConnectionPool {
   /** Whether the other connections to the address are probably dead too. One closed connection does not imply that. */
   private static boolean isUnreachable(Exception e) {
     return e instanceof ConnectException || e instanceof SSLException || e instanceof UnresolvedAddressException
- || e instanceof UnknownHostException;
+        || e instanceof UnknownHostException;
   }
 
   /**

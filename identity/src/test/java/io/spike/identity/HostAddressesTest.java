@@ -95,7 +95,8 @@ class HostAddressesTest {
       }
       assertThat(blocked.take().isVirtual()).isFalse();
       assertThat(blocked).isEmpty();
-      assertThatThrownBy(() -> hosts.resolve("new.test", Duration.ofMillis(1))).isInstanceOf(UnknownHostException.class);
+      assertThatThrownBy(() -> hosts.resolve("new.test", Duration.ofMillis(1)))
+          .isInstanceOf(UnknownHostException.class);
     } finally {
       result.complete(new InetAddress[0]);
     }

@@ -124,9 +124,9 @@ final class PeerHttp implements AutoCloseable {
 
   private ResolvingHttpClient newClient() {
     return new ResolvingHttpClient(firstServer,
- builder -> builder.version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).executor(threads)
-        .sslContext(Tls.briefClient(source, isTrustedServer)).followRedirects(HttpClient.Redirect.NEVER).build(),
- Tls::parameters, /* verifiesHostName= */ false);
+        builder -> builder.version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).executor(threads)
+            .sslContext(Tls.briefClient(source, isTrustedServer)).followRedirects(HttpClient.Redirect.NEVER).build(),
+        Tls::parameters, /* verifiesHostName= */ false);
   }
 
   /** Closes immediately, cancelling requests in progress. */

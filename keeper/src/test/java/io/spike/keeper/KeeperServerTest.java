@@ -188,7 +188,8 @@ class KeeperServerTest {
       var metrics = plain.send(HttpRequest.newBuilder(health.resolve("/metrics")).build(),
           HttpResponse.BodyHandlers.ofString());
       assertThat(metrics.headers().firstValue("Content-Type")).hasValue("text/plain; version=0.0.4");
-      assertThat(metrics.body()).contains("\nspike_log_messages_dropped_total 0\n").endsWith("\nspike_audit_stream_dropped_total 0\n");
+      assertThat(metrics.body()).contains("\nspike_log_messages_dropped_total 0\n")
+          .endsWith("\nspike_audit_stream_dropped_total 0\n");
       var end = metrics.body().replaceFirst("(?s).*\nspike_svid_expiry_seconds (\\d+)\n.*", "$1");
       assertThat(Instant.ofEpochSecond(Long.parseLong(end))).isBetween(Instant.now(),
           Instant.now().plus(fixture.authority.svidLife()).plusSeconds(1));

@@ -367,7 +367,7 @@ class BackupIT {
     try (TestCluster fresh = TestCluster.withZoneDown(data.resolve("fresh"))) {
       for (byte[] chunk : chunks) {
         Awaitility.await().atMost(TestCluster.TIMEOUT)
-.until(() -> fresh.client(0, RESTORER).octets(route, chunk).status() == 200);
+            .until(() -> fresh.client(0, RESTORER).octets(route, chunk).status() == 200);
       }
       submitShard(fresh, 1, shards.get(0));
       submitShard(fresh, 2, shards.get(1));

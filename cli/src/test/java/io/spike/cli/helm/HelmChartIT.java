@@ -274,6 +274,32 @@ class HelmChartIT {
     assertThat(pod(selfSigned, "nexus").texts("initContainers.args")).contains("--dns-name=spike-nexus.spike.svc");
   }
 
+  @Test
+  void identitiesPerNamespaceHaveNoRoleInOtherReleases() throws Exception {
+    Roles production = Roles.from(environment(render(CUSTOM_SAAS), "nexus"));
+    List<Manifest> rehearsal = render(
+        CUSTOM_SAAS + " --set identity.perNamespace=true,identity.spire.clusterSPIFFEIDs.ttl=4h");
+    ROLES.forEach((name, role) -> {
+      Manifest entry = named(rehearsal, "ClusterSPIFFEID", "spike.spike-" + name);
+      SpiffeId id = SpiffeId.parse(entry.text("spec.spiffeIDTemplate"));
+      assertThat(id).isEqualTo(id(rehearsal, role));
+      assertThat(id.path()).startsWith("/release/spike/");
+      assertThat(production.of(id)).isEmpty();
+      assertThat(entry.text("spec.ttl")).isEqualTo("4h");
+    });
+  }
+
+  @Test
+  void repairCommandsReachUnreadyPods() throws Exception {
+    List<Manifest> manifests = render(DEFAULTS);
+    assertThat(named(manifests, "Service", "spike-nexus-headless").text("spec.publishNotReadyAddresses"))
+        .isEqualTo("true");
+    for (String role : List.of("pilot", "recover", "restore")) {
+      assertThat(environment(manifests, role).getOrDefault("SPIKE_ADDR", "").split(",", -1))
+          .allMatch(address -> address.contains(".spike-nexus-headless."));
+    }
+  }
+
   /** The only SPIFFE ID that Nexus accepts for the role. */
   private static SpiffeId id(List<Manifest> manifests, Role role) {
     List<SpiffeId> ids = Roles.from(environment(manifests, "nexus")).ids(role);
@@ -590,6 +616,11 @@ class HelmChartIT {
         helm.release("upgrade", "live", "--set keeper.threshold=3,identity.mode=files,trustDomain=a.org").failed())
         .contains("keeper.threshold from \"2\" to \"3\"", "identity.mode from", "trustDomain from", "tenancy.mode from",
             "tenancy.tenant from \"acme\" to \"\"", "restore a backup");
+    // An earlier chart did not record this value.
+    server.send("PATCH", "/apis/apps/v1/namespaces/live/statefulsets/spike-nexus",
+        "{\"metadata\": {\"annotations\": {\"spike.ist/identity.perNamespace\": null}}}");
+    assertThat(helm.release("upgrade", "live", dedicated + ",identity.perNamespace=true").failed())
+        .contains("identity.perNamespace from \"false\" to \"true\"");
     assertThat(helm.release("upgrade", "live", dedicated + ",nexus.replicas=1").failed())
         .contains("spike-nexus-2 is from an earlier chart", "confirmReplicas to 1");
 

@@ -22,7 +22,7 @@ class KubectlPluginIT {
         'get statefulsets '*) echo spike ;;
         'get cronjob/spike-from-target '*) [ -e released ] || echo found ;;
         *BACKUP_TARGET*) echo /backups ;;
-        'get pods '*) echo true ;;
+        'get pods '*) echo pod,node,,time,true,True, ;;
         get*) echo 1 ;;
         *' --help') [ -e released ] || echo --shard ;;
         *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;

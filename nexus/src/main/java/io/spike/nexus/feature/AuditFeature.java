@@ -47,7 +47,8 @@ public final class AuditFeature {
   public IncidentServices startIncidents(AccessRules rules, AuthFeature auth, Supplier<List<String>> flushJournals,
       IntPredicate hasRoom) {
     return new IncidentServices(
-        new IncidentServices.Node(node.config().node(), node.id(), node.config().roles(), node.store(), node.reader(), node.writer(),
+        new IncidentServices.Node(node.config().node(), node.id(), node.config().roles(), node.store(), node.reader(),
+            node.writer(),
             node.newMetadataReader(), node.clock(), node.checkpoints()),
         trail,
         new ExposureReports(trail, rules, node.newMetadataReader(), ValuesJson::forEachScalar), auth.history,

@@ -70,7 +70,8 @@ public final class IncidentDebt {
       reader.catchUpNow(call.deadline());
     }
     return findInLog(call, request).map(found -> found.with(found.uses(), found.next(),
-        Stream.concat(found.gaps().stream(), unreachable.stream().map(node -> GapSearch.unflushed(node, services.nodeName()))).toList(),
+        Stream.concat(found.gaps().stream(),
+            unreachable.stream().map(node -> GapSearch.unflushed(node, services.nodeName()))).toList(),
         found.openIncidents(), found.notes()));
   }
 

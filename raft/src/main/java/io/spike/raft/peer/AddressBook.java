@@ -77,7 +77,8 @@ public final class AddressBook implements AutoCloseable {
     INSTANCES.remove(instanceId);
   }
 
-  private List<EquivalentAddressGroup> lookUp(String node, String fallback) throws UnknownHostException, InterruptedException {
+  private List<EquivalentAddressGroup> lookUp(String node, String fallback)
+      throws UnknownHostException, InterruptedException {
     String address = Objects.requireNonNullElse(addresses.apply(node), fallback);
     try {
       List<EquivalentAddressGroup> found = resolve(address);
@@ -91,7 +92,8 @@ public final class AddressBook implements AutoCloseable {
     }
   }
 
-  private static List<EquivalentAddressGroup> resolve(String address) throws UnknownHostException, InterruptedException {
+  private static List<EquivalentAddressGroup> resolve(String address)
+      throws UnknownHostException, InterruptedException {
     int colon = address.lastIndexOf(':');
     int port = Integer.parseInt(address.substring(colon + 1));
     return HostAddresses.SYSTEM.resolve(address.substring(0, colon), FIRST_LOOKUP_TIMEOUT).stream()
