@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the certificates that have expired, or that should have been renewed by now. Stateless. */
 public final class CertificateExpiry {
@@ -70,29 +71,30 @@ public final class CertificateExpiry {
     List<X509Certificate> path = new ArrayList<>();
     for (X509Certificate certificate : identity.chain()) {
       path.add(certificate);
-      X509Certificate anchor = null;
-      for (X509Certificate authority : bundle) {
-        if (isIssuer(authority, certificate) && (anchor == null || expiry(authority).isAfter(expiry(anchor)))) {
-          anchor = authority;
-        }
-      }
-      if (anchor != null) {
-        path.add(anchor);
-        break;
+      Optional<X509Certificate> anchor = findIssuer(bundle, certificate, authority -> hasKeyOf(authority, certificate));
+      if (anchor.isPresent()) {
+        path.add(anchor.get());
+        return path;
       }
     }
+    // A certificate can also identify its issuer by serial number, or only by name.
+    findIssuer(bundle, path.getLast(), any -> true).ifPresent(path::add);
     return path;
   }
 
-  /** Compares names and key identifiers, because a signature check is too slow for every readiness check. */
-  private static boolean isIssuer(X509Certificate authority, X509Certificate certificate) {
-    if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-      return false;
-    }
+  private static Optional<X509Certificate> findIssuer(List<X509Certificate> bundle, X509Certificate certificate,
+      Predicate<X509Certificate> filter) {
+    return bundle.stream()
+        .filter(authority -> authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()))
+        .filter(filter).max(Comparator.comparing(CertificateExpiry::expiry));
+  }
+
+  /** Compares key identifiers, because a signature check is too slow for every readiness check. */
+  private static boolean hasKeyOf(X509Certificate authority, X509Certificate certificate) {
     byte[] keyId = authority.getExtensionValue(SUBJECT_KEY_ID);
     byte[] reference = certificate.getExtensionValue(AUTHORITY_KEY_ID);
-    return keyId == null || reference == null || keyId.length <= KEY_ID_OFFSET
-        || new String(reference, ISO_8859_1).contains(new String(keyId, ISO_8859_1).substring(KEY_ID_OFFSET));
+    return keyId != null && reference != null && keyId.length > KEY_ID_OFFSET
+        && new String(reference, ISO_8859_1).contains(new String(keyId, ISO_8859_1).substring(KEY_ID_OFFSET));
   }
 
   private static List<X509Certificate> ownBundle(Identity identity) {

@@ -3,6 +3,7 @@ package io.spike.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.TestCertificates.Shape;
+import io.spike.identity.dev.DevAuthority;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -14,13 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class CertificateExpiryTest {
 
-  private static final Instant NOW = Instant.now();
   private static final X500Principal CA_NAME = new X500Principal("CN=root");
   private static final KeyPair CA_KEYS = TestCertificates.newKeys();
   private static final String ID = "spiffe://spike.ist/spike/nexus";
 
   private static X509Certificate sign(Shape shape, String age, String left) {
-    return shape.valid(NOW.minus(Duration.parse(age)), NOW.plus(Duration.parse(left))).sign(CA_NAME, CA_KEYS);
+    return shape.valid(Instant.now().minus(Duration.parse(age)), Instant.now().plus(Duration.parse(left))).sign(CA_NAME,
+        CA_KEYS);
   }
 
   private static X509Certificate ca(String age, String left) {
@@ -33,7 +34,7 @@ class CertificateExpiryTest {
   }
 
   private static String warning(Identity identity) {
-    return CertificateExpiry.warning(identity, NOW).orElse("");
+    return CertificateExpiry.warning(identity, Instant.now()).orElse("");
   }
 
   @Test
@@ -56,6 +57,17 @@ class CertificateExpiryTest {
     assertThat(warning(identity("PT50M", "PT10M", ca))).startsWith("the SVID expires at ");
     assertThat(warning(identity("P325D", "P40D", ca))).isEmpty();
     assertThat(warning(identity("P345D", "P20D", ca))).startsWith("the SVID expires at ");
+  }
+
+  @Test
+  void issuerIsFoundAmongRotatedAuthorities() {
+    DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofDays(700));
+    authority.rotateAuthority();
+    try (SvidSource source = authority.svidSource(SpiffeId.parse(ID))) {
+      assertThat(warning(source.current())).isEmpty();
+      assertThat(CertificateExpiry.warning(source.current(), Instant.now().plus(Duration.ofDays(350))).orElse(""))
+          .startsWith("the CA");
+    }
   }
 
   @Test

@@ -55,6 +55,19 @@ class KeeperClientTest {
   }
 
   @Test
+  void keeperReportsOnCertificatesOnlyToNexus() throws Exception {
+    var addresses = KeeperFixture.addresses(fixture.keepers(1));
+    var bootstrap = fixture.client(fixture.bootstrap(), addresses);
+    bootstrap.contribute(1, KeeperFixture.filled(1), false);
+    assertThat(bootstrap.reportsCertificates(1)).isFalse();
+
+    var nexus = fixture.client(fixture.nexus(), addresses);
+    nexus.fetchStates();
+    assertThat(nexus.reportsCertificates(1)).isTrue();
+    assertThat(nexus.certificateWarning(1)).isEmpty();
+  }
+
+  @Test
   void closeUnregistersItsCertificateRotationListener() {
     try (var source = fixture.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))) {
       var client = new KeeperClient(source, fixture.roles, List.of(URI.create("https://127.0.0.1:1")));

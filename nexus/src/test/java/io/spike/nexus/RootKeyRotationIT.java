@@ -79,7 +79,7 @@ class RootKeyRotationIT {
       put(cluster, "tenants/coke/db", 2);
 
       List<byte[]> fresh = recover(cluster);
-      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
+      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("\"rotation\":"));
       TestCluster.await("no Keeper holds an old shard",
           () -> !holdsShard(keepers, 1, 1) && !holdsShard(keepers, 2, 1) && !holdsShard(keepers, 3, 1));
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":2}");
@@ -145,7 +145,7 @@ class RootKeyRotationIT {
       }
       for (int epoch = 2; epoch <= 4; epoch++) {
         assertThat(rotate(cluster, true).body()).contains("\"epoch\":" + epoch);
-        TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
+        TestCluster.await("the rotation is closed", () -> !status(cluster).contains("\"rotation\":"));
       }
       finished.set(true);
       for (Future<?> worker : running) {
@@ -220,7 +220,7 @@ class RootKeyRotationIT {
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 1.0\n");
 
       assertThat(rotate(cluster, true).status()).isEqualTo(200);
-      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
+      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("\"rotation\":"));
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
     }
   }
