@@ -47,10 +47,12 @@ public enum ProblemCode {
   STORAGE_STALLED(Severity.CRITICAL,
       "A node cannot store changes, and writes wait if the quorum depends on it.",
       "Repair or replace its volume. Do not restart the last unsealed node.",
-      "spike operator members list"), NODE_NOT_SERVING(Severity.CRITICAL,
-          "A running node refuses requests.",
-          "Wait if it is catching up; otherwise fix the cause that it reports.",
-          "spike status"),
+      "spike operator members list"),
+
+  NODE_NOT_SERVING(Severity.CRITICAL,
+      "A running node refuses requests.",
+      "Wait if it is catching up; otherwise fix the cause that it reports.",
+      "spike status"),
 
   HISTORY_CONFLICT(Severity.CRITICAL,
       "The nodes do not all have this cluster's data, and a wrong repair can lose it.",
