@@ -15,7 +15,7 @@ if [ "${1-}" = --output ]; then
   shift 2
 fi
 cd "$root"
-[ $# -gt 0 ] || set -- -pl '!bench,!chaos-tests' -Papi,slow,faults,clients -Dtier.default=core '-Dunit.tests=any() | none()'
+[ $# -gt 0 ] || set -- -pl '!bench,!chaos-tests' -Paot,api,slow,faults,clients -Dtier.default=core '-Dunit.tests=any() | none()'
 . scripts/find-java.sh
 find_java
 export JAVA_HOME=${java%/bin/java}
