@@ -428,10 +428,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
         }, _ -> true);
   }
 
-  /** Connections belong to one run of a node, so that a client that outlives a restart connects again. */
+  /** Connections belong to one run of a node and one trust bundle, so a client reconnects after a restart or a CA rotation. */
   private @Nullable ConnectionPool findPool(int index, String id) {
     Map<String, ConnectionPool> ofNode = pools.get(index);
-    return ofNode == null ? null : ofNode.computeIfAbsent(id, _ -> new ConnectionPool());
+    String key = id + " " + authority().x509Bundle().hashCode();
+    return ofNode == null ? null : ofNode.computeIfAbsent(key, _ -> new ConnectionPool());
   }
 
   private void closeConnections(int index) {
