@@ -7,7 +7,7 @@ cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 
 releases=$(select_releases "$@")
 # Public only because other modules use them; see docs/reference/compatibility.md.
-internal='io.spike.api.platform;io.spike.identity.dev;io.spike.identity.h2;io.spike.identity.http'
+internal='io.spike.api.platform;io.spike.identity.dev;io.spike.identity.dns;io.spike.identity.h2;io.spike.identity.http'
 japicmp_version=0.27.0
 japicmp=target/tools/japicmp-$japicmp_version
 

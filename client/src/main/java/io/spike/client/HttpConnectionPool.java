@@ -1,6 +1,6 @@
 package io.spike.client;
 
-import io.spike.identity.ResolvingHttpClient;
+import io.spike.identity.dns.ResolvingHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -1,13 +1,13 @@
 package io.spike.keeper;
 
-import io.spike.identity.AddressRefresher;
 import io.spike.identity.Identity;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.PeerVerifier;
-import io.spike.identity.ResolvingHttpClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
+import io.spike.identity.dns.AddressRefresher;
+import io.spike.identity.dns.ResolvingHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

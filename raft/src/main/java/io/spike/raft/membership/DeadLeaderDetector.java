@@ -1,6 +1,6 @@
 package io.spike.raft.membership;
 
-import io.spike.identity.HostAddresses;
+import io.spike.identity.dns.HostAddresses;
 import io.spike.raft.membership.DeadLeaderProtocol.ProbeResult;
 import io.spike.raft.membership.DeadLeaderProtocol.Suspicion;
 import io.spike.raft.model.Member;

@@ -1,6 +1,6 @@
 package io.spike.raft.peer;
 
-import io.spike.identity.HostAddresses;
+import io.spike.identity.dns.HostAddresses;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package io.spike.identity;
+package io.spike.identity.dns;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ import javax.net.ssl.SSLParameters;
 /**
  * Sends HTTPS requests to the IP addresses from {@link HostAddresses}. Given a name, the JDK's client would look it up
  * for every request, even on an open connection and beyond the request's timeout. Each name has a JDK client of its
- * own, so that the handshake still has the name, by which a proxy may route. For SPIKE's own modules. Thread-safe.
+ * own, so that the handshake still has the name, by which a proxy may route. Thread-safe.
  */
 public final class ResolvingHttpClient {
 

@@ -1,4 +1,4 @@
-package io.spike.identity;
+package io.spike.identity.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

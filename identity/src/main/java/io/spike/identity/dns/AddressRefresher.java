@@ -1,4 +1,4 @@
-package io.spike.identity;
+package io.spike.identity.dns;
 
 import java.net.URI;
 import java.time.Duration;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps {@link HostAddresses} current for servers that may get no request before a failover, when DNS may be down too.
- * For SPIKE's own modules. Thread-safe.
+ * Thread-safe.
  */
 public final class AddressRefresher implements AutoCloseable {
 

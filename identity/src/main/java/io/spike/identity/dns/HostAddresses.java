@@ -1,4 +1,4 @@
-package io.spike.identity;
+package io.spike.identity.dns;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the names of nodes and Keepers, and falls back to their last known addresses while DNS is slow or down
- * (ADR-0091). It changes no setting of the JVM, whose own cache decides how often DNS is queried. For SPIKE's own
- * modules. Thread-safe.
+ * (ADR-0091). It changes no setting of the JVM, whose own cache decides how often DNS is queried. Thread-safe.
  */
 public final class HostAddresses {
 
