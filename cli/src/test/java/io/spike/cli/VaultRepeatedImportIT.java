@@ -27,7 +27,7 @@ class VaultRepeatedImportIT {
 
   @Test
   void pruneRevokesWhatVaultRevokedAndDestroysOnlyOnRequest(RealNexus nexus, @TempDir Path home) throws Exception {
-    try (VaultMove move = new VaultMove(nexus, "pruned", home); TestProvider provider = new TestProvider()) {
+    try (VaultMove move = new VaultMove(nexus, "revoked-in-vault", home); TestProvider provider = new TestProvider()) {
       move.mount("old", 1);
       move.put("secret/data/web/db", "secret/data/web/db", "secret/data/web/admin", "secret/data/gone", "old/x");
       move.appRole("web", "secret/data/web/* read");
@@ -62,7 +62,7 @@ class VaultRepeatedImportIT {
       assertThat(move.spike.logIn("jwt", "ci", provider.jwt("main", Map.of()))).isPresent();
       assertThat(move.spike.call("GET", "secret/metadata/gone", "")).contains("\"destroyed\":false");
 
-      move.runCleanly("--prune", "--yes", "--confirm-destroy", "pruned");
+      move.runCleanly("--prune", "--yes", "--confirm-destroy", "revoked-in-vault");
       assertThat(move.spike.call("GET", "secret/metadata/gone", "")).contains("\"destroyed\":true");
       move.runCleanly("--verify");
     }
