@@ -71,8 +71,8 @@ class VaultRepeatedImportIT {
   @Test
   void pruneKeepsLocalChangesOtherSourcesAndWhatTheTokenCannotList(RealNexus nexus, @TempDir Path home,
       @TempDir Path otherHome) throws Exception {
-    try (VaultMove move = new VaultMove(nexus, "kept", home);
-        VaultMove other = new VaultMove(nexus, "kept", otherHome)) {
+    try (VaultMove move = new VaultMove(nexus, "not-pruned", home);
+        VaultMove other = new VaultMove(nexus, "not-pruned", otherHome)) {
       String[] prune = {"--prune", "--yes", "--confirm-destroy", "kept"};
       move.put("secret/data/edited", "secret/data/hidden/db");
       move.appRole("web", "secret/data/hidden/* read");
