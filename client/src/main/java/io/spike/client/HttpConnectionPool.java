@@ -126,14 +126,16 @@ final class HttpConnectionPool {
    * Nodes close a connection no earlier than after 30 minutes or 3/8 of its certificates' lifetime. All requests
    * sharing it would then start handshakes at once, so the pool is replaced earlier and the new one ramps up through
    * its limiter.
+   *
+   * @param sentNanos when the request began; the node counts from the connection's start, not from its first response
    */
-  void onResponse(HttpResponse<?> response) {
+  void onResponse(HttpResponse<?> response, long sentNanos) {
     if (response.version() != HttpClient.Version.HTTP_2 || replaceAtNanos.get() != 0)
       return;
     SSLSession session = response.sslSession().orElseThrow();
     long lifetime = Math.min(lifetimeMillis(session.getLocalCertificates()), lifetimeMillis(peerCertificates(session)));
     long age = Math.clamp(lifetime / LIFETIME_DIVISOR, 0, MAX_AGE.toMillis());
-    replaceAtNanos.compareAndSet(0, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(age) | 1);
+    replaceAtNanos.compareAndSet(0, sentNanos + TimeUnit.MILLISECONDS.toNanos(age) | 1);
   }
 
   private static Certificate @Nullable [] peerCertificates(SSLSession session) {

@@ -91,11 +91,12 @@ final class Transport implements AutoCloseable {
   HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, @Nullable StreamedCall streamed, long timeout)
       throws IOException, InterruptedException {
     HttpConnectionPool pool = acquire();
+    long sentNanos = System.nanoTime();
     try {
       HttpResponse<byte[]> response = pool.send(address, request,
           streamed == null ? ReadTimeout.of(BUFFERED, timeout) : streamed.responseHandler(BUFFERED), streamed, timeout);
       verifyPeer(response);
-      pool.onResponse(response);
+      pool.onResponse(response, sentNanos);
       return response;
     } catch (SSLPeerUnverifiedException e) {
       replace(pool);

@@ -25,11 +25,13 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule DEPENDS_ONLY_ON_API_AND_IDENTITY = classes().that()
       .resideOutsideOfPackage("io.spike.client.integration").should().onlyDependOnClassesThat()
-      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "io.spike.api..", "io.spike.identity", "io.spike.identity.dns",
+      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "io.spike.api..", "io.spike.identity",
+          "io.spike.identity.dns",
           "io.spike.client", "io.spike.client.audit");
 
   @ArchTest
   static final ArchRule INTEGRATIONS_ADD_ONLY_THEIR_LIBRARIES = classes().should().onlyDependOnClassesThat()
-      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "io.spike.api..", "io.spike.identity", "io.spike.identity.dns",
+      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "io.spike.api..", "io.spike.identity",
+          "io.spike.identity.dns",
           "io.spike.client..", "io.spiffe..", "com.codahale.metrics..");
 }

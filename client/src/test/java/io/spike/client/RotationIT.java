@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,7 +82,14 @@ class RotationIT {
   @Test
   void expiringCertificatesCauseFewReconnects() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofSeconds(12));
-    try (FakeNode node = FakeNode.start(authority, unused -> Reply.ok("{}"));
+    AtomicInteger requests = new AtomicInteger();
+    // The node counts a connection's age from its start, even if the first responses are slow.
+    try (FakeNode node = FakeNode.start(authority, unused -> {
+      if (requests.incrementAndGet() <= 2) {
+        LockSupport.parkNanos(Duration.ofMillis(1500).toNanos());
+      }
+      return Reply.ok("{}");
+    });
         DevSvidSource source = authority.svidSource(PILOT);
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(node.address().toString()),
             new FixedIdentity(source.current()), FakeNode.NEXUS::equals))) {

@@ -26,6 +26,7 @@ class ArchitectureTest {
       .resideInAnyPackage("java..", "javax.net.ssl..", "javax.crypto..", "software.amazon.awssdk..", "org.jspecify..",
           "org.slf4j..", "org.eclipse.jetty..",
           "io.spike.server",
-          "io.spike.keeper..", "io.spike.store.crypto..", "io.spike.store.files..", "io.spike.identity", "io.spike.identity.dns",
+          "io.spike.keeper..", "io.spike.store.crypto..", "io.spike.store.files..", "io.spike.identity",
+          "io.spike.identity.dns",
           "io.spike.identity.http", "io.spike.api..");
 }
