@@ -73,7 +73,7 @@ class VaultRepeatedImportIT {
       @TempDir Path otherHome) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "not-pruned", home);
         VaultMove other = new VaultMove(nexus, "not-pruned", otherHome)) {
-      String[] prune = {"--prune", "--yes", "--confirm-destroy", "kept"};
+      String[] prune = {"--prune", "--yes", "--confirm-destroy", "not-pruned"};
       move.put("secret/data/edited", "secret/data/hidden/db");
       move.appRole("web", "secret/data/hidden/* read");
       move.runCleanly();
