@@ -31,7 +31,12 @@ inputs=(./*/target/jacoco.exec)
 cli=${inputs[0]%.exec}/cli.jar
 for sources in */src/main/java; do
   module=${sources%%/*}
-  [[ $module =~ ^(bench|chaos-tests)$ ]] || [ ! -d "$module/target/classes" ] || inputs+=(--classfiles "$module/target/classes" --sourcefiles "$sources")
+  if [[ $module =~ ^(bench|chaos-tests)$ ]] || [ ! -d "$module/target/classes" ]; then continue; fi
+  inputs+=(--sourcefiles "$sources")
+  for classes in "$module"/target/classes/io/spike/*/*; do
+    # The generated Protocol Buffers classes have three times as many lines as the rest of the store.
+    [[ $classes == */store/proto ]] || inputs+=(--classfiles "$classes")
+  done
 done
 "$java" -jar "$cli" report "${inputs[@]}" --quiet --name 'SPIKE for Java' --html "$output/html" --xml "$output/jacoco.xml" --csv "$output/jacoco.csv"
 
