@@ -62,6 +62,12 @@ nightly_tests() { failsafe "$1" "$(test_classes "$1")" -Pnightly "${@:2}"; }
 # For tests that compute for minutes. Only the optimizing compiler uses the processor's SHA and AES instructions.
 optimized=-Dtest.jvm.compiler.level=4
 
+# These classes have their own step, so that a failure of another does not repeat them.
+largest_nexus_classes='/(AccessReportsMatchRequests|BackupDiskUsage|RotationDebtModel|TenantConvergence)IT'
+
+# The arguments of grep select the classes.
+nexus_tests() { failsafe nexus "$(test_classes nexus | grep -E "$@")" -Pnightly $optimized; }
+
 fault_sizes=(-Dspike.chaos.{nightly=true,kills=20,audit-kills=30,rotation-seconds=120,missed-writes=100000,pauses=3,pause-seconds=1260})
 
 fault_tests() { tests chaos-tests "$1" "${fault_sizes[@]}"; }
@@ -163,7 +169,11 @@ while read -r module; do
     chaos-tests | bench) ;; # The steps faults-* and bench-commands run their tests.
     keeper) step long-tests-keeper with_moto nightly_tests keeper ;;
     rotator) step long-tests-rotator with_mysql nightly_tests rotator ;;
-    cli | nexus | store) step "long-tests-$module" nightly_tests "$module" $optimized ;;
+    nexus)
+      step long-tests-nexus nexus_tests -v "$largest_nexus_classes"
+      step long-tests-nexus-large nexus_tests "$largest_nexus_classes"
+      ;;
+    cli | store) step "long-tests-$module" nightly_tests "$module" $optimized ;;
     *) step "long-tests-$module" nightly_tests "$module" ;;
   esac
 done < <(grep -rlF 'Tag("nightly")' ./*/src/test/java | cut -d / -f 2 | sort -u)
