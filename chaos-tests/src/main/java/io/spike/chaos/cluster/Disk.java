@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A node's own ext4 file system, on a loop device, which a fault test can fill or cut the power of. */
+/** A node's own ext4 file system, on a loop device, which a fault test can fill, freeze or cut the power of. */
 public final class Disk {
 
   /** Well above a node's disk reserve. The image is sparse. */
@@ -45,6 +45,24 @@ public final class Disk {
    */
   public void cutPower() throws IOException, InterruptedException {
     Shell.run("xfs_io", "-x", "-c", "shutdown", root);
+  }
+
+  /** Makes all writes hang until {@link #thaw}. */
+  public void freeze() throws IOException, InterruptedException {
+    // Otherwise fsfreeze would freeze the enclosing file system.
+    Shell.run("mountpoint", root);
+    Files.createFile(freezeMarker());
+    Shell.run("fsfreeze", "--freeze", root);
+  }
+
+  public void thaw() throws IOException, InterruptedException {
+    Shell.run("fsfreeze", "--unfreeze", root);
+    Files.delete(freezeMarker());
+  }
+
+  /** For the sandbox's watchdog. */
+  private Path freezeMarker() {
+    return root.resolveSibling(root.getFileName() + ".frozen");
   }
 
   public void remount() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.spike.chaos.fault;
 
+import io.spike.chaos.check.HealthChecker;
 import io.spike.chaos.cluster.Parallel;
 import io.spike.chaos.cluster.Server;
 import io.spike.chaos.cluster.Shell;
@@ -11,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Disk faults: a full disk, a flipped bit, a replaced disk and a power failure. */
+/** Disk faults: a full or hanging disk, a flipped bit, a replaced disk and a power failure. */
 final class DiskFaults {
 
   /** How long an audit record may stay unflushed: the documented 50 ms, plus a margin for a busy CPU. */
@@ -34,6 +35,18 @@ final class DiskFaults {
     FaultInjection.requireEffect(free < NEARLY_FULL_FREE_BYTES, free + " bytes are still free");
     injection.holdFault();
     node.disk().releaseFilledSpace();
+  }
+
+  static void hang(FaultInjection injection, Server node) throws IOException, InterruptedException {
+    node.disk().freeze();
+    try {
+      injection.markInForce();
+      // Together with the fault's own duration, long enough to expose a node that stays ready.
+      Thread.sleep(HealthChecker.MAX_FALSE_READINESS.plusSeconds(5));
+      injection.holdFault();
+    } finally {
+      node.disk().thaw();
+    }
   }
 
   /** Damages a stopped node. The node may notice much later, when it reads the file, and then exits to repair it. */

@@ -31,6 +31,8 @@ public enum Fault {
       ClockFaults.jump(injection, injection.follower(), injection.random().nextBoolean() ? 1 : -1)),
 
   DISK_FULL(DiskFaults::fill),
+  LEADER_DISK_HANGS(injection -> DiskFaults.hang(injection, injection.leader())),
+  FOLLOWER_DISK_HANGS(injection -> DiskFaults.hang(injection, injection.follower())),
   BIT_FLIP(DiskFaults::flipBit),
   DISK_REPLACED(DiskFaults::replaceWithEmptyDisk),
   LOSE_DISKS(LostDisks::inject),

@@ -26,6 +26,7 @@ public final class Nemesis {
   public void run(Schedule schedule) throws IOException, InterruptedException {
     for (Schedule.Entry entry : schedule.entries()) {
       Thread.sleep(entry.pause());
+      recordReportedOutages();
       List<Fault> faults = entry.faults();
       List<FaultInjection> injections = IntStream.range(0, faults.size())
           .mapToObj(order -> new FaultInjection(environment, entry.duration(), entry.seed() + order, faults.size() > 1))
@@ -41,6 +42,14 @@ public final class Nemesis {
       });
       awaitRecovery();
     }
+  }
+
+  private void recordReportedOutages() throws IOException, InterruptedException {
+    long call = environment.recorder().elapsedNanos();
+    environment.operator().status().path("problems").valueStream()
+        .filter(problem -> problem.path("severity").asString("").equals("outage"))
+        .forEach(problem -> environment.recorder().add(
+            new Event.ReportedOutage(call, environment.recorder().elapsedNanos(), problem.path("code").asString(""))));
   }
 
   public void awaitRecovery() throws IOException, InterruptedException {

@@ -66,6 +66,12 @@ public sealed interface Event {
   /** Time zero, in UTC like the servers' logs. */
   record Started(String utc) implements Event {}
 
+  /** A node's health check began to pass or to fail. No response is a failure. */
+  record Readiness(long time, String node, boolean ready) implements Event {}
+
+  /** The status listed an outage between two faults, after the cluster had recovered. */
+  record ReportedOutage(long call, long end, String code) implements Event {}
+
   record Elected(long time, String node) implements Event {}
 
   /** A server exited without a signal from the harness. */

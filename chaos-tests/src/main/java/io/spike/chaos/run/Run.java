@@ -9,6 +9,7 @@ import io.spike.chaos.check.ConvergenceChecker;
 import io.spike.chaos.check.CoverageChecker;
 import io.spike.chaos.check.DurabilityChecker;
 import io.spike.chaos.check.ExactlyOnceChecker;
+import io.spike.chaos.check.HealthChecker;
 import io.spike.chaos.check.LinearizabilityChecker;
 import io.spike.chaos.check.ListChecker;
 import io.spike.chaos.check.PorcupineChecker;
@@ -161,6 +162,9 @@ final class Run {
       checkers.put("revocation", RevocationChecker.REVOKED);
       checkers.put("destruction", RevocationChecker.DESTROYED);
       checkers.put("lists", new ListChecker());
+    }
+    if (scenario == Scenario.SICK_NODE) {
+      checkers.put("health", new HealthChecker());
     }
     // The others need the final state.
     if (errors.isEmpty() && scenario == Scenario.SITE_LOST) {

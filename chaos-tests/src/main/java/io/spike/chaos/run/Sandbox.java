@@ -1,5 +1,6 @@
 package io.spike.chaos.run;
 
+import io.spike.chaos.cluster.Cluster;
 import io.spike.chaos.cluster.DockerBackend;
 import io.spike.chaos.cluster.Settings;
 import io.spike.chaos.cluster.Shell;
@@ -20,7 +21,7 @@ final class Sandbox {
   private static final String SANDBOXED_PROPERTY = "spike.chaos.sandboxed";
   private static final List<String> REQUIRED_PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft",
       "mkfs.ext4",
-      "xfs_io", "fallocate", "go");
+      "xfs_io", "fsfreeze", "fallocate", "go");
   /** The shell stays as PID 1 to reap orphans. */
   private static final String INIT_SCRIPT = """
       mount -t tmpfs -o mode=755 chaos /run
@@ -28,6 +29,22 @@ final class Sandbox {
       ip link set lo up
       "$@"
       exit""";
+
+  /**
+   * A process that waits for a frozen disk cannot be killed, and would keep the sandbox alive. This script runs outside
+   * and holds on to the sandbox's mounts. It thaws a disk after two minutes, or when its standard input ends.
+   */
+  private static final String THAW_SCRIPT = """
+      while [ "/proc/$0/ns/mnt" -ef /proc/self/ns/mnt ]; do sleep 0.1; done
+      exec 3< "/proc/$0/ns/mnt" 4< "/proc/$0/root" || exit
+      cluster=/proc/self/fd/4$1
+      thaw() {
+        for marker in $(find "$cluster" -maxdepth 2 -name '*.frozen' "$@"); do
+          fsfreeze --unfreeze "${marker%.frozen}"
+        done
+      }
+      while read -t 10; [ $? -gt 128 ]; do thaw -mmin +2; done
+      thaw""";
 
   private Sandbox() {}
 
@@ -71,6 +88,13 @@ final class Sandbox {
     // A developer's own settings must not reach the servers.
     sandbox.environment().keySet().removeIf(name -> name.matches("(SPIFFE|DOCKER|SPIKE(?!_CI_MARK))_.*"));
     sandbox.environment().putAll(DockerBackend.ENVIRONMENT);
-    return sandbox.start().waitFor();
+    Process harness = sandbox.start();
+    Process watchdog = new ProcessBuilder(
+        Shell.toArguments("setsid", "--wait", "bash", "-c", THAW_SCRIPT, harness.pid(), Cluster.DIRECTORY))
+        .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    int exitCode = harness.waitFor();
+    watchdog.getOutputStream().close();
+    watchdog.waitFor();
+    return exitCode;
   }
 }

@@ -27,6 +27,7 @@ enum Scenario {
   POWER(POWER_LOSS_LEADER, POWER_LOSS_ALL),
   BLACKOUT(POWER_LOSS_ALL),
   DISK(DISK_FULL, BIT_FLIP, BIT_FLIP, DISK_REPLACED),
+  SICK_NODE(LEADER_DISK_HANGS, FOLLOWER_DISK_HANGS),
   /** Any four consecutive seeds cover three and five nodes, with and without snapshots. */
   LOST_DISKS(LOSE_DISKS),
   RESTORE(RESTORE_BACKUP, KILL_LEADER),
