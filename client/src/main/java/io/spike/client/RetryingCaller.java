@@ -1,7 +1,5 @@
 package io.spike.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.AsOf;
 import io.spike.api.Backoff;
 import io.spike.api.Consistency;
@@ -10,17 +8,12 @@ import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.EmptyCodecs;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.Identity;
 import io.spike.identity.dns.AddressRefresher;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.URLDecoder;
-import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -28,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.SecureRandom;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -40,8 +32,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +42,6 @@ final class RetryingCaller implements AutoCloseable {
 
   private static final byte[] EMPTY = {};
   private static final int OK = 200;
-  /** Statuses that several error codes share, or that SPIKE does not use. */
-  private static final Set<Integer> CODE_IN_BODY_STATUSES = Set.of(403, 410, 423, 429, 507);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(10), Duration.ofMillis(200)).withJitter(0.5, 1);
 
   private final ClientSettings settings;
@@ -189,7 +177,7 @@ final class RetryingCaller implements AutoCloseable {
   /** The exception for a 200 response that ended with an error partway through. */
   static SpikeException streamFailure(ErrorCode code, String text, String requestId) {
     AttemptFailure failure = new AttemptFailure(URI.create(""), text, OK, code, null, RetryDecision.FINAL, null);
-    return new SpikeException(text, kind(code.status(), failure), failure, requestId, false);
+    return new SpikeException(text, AttemptFailures.kind(code.status(), failure), failure, requestId, false);
   }
 
   boolean isClosed() {
@@ -338,7 +326,7 @@ final class RetryingCaller implements AutoCloseable {
         return response;
       } catch (IOException | UnresolvedAddressException e) {
         checkOpen();
-        throw toException(noResponse(address, e));
+        throw toException(AttemptFailures.noResponse(address, e, settings));
       } catch (InterruptedException e) {
         throw interruptedError(address, e);
       }
@@ -416,7 +404,7 @@ final class RetryingCaller implements AutoCloseable {
           extendedTimeoutNanos += (System.nanoTime() - start) / 2;
         if (e instanceof HttpConnectTimeoutException)
           transport.extendConnectTimeout(Duration.ofNanos(Math.min(extendedTimeoutNanos, remainingNanos())));
-        return new Result(EMPTY, noResponse(address, e));
+        return new Result(EMPTY, AttemptFailures.noResponse(address, e, settings));
       } catch (InterruptedException e) {
         throw interruptedError(address, e);
       }
@@ -427,7 +415,7 @@ final class RetryingCaller implements AutoCloseable {
       response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
       return response.statusCode() == OK
           ? new Result(response.body(), null)
-          : new Result(EMPTY, errorResponse(address, response));
+          : new Result(EMPTY, AttemptFailures.errorResponse(address, response));
     }
 
     private HttpRequest request(URI address) {
@@ -489,7 +477,7 @@ final class RetryingCaller implements AutoCloseable {
             text + "; most nodes are unreachable, so the cluster may have lost quorum: run 'spike status'",
             Kind.NOT_READY, lastFailure, requestId, unknown);
       }
-      return new SpikeException(text, kind(lastFailure.status(), lastFailure), lastFailure, requestId, unknown);
+      return new SpikeException(text, AttemptFailures.kind(lastFailure.status(), lastFailure), lastFailure, requestId, unknown);
     }
 
     private SpikeException interruptedError(URI address, InterruptedException e) {
@@ -500,130 +488,4 @@ final class RetryingCaller implements AutoCloseable {
   }
 
   private record Result(byte[] body, @Nullable AttemptFailure failure) {}
-
-  private static Kind kind(int status, AttemptFailure failure) {
-    Reason reason = failure.reason();
-    return switch (status) {
-      case 400, 413 -> Kind.INVALID;
-      case 401 -> Kind.DENIED;
-      // Without one of our codes, a proxy has sent it.
-      case 403 -> failure.code().status() == 403 ? Kind.DENIED : Kind.UNAVAILABLE;
-      case 404 -> Kind.NOT_FOUND;
-      case 409 -> Kind.CONFLICT;
-      case 410 -> Kind.GONE;
-      case 423 -> Kind.CLOSED;
-      case 429, 507 -> Kind.QUOTA;
-      case 503 -> reason == Reason.TIMEOUT || reason == Reason.OVERLOADED
-          ? Kind.UNAVAILABLE
-          : Kind.NOT_READY;
-      default -> Kind.UNAVAILABLE;
-    };
-  }
-
-  private static AttemptFailure errorResponse(URI address, HttpResponse<byte[]> response) {
-    int status = response.statusCode();
-    Reason reason = status == 503 ? Reason.fromWire(response.headers().firstValue(Headers.REASON).orElse(null)) : null;
-    RetryDecision retryDecision = switch (status) {
-      case 502, 504 -> RetryDecision.UNKNOWN;
-      case 503 -> switch (reason) {
-        case UNINITIALIZED -> RetryDecision.UNINITIALIZED;
-        case TIMEOUT -> RetryDecision.UNKNOWN;
-        case UPGRADE_PENDING, FROZEN -> RetryDecision.FINAL;
-        case null, default -> RetryDecision.TRY_ANOTHER_NODE;
-      };
-      default -> RetryDecision.FINAL;
-    };
-    String similarPath = similarPath(response);
-    String text = response.headers().firstValue(Headers.MESSAGE)
-        .map(message -> AttemptFailure.SERVER_MESSAGE_PREFIX + message)
-        .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
-        + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
-    return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response),
-        similarPath,
-        null);
-  }
-
-  private static @Nullable String similarPath(HttpResponse<byte[]> response) {
-    String path = response.headers().firstValue(Headers.NEIGHBOUR).orElse(null);
-    try {
-      return path == null ? null : URLDecoder.decode(path, UTF_8);
-    } catch (IllegalArgumentException ignored) {
-      return null;
-    }
-  }
-
-  private static long currentVersion(HttpResponse<byte[]> response) {
-    try {
-      return response.headers().firstValueAsLong(Headers.CURRENT_VERSION).orElse(-1);
-    } catch (NumberFormatException ignored) {
-      return -1;
-    }
-  }
-
-  private static ErrorCode code(HttpResponse<byte[]> response) {
-    if (!CODE_IN_BODY_STATUSES.contains(response.statusCode()))
-      return ErrorCode.fromStatus(response.statusCode());
-    try {
-      ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(response.body()).err();
-      return bodyCode == null ? ErrorCode.GEN_GENERAL_FAILURE : bodyCode;
-    } catch (BadMessageException ignored) {
-      return ErrorCode.GEN_GENERAL_FAILURE;
-    }
-  }
-
-  private AttemptFailure noResponse(URI address, Exception e) {
-    return switch (e) {
-      case HttpConnectTimeoutException ignored ->
-        noResponse(address, "did not accept the connection before the timeout", RetryDecision.TRY_ANOTHER_NODE, e);
-      case HttpTimeoutException ignored ->
-        noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
-      case ConnectException ignored -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
-      case UnknownHostException ignored ->
-        noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
-      case UnresolvedAddressException ignored ->
-        noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
-      // The node responded, so the request may have taken effect.
-      case SSLPeerUnverifiedException ignored ->
-        noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e),
-            RetryDecision.UNKNOWN, e);
-      case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address,
-          "failed the TLS handshake: "
-              + describe(e) + (settings.hostTrust().isPresent()
-                  ? "; check the host name and the trusted CAs. If the token listener presents an SVID, configure the CA "
-                      + "bundle of its trust domain"
-                  : "; check the CA bundle, the trust root, and that this port is the token listener. If it has an "
-                      + "ordinary server certificate, configure no CA bundle"),
-          RetryDecision.UNTRUSTED, e);
-      case SSLException tls when isCertificateRejection(tls) ->
-        noResponse(address, "failed mutual TLS authentication with this client: " + describe(e),
-            RetryDecision.UNTRUSTED, e);
-      default -> noResponse(address, "closed the connection without a response", RetryDecision.UNKNOWN, e);
-    };
-  }
-
-  private static AttemptFailure noResponse(URI address, String text, RetryDecision retryDecision, Exception e) {
-    return new AttemptFailure(address, text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, retryDecision, e);
-  }
-
-  /**
-   * Whether either side rejected the other's certificate, as opposed to the connection closing during the handshake.
-   */
-  private static boolean isCertificateRejection(SSLException e) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      String text = cause.getMessage();
-      if (cause instanceof CertificateException || text != null && text.contains("fatal alert"))
-        return true;
-    }
-    return false;
-  }
-
-  /** The innermost message, which comes from our trust manager if it rejected the peer. */
-  private static String describe(Throwable e) {
-    Throwable innermost = e;
-    while (innermost.getCause() != null) {
-      innermost = innermost.getCause();
-    }
-    String text = innermost.getMessage();
-    return text == null ? innermost.getClass().getSimpleName() : text;
-  }
 }
