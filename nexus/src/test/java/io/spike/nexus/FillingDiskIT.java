@@ -64,6 +64,7 @@ class FillingDiskIT {
         read(quiet, reader);
 
         fillUntil(cluster, 24, Level.RESERVE);
+        quiet.vault(reader, 200, "GET", "sys/health", "");
         renewUntilRefusedThenRevoke(noisy);
         quiet.vault(reader, 200, "POST", "auth/token/renew-self", "");
         read(quiet, quiet.logIn(quiet.newSecretId()));
@@ -71,6 +72,7 @@ class FillingDiskIT {
 
         fillUntil(cluster, 12, Level.EXHAUSTED);
         quiet.vault(reader, 503, "GET", "secret/data/db", "");
+        quiet.vault(reader, 503, "GET", "sys/health", "");
         noisy.pilot.ok(Routes.POLICIES, StorageTenant.policy("^db$"));
         noisy.vault(noisy.pilot.client(), 204, "DELETE", "secret/metadata/big", "");
         assertThat(noisy.used("stored-bytes")).isLessThan(1 << 20);

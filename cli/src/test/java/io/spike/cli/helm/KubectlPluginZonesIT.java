@@ -2,6 +2,9 @@ package io.spike.cli.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.HealthAnswer;
+import io.spike.api.NodeRole;
+import io.spike.api.wire.ClusterCodecs;
 import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +78,7 @@ class KubectlPluginZonesIT {
           done
           echo SPIKE is now restored ;;
         exec*'spike status') exit 6 ;;
+        exec*/health*) cat health ;;
         exec*) ;;
         *) k "$@" ;;
       esac
@@ -174,6 +178,16 @@ class KubectlPluginZonesIT {
   void quorumRecoveryNamesDeadNodesBeforeItStopsPods() throws Exception {
     createServers("live dead dead", "");
     assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("'kubectl delete node dead'");
+    assertThat(directory.resolve("calls")).content().doesNotContain("delete pods");
+  }
+
+  @Test
+  void quorumRecoveryRefusesClusterThatIsUnreadyButHasALeader() throws Exception {
+    createServers("live live live", "live live live");
+    Files.write(directory.resolve("health"),
+        ClusterCodecs.HEALTH_ANSWER.encode(new HealthAnswer(true, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
+
+    assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("has a quorum");
     assertThat(directory.resolve("calls")).content().doesNotContain("delete pods");
   }
 

@@ -151,7 +151,7 @@ public final class NodeState {
     diskReserve = Optional.of(reserve);
   }
 
-  /** Why requests that need disk space are refused. The node stays ready, so that an operator can reach it. */
+  /** Why requests that need disk space are refused. The node is then not ready, but serves the other requests. */
   public Optional<Failure> diskFullFailure() {
     return diskReserve.flatMap(DiskReserveTask::failure);
   }
@@ -334,7 +334,7 @@ public final class NodeState {
 
   public boolean isServing() {
     return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
-        && identityProblem.get().isEmpty() && storage.unreadyReason().isEmpty();
+        && identityProblem.get().isEmpty() && storage.unreadyReason().isEmpty() && diskFullFailure().isEmpty();
   }
 
   public Instant now() {
