@@ -600,3 +600,20 @@ tests:
               runbook_url: "docs/operations/outage.md#failed-rotation"
               summary: "No rotation controller is working"
               description: "See the controller's log. No secret is rotated until it can list the rules."
+  - name: a problem that all nodes report fires once, unless it is accepted
+    interval: 1m
+    input_series:
+      - {series: 'spike_problem{instance="a", code="no-backup", severity="critical", accepted="false"}', values: '1x62'}
+      - {series: 'spike_problem{instance="b", code="no-backup", severity="critical", accepted="false"}', values: '1x62'}
+      - {series: 'spike_problem{instance="a", code="sealed", severity="outage", accepted="false"}', values: '0x62'}
+      - {series: 'spike_problem{instance="a", code="no-redundancy", severity="warning", accepted="true"}', values: '1x62'}
+    alert_rule_test:
+      - {eval_time: 59m, alertname: SpikeProblem}
+      - eval_time: 61m
+        alertname: SpikeProblem
+        exp_alerts:
+          - exp_labels: {severity: warning, code: no-backup}
+            exp_annotations:
+              runbook_url: "docs/operations/outage.md#problems"
+              summary: "The cluster has had the problem no-backup for an hour"
+              description: "Run 'spike status' for the consequence and the next command."

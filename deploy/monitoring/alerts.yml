@@ -380,3 +380,12 @@ groups:
           runbook_url: "docs/operations/outage.md#failed-rotation"
           summary: "No rotation controller is working"
           description: "See the controller's log. No secret is rotated until it can list the rules."
+      - alert: SpikeProblem
+        # Covers the problems without a rule of their own, such as a missing backup. The other rules fire sooner.
+        expr: max by (cluster, namespace, code) (spike_problem{accepted="false"}) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          runbook_url: "docs/operations/outage.md#problems"
+          summary: "The cluster has had the problem {{ $labels.code }} for an hour"
+          description: "Run 'spike status' for the consequence and the next command."

@@ -24,13 +24,25 @@ public final class RotationCheck {
   /** Keeps the task below this fraction of a processor, however many secrets there are. */
   private static final int PAUSE_FACTOR = 100;
 
-  private record Scan(List<NodeProblem> problems, long term, Instant time, Duration pause) {}
+  /** A result expires after this many pauses, because the next scan hangs or keeps failing. */
+  private static final int MAX_AGE_IN_PAUSES = 3;
+
+  record Scan(List<NodeProblem> problems, long term, Instant time, long startNanos, Duration pause) {
+    List<NodeProblem> problemsAt(long currentTerm, long nanos) {
+      if (term != currentTerm) {
+        return List.of(NodeProblem.unknown("the rotation rules have not been checked yet"));
+      }
+      return nanos - startNanos > MAX_AGE_IN_PAUSES * pause.toNanos()
+          ? List.of(NodeProblem.unknown("the check of the rotation rules is overdue"))
+          : problems;
+    }
+  }
 
   private final EventStore store;
   private final RaftNode raft;
   private final MetadataReader metadata;
   private final InstantSource clock;
-  private volatile Scan last = new Scan(List.of(), -1, Instant.EPOCH, Duration.ZERO);
+  private volatile Scan last = new Scan(List.of(), -1, Instant.EPOCH, 0, Duration.ZERO);
 
   public RotationCheck(EventStore store, RaftNode raft, MetadataReader metadata, InstantSource clock) {
     this.store = store;
@@ -44,12 +56,9 @@ public final class RotationCheck {
         .onlyWhen(RunCondition.unsealedLeader(store, raft)).onPlatformThread();
   }
 
-  /** A scan from an earlier term can be arbitrarily old, and does not count. Never blocks. */
+  /** Never blocks. */
   List<NodeProblem> problems() {
-    Scan scan = last;
-    return scan.term == raft.status().term()
-        ? scan.problems
-        : List.of(NodeProblem.unknown("the rotation rules have not been checked yet"));
+    return last.problemsAt(raft.status().term(), System.nanoTime());
   }
 
   private void scanIfDue() {
@@ -58,7 +67,7 @@ public final class RotationCheck {
       Instant time = clock.instant();
       long start = System.nanoTime();
       List<NodeProblem> found = scan();
-      last = new Scan(found, term, time, INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start)));
+      last = new Scan(found, term, time, start, INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start)));
     }
   }
 

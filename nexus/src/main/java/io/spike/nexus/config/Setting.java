@@ -78,7 +78,8 @@ final class Setting {
   static final ServerSetting KEPT_ENTRIES = new ServerSetting("SPIKE_NEXUS_RAFT_KEPT_ENTRIES",
       "--raft-kept-entries", "1000");
   /** How long the disk may hang before the node leaves leadership and requests to the others. */
-  static final ServerSetting STALL_TIMEOUT = new ServerSetting("SPIKE_NEXUS_STALL_TIMEOUT", "--stall-timeout", "2s");
+  /** Not under SPIKE_NEXUS_, because earlier releases refuse unknown names there, which would prevent a rollback. */
+  static final ServerSetting STALL_TIMEOUT = new ServerSetting("SPIKE_STALL_TIMEOUT", "--stall-timeout", "2s");
   /** Size of a Raft log file, the unit in which the log is purged. */
   static final ServerSetting SEGMENT_BYTES = new ServerSetting("SPIKE_NEXUS_RAFT_SEGMENT_BYTES",
       "--raft-segment-bytes", "33554432");
