@@ -40,6 +40,10 @@ final class KvClient implements KvCluster.Client {
     this.idleConnections = ports.stream().<Queue<TokenConnection>>map(_ -> new ConcurrentLinkedQueue<>()).toList();
   }
 
+  KvClient onlyTo(int node) {
+    return new KvClient(tls, List.of(ports.get(node)), token, value.length());
+  }
+
   /** Creates the transit key and the AppRole that the workloads use. Call it once per cluster. */
   void createKeyAndRole() throws IOException {
     call("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}");

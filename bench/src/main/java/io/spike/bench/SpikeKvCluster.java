@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A local SPIKE cluster that is accessed like Vault: through its KV v2 API, with a token. Requests go to all nodes. */
-final class SpikeKvCluster implements KvCluster {
+final class SpikeKvCluster implements VaultApiCluster {
 
   static final String NAME = "SPIKE";
 
@@ -29,9 +29,9 @@ final class SpikeKvCluster implements KvCluster {
   private final HeldPorts ports;
   private final TemporaryCluster cluster;
   private final DevProcesses nodes;
-  private final Client client;
+  private final SpikeKvClient client;
 
-  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, Client client) {
+  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, SpikeKvClient client) {
     this.ports = ports;
     this.cluster = cluster;
     this.nodes = nodes;
@@ -117,6 +117,16 @@ final class SpikeKvCluster implements KvCluster {
   @Override
   public Client client() {
     return client;
+  }
+
+  @Override
+  public KvClient client(int node) {
+    return client.tokenListener().onlyTo(node);
+  }
+
+  @Override
+  public Path dataDirectory(int node) {
+    return nodes.dev().bundle().resolveSibling("nexus-" + (node + 1));
   }
 
   @Override

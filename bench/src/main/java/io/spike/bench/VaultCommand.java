@@ -1,6 +1,5 @@
 package io.spike.bench;
 
-import io.spike.bench.command.Programs;
 import io.spike.bench.etcd.Etcd;
 import io.spike.bench.http.KeyExchange;
 import io.spike.cli.line.Command;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +44,7 @@ final class VaultCommand extends ReportingCommand {
     return Command.named("vault", "",
         "Compare a warm SPIKE cluster with Vault, with TLS and auditing on: three nodes each, then one node each.",
         "Takes about 50 minutes.")
-        .with(Flag.value("FILE",
-            "the 'vault' or 'bao' binary (default: 'vault' on PATH; without it, only SPIKE is measured)",
-            "--against"))
+        .with(VaultProgram.flag())
         .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
         .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
@@ -86,8 +82,7 @@ final class VaultCommand extends ReportingCommand {
     plotSeconds = requireAtLeast(1, given, "--plot-seconds");
     plot = outputFile(given, "--plot");
     readJsonFlag(given);
-    Path givenPath = given.file("--against");
-    vault = givenPath == null ? Programs.onPath("vault").orElse(null) : resolveProgram(givenPath);
+    vault = VaultProgram.find(given);
     etcd = given.has("--etcd");
     if (etcd && nodeCounts.equals(List.of(1))) {
       throw CommandException.usage("--etcd measures three nodes; omit it or --nodes 1.");
@@ -106,16 +101,6 @@ final class VaultCommand extends ReportingCommand {
     return KvWorkload.ALONE.stream().filter(each -> names.contains(each.flagValue())).toList();
   }
 
-  /** Like a shell, looks up a name without a directory on PATH. */
-  private static Path resolveProgram(Path givenPath) throws CommandException {
-    return (givenPath.getParent() == null
-        ? Programs.onPath(givenPath.toString())
-        : Optional.of(givenPath).filter(Files::isExecutable))
-        .orElseThrow(
-            () -> CommandException
-                .usage("--against " + givenPath + " is not an executable file or a program on PATH."));
-  }
-
   private static int requireAtLeast(int minimum, ParsedArguments given, String flag) throws CommandException {
     int number = given.number(flag);
     if (number < minimum) {
@@ -127,13 +112,8 @@ final class VaultCommand extends ReportingCommand {
   @Override
   public int call() throws BenchException, InterruptedException {
     KeyExchange.accelerate();
-    if (vault == null) {
-      printProgress("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
-    }
     try {
-      if (vault != null) {
-        printProgress("comparing with " + VaultKvCluster.version(vault));
-      }
+      printProgress(VaultProgram.describe(vault));
       List<Series> all = new ArrayList<>();
       for (int nodes : nodeCounts) {
         all.addAll(compare(nodes));

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
  * Requests go to the active node, to which the others would forward them.
  */
-final class VaultKvCluster implements KvCluster {
+final class VaultKvCluster implements VaultApiCluster {
 
   static final String NAME = "Vault";
 
@@ -132,7 +132,7 @@ final class VaultKvCluster implements KvCluster {
         disable_mlock = true
         # For OpenBao, which otherwise refuses to enable an audit device through the API. Vault ignores it.
         unsafe_allow_api_audit_creation = true
-        """.formatted(Files.createDirectories(directory.resolve("data-" + node)), node, ports.get(node),
+        """.formatted(Files.createDirectories(dataDirectory(node)), node, ports.get(node),
         ports.get(nodes + node), directory));
     ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
     server.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
@@ -179,7 +179,13 @@ final class VaultKvCluster implements KvCluster {
     throw new IOException("no node is active");
   }
 
-  private KvClient client(int node) {
+  @Override
+  public Path dataDirectory(int node) {
+    return directory.resolve("data-" + node);
+  }
+
+  @Override
+  public KvClient client(int node) {
     return new KvClient(tls, List.of(ports.get(node)), token, valueBytes);
   }
 

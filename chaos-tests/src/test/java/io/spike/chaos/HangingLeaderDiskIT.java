@@ -3,12 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.ClusterProblem;
-import io.spike.chaos.cluster.Shell;
 import io.spike.chaos.load.PutLoad;
 import io.spike.testkit.process.FreezableDisk;
 import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -28,9 +26,7 @@ class HangingLeaderDiskIT {
   void noWriteFailsOrIsLost(@TempDir Path directory) throws Exception {
     Path home = directory.resolve("cluster");
     ProcessCluster.start(home).close();
-    Path original = Files.move(home.resolve(NODE), directory.resolve("original"));
-    try (FreezableDisk disk = FreezableDisk.mountAt(home.resolve(NODE))) {
-      Shell.run("cp", "-a", original + "/.", home.resolve(NODE));
+    try (FreezableDisk disk = FreezableDisk.mountWithContent(home.resolve(NODE))) {
       try (ProcessCluster cluster = ProcessCluster.start(home); ProcessCluster.Client client = cluster.client()) {
         HealthChecks.awaitHealthy(client.spike());
         if (!NODE.equals(client.spike().cluster().leader())) {
