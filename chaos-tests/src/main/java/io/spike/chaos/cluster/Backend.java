@@ -26,6 +26,9 @@ public interface Backend {
 
     long pid();
 
+    /** The process that reads the pipe to which the server writes its output. */
+    long logReaderPid();
+
     /** Waits until the server has exited, and returns its exit code. */
     int awaitExit() throws InterruptedException;
 

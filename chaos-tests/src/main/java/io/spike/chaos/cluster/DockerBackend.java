@@ -73,6 +73,12 @@ public final class DockerBackend implements Backend {
       }
 
       @Override
+      public long logReaderPid() {
+        // The container's shim.
+        return ProcessHandle.of(pid).flatMap(ProcessHandle::parent).orElseThrow().pid();
+      }
+
+      @Override
       public int awaitExit() {
         return container.getDockerClient().waitContainerCmd(container.getContainerId()).start().awaitStatusCode();
       }

@@ -1,6 +1,8 @@
 package io.spike.chaos.cluster;
 
 import io.spike.chaos.http.Client;
+import io.spike.client.ClientSettings;
+import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.TrustBundle;
 import io.spike.identity.dev.DevAuthority;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The cluster's certificate authority: a Workload API for servers, and clients with their SVIDs. Thread-safe. */
@@ -43,6 +46,12 @@ public final class Identities implements AutoCloseable {
   public synchronized Client clientWithoutCertificate() {
     return clients.computeIfAbsent("", _ -> Client.withoutCertificate(source(Operator.SUPERUSER),
         () -> TrustBundle.of(authority.trustDomain(), authority.x509Bundle())));
+  }
+
+  /** The Java client, with its default settings and the superuser's identity. The caller closes it. */
+  public synchronized SpikeClient openJavaClient(List<Server> nodes) {
+    return SpikeClient.open(ClientSettings.of(nodes.stream().map(node -> node.apiUri().toString()).toList(),
+        source(Operator.SUPERUSER), Client::isNexus));
   }
 
   private DevSvidSource source(String path) {

@@ -10,12 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Polls the nodes' health ports, and records each change of leader or readiness. Thread-safe. */
+/** Polls the nodes' health ports, and records each change of leader. Thread-safe. */
 public final class Monitor {
 
   private static final Duration INTERVAL = Duration.ofMillis(300);
@@ -39,16 +37,11 @@ public final class Monitor {
 
   private void poll() {
     Server lastElected = null;
-    Set<String> readyNodes = new HashSet<>();
     try {
       while (true) {
         leaders.retainAll(cluster.nodes());
         for (Server node : cluster.nodes()) {
           int status = status(node);
-          boolean ready = isServing(status);
-          if (ready ? readyNodes.add(node.name()) : readyNodes.remove(node.name())) {
-            recorder.add(new Event.Readiness(recorder.elapsedNanos(), node.name(), ready));
-          }
           if (status == 0 && node.isRunning()) {
             // A partitioned leader that missed one poll would otherwise count as elected again.
             continue;
@@ -80,10 +73,7 @@ public final class Monitor {
   }
 
   public boolean isServing(Server node) throws InterruptedException {
-    return isServing(status(node));
-  }
-
-  private static boolean isServing(int status) {
+    int status = status(node);
     return status == LEADER_STATUS || status == FOLLOWER_STATUS;
   }
 

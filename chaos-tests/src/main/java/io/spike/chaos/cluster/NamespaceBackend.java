@@ -2,6 +2,7 @@ package io.spike.chaos.cluster;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs each server as a process in its own network namespace. A killed server's address keeps refusing connections. */
@@ -27,9 +28,12 @@ public final class NamespaceBackend implements Backend {
         "ip link set lo up; ip address add " + launch.address() + "/24 dev eth0; ip link set eth0 up");
     ProcessBuilder command = new ProcessBuilder(
         Shell.toArguments("nsenter", namespaceFlag, launch.launcher(), launch.role()))
-        .redirectErrorStream(true).redirectOutput(Redirect.appendTo(launch.log().toFile()));
+        .redirectErrorStream(true);
     command.environment().putAll(launch.environment());
-    Process process = command.start();
+    List<Process> pipeline = ProcessBuilder.startPipeline(
+        List.of(command, new ProcessBuilder("cat").redirectOutput(Redirect.appendTo(launch.log().toFile()))));
+    Process process = pipeline.getFirst();
+    Process logReader = pipeline.getLast();
     return new Instance() {
       @Override
       public long pid() {
@@ -37,7 +41,13 @@ public final class NamespaceBackend implements Backend {
       }
 
       @Override
+      public long logReaderPid() {
+        return logReader.pid();
+      }
+
+      @Override
       public int awaitExit() throws InterruptedException {
+        logReader.waitFor();
         return process.waitFor();
       }
 

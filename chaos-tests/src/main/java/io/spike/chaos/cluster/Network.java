@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
- * The bridge that connects the servers, and the packet filter on it. Rules name servers only, so clients still reach a
- * partitioned node, which is where stale reads would appear.
+ * The bridge that connects the servers, and the packet filter on it. Clients still reach a partitioned
+ * node, which is where stale reads would appear.
  */
 public final class Network {
 
@@ -16,15 +16,18 @@ public final class Network {
   private static final String PREFIX = "198.18.50.";
   static final String SUBNET = PREFIX + "0/24";
   static final String GATEWAY = PREFIX + 1;
-  private static final String CHAIN = "bridge faults forward";
+  private static final String CHAIN = "bridge faults rules";
   private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
 
   private final AtomicInteger addresses = new AtomicInteger();
 
   Network() throws IOException, InterruptedException {
-    // At priority 0, br_netfilter can make packets skip the chain.
-    Shell.run("nft", "add table bridge faults; add chain " + CHAIN + " { type filter hook forward priority -200; }");
-    heal();
+    Shell.run("nft", "add table bridge faults; flush table bridge faults; add chain " + CHAIN);
+    for (String hook : List.of("input", "forward", "output")) {
+      // At priority 0, br_netfilter can make packets skip the chain.
+      Shell.run("nft", "add chain bridge faults %1$s { type filter hook %1$s priority -200; };".formatted(hook),
+          "add rule bridge faults " + hook + " jump rules");
+    }
   }
 
   String newAddress() {
@@ -34,6 +37,11 @@ public final class Network {
   /** Drops all packets between {@code server} and {@code others}. */
   public void partition(Server server, List<Server> others) throws IOException, InterruptedException {
     drop(matchPacketsBetween(List.of(server), others), matchPacketsBetween(others, List.of(server)));
+  }
+
+  /** Drops all packets between {@code server} and the clients, including their health checks. */
+  public void partitionFromClients(Server server) throws IOException, InterruptedException {
+    drop("ip saddr " + GATEWAY + " ip daddr " + server.address(), "ip saddr " + server.address() + " ip daddr " + GATEWAY);
   }
 
   /** Blocks the Raft connections that {@code from} opens to {@code to}. Those in the other direction keep working. */

@@ -165,7 +165,23 @@ public final class Server {
 
   /** Sends a signal such as {@code STOP}. */
   public void signal(String signal) throws IOException, InterruptedException {
-    Shell.run("sh", "-c", "kill -" + signal + " " + requireNonNull(instance).pid());
+    Shell.run("sh", "-c", "kill -" + signal + " " + pid());
+  }
+
+  long pid() {
+    return requireNonNull(instance).pid();
+  }
+
+  public void signalLogReader(String signal) throws IOException, InterruptedException {
+    Shell.run("sh", "-c", "kill -" + signal + " " + requireNonNull(instance).logReaderPid());
+  }
+
+  /** Writes empty lines to the server's standard output and error. Returns whether further writes to both would block. */
+  public boolean fillLogPipe() throws IOException, InterruptedException {
+    return Shell.run("sh", "-c", """
+        for pipe in /proc/$0/fd/[12]; do
+          yes '' | LC_ALL=C dd of=$pipe oflag=nonblock bs=1 count=2M 2>&1
+        done | grep -c 'temporarily unavailable' || true""", pid()).equals("2");
   }
 
   public void kill() throws InterruptedException {
@@ -193,7 +209,7 @@ public final class Server {
 
   String bridgePort() throws IOException, InterruptedException {
     Matcher index = PEER_INDEX
-        .matcher(Shell.runLine("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
+        .matcher(Shell.runLine("nsenter -n -t " + pid() + " ip -o link"));
     if (!index.find()) {
       throw new IOException(name + " has no network interface");
     }

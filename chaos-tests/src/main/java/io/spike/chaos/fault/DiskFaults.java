@@ -1,6 +1,5 @@
 package io.spike.chaos.fault;
 
-import io.spike.chaos.check.HealthChecker;
 import io.spike.chaos.cluster.Parallel;
 import io.spike.chaos.cluster.Server;
 import io.spike.chaos.cluster.Shell;
@@ -12,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Disk faults: a full or hanging disk, a flipped bit, a replaced disk and a power failure. */
+/** Disk faults: a full, slow or hanging disk, a flipped bit, a replaced disk and a power failure. */
 final class DiskFaults {
 
   /** How long an audit record may stay unflushed: the documented 50 ms, plus a margin for a busy CPU. */
@@ -40,12 +39,25 @@ final class DiskFaults {
   static void hang(FaultInjection injection, Server node) throws IOException, InterruptedException {
     node.disk().freeze();
     try {
-      injection.markInForce();
-      // Together with the fault's own duration, long enough to expose a node that stays ready.
-      Thread.sleep(HealthChecker.MAX_FALSE_READINESS.plusSeconds(5));
-      injection.holdFault();
+      injection.holdFaultForHealthCheck();
     } finally {
       node.disk().thaw();
+    }
+  }
+
+  /** The disk completes its writes in bursts. The interval is on either side of the stall timeout. */
+  static void slowDown(FaultInjection injection, Server node) throws IOException, InterruptedException {
+    Duration latency = Duration.ofMillis(injection.random().nextInt(200, 3000));
+    injection.addDetail(latency.toMillis() + " ms");
+    injection.markInForce();
+    long end = injection.now() + FaultInjection.HEALTH_CHECK_TIME.plus(injection.duration()).toNanos();
+    while (injection.now() < end) {
+      node.disk().freeze();
+      try {
+        Thread.sleep(latency);
+      } finally {
+        node.disk().thaw();
+      }
     }
   }
 

@@ -39,6 +39,18 @@ public enum Fault {
   POWER_LOSS_LEADER(DiskFaults::cutLeadersPower),
   POWER_LOSS_ALL(DiskFaults::cutAllPower),
 
+  LEADER_DISK_SLOW(injection -> DiskFaults.slowDown(injection, injection.leader())),
+  FOLLOWER_DISK_SLOW(injection -> DiskFaults.slowDown(injection, injection.follower())),
+  LEADER_STARVED(injection -> ResourceFaults.starve(injection, injection.leader())),
+  FOLLOWER_STARVED(injection -> ResourceFaults.starve(injection, injection.follower())),
+  LEADER_LOG_BLOCKED(injection -> ResourceFaults.blockLog(injection, injection.leader())),
+  FOLLOWER_LOG_BLOCKED(injection -> ResourceFaults.blockLog(injection, injection.follower())),
+  LEADER_LOST_WITHOUT_DNS(injection -> NetworkFaults.isolateWithoutDns(injection, injection.leader())),
+  FOLLOWER_LOST_WITHOUT_DNS(injection -> NetworkFaults.isolateWithoutDns(injection, injection.follower())),
+  LEADER_BLACK_HOLE(injection -> NetworkFaults.blackHoleClients(injection, injection.leader())),
+  FOLLOWER_BLACK_HOLE(injection -> NetworkFaults.blackHoleClients(injection, injection.follower())),
+  ALL_THROTTLED(ResourceFaults::throttleAll),
+
   KEEPER_DOWN(KeeperFaults::restartNodeWithoutOneKeeper),
   KEEPERS_LOST(KeeperFaults::killAllKeepers),
   TOTAL_OUTAGE(KeeperFaults::totalOutage),

@@ -1,5 +1,6 @@
 package io.spike.chaos.fault;
 
+import io.spike.chaos.check.HealthChecker;
 import io.spike.chaos.check.ProgressChecker;
 import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Cluster;
@@ -15,6 +16,9 @@ import java.util.concurrent.CountDownLatch;
 
 /** One injection of a fault: its random choices and duration, and what the history records about it. */
 final class FaultInjection {
+
+  /** Together with a fault's own duration, long enough to expose a node that stays ready. */
+  static final Duration HEALTH_CHECK_TIME = HealthChecker.MAX_FALSE_READINESS.plusSeconds(3);
 
   private final Environment environment;
   private final Duration duration;
@@ -119,6 +123,12 @@ final class FaultInjection {
     if (!outage) {
       Await.within(ProgressChecker.MAX_WRITE_STALL, () -> environment.recorder().hasProgressSince(end));
     }
+  }
+
+  void holdFaultForHealthCheck() throws IOException, InterruptedException {
+    markInForce();
+    Thread.sleep(HEALTH_CHECK_TIME);
+    holdFault();
   }
 
   void awaitServing(Server node) throws IOException, InterruptedException {

@@ -1,22 +1,50 @@
 package io.spike.chaos.fault;
 
+import io.spike.chaos.cluster.HangingLookups;
 import io.spike.chaos.cluster.Network;
 import io.spike.chaos.cluster.PacketDelay;
 import io.spike.chaos.cluster.Server;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Network faults: partitions, packet loss and delay, and a node that changes its address. */
+/** Network faults: partitions, packet loss and delay, hanging DNS, and a node that changes its address. */
 final class NetworkFaults {
 
   private static final int FLAPS = 3;
+  private static final Duration DNS_CACHE_EXPIRY = Duration.ofSeconds(4);
 
   private NetworkFaults() {}
 
   static void isolate(FaultInjection injection, Server node) throws IOException, InterruptedException {
     injection.cluster().network().partition(node, injection.cluster().nodesOtherThan(node));
     holdAndHeal(injection);
+  }
+
+  /** No node can resolve a name while this one is isolated, or while it rejoins. */
+  static void isolateWithoutDns(FaultInjection injection, Server node) throws IOException, InterruptedException {
+    List<HangingLookups> lookups = new ArrayList<>();
+    boolean hung = false;
+    try {
+      for (Server server : injection.cluster().nodes()) {
+        lookups.add(new HangingLookups(server));
+      }
+      Thread.sleep(DNS_CACHE_EXPIRY);
+      isolate(injection, node);
+      injection.awaitServing(node);
+    } finally {
+      for (HangingLookups lookup : lookups) {
+        hung |= lookup.end();
+      }
+    }
+    FaultInjection.requireEffect(hung, "no lookup hung");
+  }
+
+  static void blackHoleClients(FaultInjection injection, Server node) throws IOException, InterruptedException {
+    injection.cluster().network().partitionFromClients(node);
+    injection.holdFaultForHealthCheck();
+    heal(injection);
   }
 
   /** The leader and one follower cannot reach each other; the third node reaches both. */
@@ -80,6 +108,10 @@ final class NetworkFaults {
 
   private static void holdAndHeal(FaultInjection injection) throws IOException, InterruptedException {
     injection.holdFault();
+    heal(injection);
+  }
+
+  private static void heal(FaultInjection injection) throws IOException, InterruptedException {
     FaultInjection.requireEffect(injection.cluster().network().heal() > 0, "no packet was dropped");
   }
 }

@@ -72,6 +72,9 @@ public sealed interface Event {
   /** The status listed an outage between two faults, after the cluster had recovered. */
   record ReportedOutage(long call, long end, String code) implements Event {}
 
+  /** A call of the Java client with all its retries; {@code error} is empty for success. */
+  record ClientCall(long call, long end, String error) implements Event {}
+
   record Elected(long time, String node) implements Event {}
 
   /** A server exited without a signal from the harness. */

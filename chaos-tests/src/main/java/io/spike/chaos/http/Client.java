@@ -55,7 +55,7 @@ public final class Client implements AutoCloseable {
     return new Client(source, () -> Tls.clientWithoutSvid(bundle.get(), Client::isNexus));
   }
 
-  private static boolean isNexus(SpiffeId id) {
+  public static boolean isNexus(SpiffeId id) {
     return id.path().equals("/spike/nexus");
   }
 

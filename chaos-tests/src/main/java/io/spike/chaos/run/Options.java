@@ -29,6 +29,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
 
   /** The released commits, oldest first, that have all the routes that the workloads use. */
   private static final List<String> RELEASES = List.of("4454067", "7814bfe", "72574ba", "e606db2");
+  private static final String FIRST_WITH_CONTINUOUS_BACKUP = "e606db2";
   private static final int MAX_RUNS = 1000;
   private static final int MAX_ROUNDS = 20;
   private static final int MAX_HOURS = 1000;
@@ -122,8 +123,9 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         || seenOptions.contains("--upgrade-from"))) {
       throw new IllegalArgumentException("--release needs --backend netns, and a --scenario other than upgrade");
     }
-    if (testRelease && scenarios.contains(Scenario.SITE_LOST)) {
-      throw new IllegalArgumentException("--release cannot run site-lost, because no release has continuous backup");
+    if (testRelease && scenarios.contains(Scenario.SITE_LOST)
+        && RELEASES.indexOf(release) < RELEASES.indexOf(FIRST_WITH_CONTINUOUS_BACKUP)) {
+      throw new IllegalArgumentException("--release cannot run site-lost, because " + release + " has no continuous backup");
     }
     if (scenarios.isEmpty() && defects.isEmpty()) {
       scenarios.addAll(List.of(Scenario.values()));

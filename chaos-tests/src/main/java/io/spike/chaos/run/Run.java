@@ -10,6 +10,7 @@ import io.spike.chaos.check.CoverageChecker;
 import io.spike.chaos.check.DurabilityChecker;
 import io.spike.chaos.check.ExactlyOnceChecker;
 import io.spike.chaos.check.HealthChecker;
+import io.spike.chaos.check.JavaClientChecker;
 import io.spike.chaos.check.LinearizabilityChecker;
 import io.spike.chaos.check.ListChecker;
 import io.spike.chaos.check.PorcupineChecker;
@@ -25,10 +26,12 @@ import io.spike.chaos.cluster.Backend;
 import io.spike.chaos.cluster.Cluster;
 import io.spike.chaos.cluster.Monitor;
 import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.ReadinessProbes;
 import io.spike.chaos.cluster.Shell;
 import io.spike.chaos.fault.Environment;
 import io.spike.chaos.fault.Nemesis;
 import io.spike.chaos.fault.Schedule;
+import io.spike.chaos.history.Event;
 import io.spike.chaos.history.History;
 import io.spike.chaos.history.Recorder;
 import io.spike.chaos.report.LatencyPlot;
@@ -112,7 +115,9 @@ final class Run {
           notes.add(new SiteLoss(environment, load, seed).run(schedule, directory.resolve("logs/restore.log")));
         }
       } else {
-        runWorkloads(cluster, operator, recorder, nemesis);
+        try (var _ = scenario == Scenario.SICK_NODE ? new ReadinessProbes(cluster.nodes(), monitor, recorder) : null) {
+          runWorkloads(cluster, operator, recorder, nemesis);
+        }
       }
       return List.of();
     } catch (IOException | RuntimeException e) {
@@ -127,6 +132,9 @@ final class Run {
     try (Load load = new Load(cluster, operator, recorder, canary, rate)) {
       Random random = new Random(seed);
       load.start(random);
+      if (scenario == Scenario.SICK_NODE) {
+        load.startJavaClient(random);
+      }
       boolean snapshots = scenario.hasSnapshots(seed);
       if (snapshots) {
         load.startDestroying(random);
@@ -136,6 +144,9 @@ final class Run {
             () -> operator.readLog("NodeErased", 1).path("entries").size() >= cluster.nodes().size());
       }
       nemesis.run(schedule);
+      if (scenario == Scenario.THROTTLED) {
+        recorder.history().eventsOfType(Event.FaultWindow.class).forEach(fault -> notes.addAll(fault.targets()));
+      }
       if (!snapshots) {
         load.startDestroying(random);
       }
@@ -165,6 +176,7 @@ final class Run {
     }
     if (scenario == Scenario.SICK_NODE) {
       checkers.put("health", new HealthChecker());
+      checkers.put("java-client", new JavaClientChecker());
     }
     // The others need the final state.
     if (errors.isEmpty() && scenario == Scenario.SITE_LOST) {

@@ -27,7 +27,11 @@ enum Scenario {
   POWER(POWER_LOSS_LEADER, POWER_LOSS_ALL),
   BLACKOUT(POWER_LOSS_ALL),
   DISK(DISK_FULL, BIT_FLIP, BIT_FLIP, DISK_REPLACED),
-  SICK_NODE(LEADER_DISK_HANGS, FOLLOWER_DISK_HANGS),
+  SICK_NODE(LEADER_DISK_HANGS, FOLLOWER_DISK_HANGS, LEADER_DISK_SLOW, FOLLOWER_DISK_SLOW, LEADER_STARVED,
+      FOLLOWER_STARVED, LEADER_LOG_BLOCKED, FOLLOWER_LOG_BLOCKED, LEADER_LOST_WITHOUT_DNS, FOLLOWER_LOST_WITHOUT_DNS,
+      LEADER_BLACK_HOLE, FOLLOWER_BLACK_HOLE),
+  /** One fault, which lasts a minute for each round. */
+  THROTTLED(ALL_THROTTLED),
   /** Any four consecutive seeds cover three and five nodes, with and without snapshots. */
   LOST_DISKS(LOSE_DISKS),
   RESTORE(RESTORE_BACKUP, KILL_LEADER),
@@ -54,6 +58,7 @@ enum Scenario {
   /** Longer than any clock jump. */
   private static final Duration SVID_LIFETIME = Duration.ofDays(7);
   private static final Duration SHORT_SVID_LIFETIME = Duration.ofSeconds(12);
+  private static final Duration WARM_UP = Duration.ofSeconds(15);
 
   @SuppressWarnings("ImmutableEnumChecker")
   private final List<Fault> faults;
@@ -72,6 +77,8 @@ enum Scenario {
     return switch (this) {
       case UPGRADE, AUDIT_STORAGE -> Schedule.ordered(faults, random);
       case SITE_LOST -> SiteLossPlan.of(seed).schedule(rounds, random);
+      case THROTTLED ->
+        new Schedule(List.of(new Schedule.Entry(WARM_UP, faults, Duration.ofMinutes(rounds), random.nextLong())));
       case MIXED -> Schedule.shuffled(faults, rounds, random).overlappedWith(DURING_NETWORK_FAULTS, random);
       default -> Schedule.shuffled(faults, rounds, random);
     };
@@ -103,7 +110,7 @@ enum Scenario {
 
   /** The disk faults may all hit followers, and the same node may lead again after all have stopped. */
   int minimumLeaderChanges() {
-    return this == DISK || this == BLACKOUT || this == LOST_DISKS ? 0 : 1;
+    return this == DISK || this == BLACKOUT || this == LOST_DISKS || this == THROTTLED ? 0 : 1;
   }
 
   @Override

@@ -13,11 +13,13 @@ import io.spike.chaos.history.Recorder;
 import io.spike.chaos.history.Workload;
 import io.spike.chaos.http.Call;
 import io.spike.chaos.http.Client;
+import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and stops all client workloads of a fault test, and records the cluster's final state. */
 public final class Load implements AutoCloseable {
@@ -34,6 +36,7 @@ public final class Load implements AutoCloseable {
   private final List<Watcher> watchers = new ArrayList<>();
   private final ClientThreads clients = new ClientThreads();
   private final ClientThreads watchThreads = new ClientThreads();
+  private @Nullable SpikeClient javaClient;
 
   public Load(Cluster cluster, Operator operator, Recorder recorder, String canary, int rate) {
     this.cluster = cluster;
@@ -88,6 +91,11 @@ public final class Load implements AutoCloseable {
     clients.start(destroyWorkload, random);
   }
 
+  public void startJavaClient(Random random) {
+    javaClient = cluster.identities().openJavaClient(cluster.nodes());
+    clients.start(new JavaClientWorkload(javaClient, recorder), random);
+  }
+
   /** Waits for the requests in flight. */
   public void stop() throws IOException, InterruptedException {
     clients.stop();
@@ -116,5 +124,8 @@ public final class Load implements AutoCloseable {
   public void close() {
     clients.abort();
     watchThreads.abort();
+    if (javaClient != null) {
+      javaClient.close();
+    }
   }
 }
