@@ -1,11 +1,18 @@
 #!/usr/bin/env bash
-# Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/test/kube-node.sh, which lists the requirements, loads an
-# image of this checkout, runs the tests and stops the cluster. The node's logs stay in target/kube/state/log.
-# Usage: scripts/kubernetes.sh [--image ARCHIVE | --release DIRECTORY] [MAVEN-OPTION...]
+# Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/test/kube-cluster.sh, which lists the requirements, loads an
+# image of this checkout, runs the tests and stops the cluster. The cluster's logs stay in target/kube/state/*/log.
+# Usage: scripts/kubernetes.sh [--zones] [--image ARCHIVE | --release DIRECTORY] [MAVEN-OPTION...]
+# --zones: run ZonesIT instead, on three nodes and with the programs spire-server and spire-agent of $SPIRE_BIN
 # --image: test the image that `scripts/release/image.sh ARCHIVE` saved, instead of assembling one with scripts/test/test-image.sh
 # --release: test the image, the packaged chart and its kubectl plugin that `scripts/release.sh DIRECTORY` built
 set -euo pipefail
 
+zones='' tests='io.spike.chaos.kubernetes.*IT,!ZonesIT'
+if [ "${1-}" = --zones ]; then
+  : "${SPIRE_BIN:?set it to the directory of spire-server and spire-agent}"
+  zones=-zones tests=io.spike.chaos.kubernetes.ZonesIT
+  shift
+fi
 archive=
 if [ "${1-}" = --image ]; then
   archive=$(realpath -e "${2:?--image needs an archive}")
@@ -21,7 +28,7 @@ dir=$PWD/target/kube
 image=localhost/spike:test
 [ -z "$archive" ] || image=$(tar -xOf "$archive" manifest.json | sed -n 's/.*"RepoTags": *\["\([^"]*\)".*/\1/p')
 
-node() { scripts/test/kube-node.sh "$1" "$dir" "${@:2}"; }
+cluster() { scripts/test/kube-cluster.sh "$1" "$dir" "${@:2}"; }
 
 phase() {
   local start=$SECONDS
@@ -32,33 +39,51 @@ phase() {
 load_image() {
   local config
   if [ -n "$archive" ]; then
-    node load-image "$archive"
+    cluster load-image "$archive"
   else
     config=$(scripts/test/test-image.sh "$dir/image")
-    node load-image "$dir/image" "$image" "$config"
+    cluster load-image "$dir/image" "$image" "$config"
   fi
 }
 
-if ! node check; then
+# The newest release, from which the tests upgrade.
+load_released_image() {
+  local commit config
+  commit=$(awk '!/^#/ && NF { commit = $2 } END { print substr(commit, 1, 7) }' config/releases.txt)
+  export SPIKE_TEST_RELEASE=$PWD/target/released-$commit
+  if [ ! -e "$SPIKE_TEST_RELEASE/cli/target/dist/built" ]; then
+    mkdir -p "$SPIKE_TEST_RELEASE"
+    git archive "$commit" | tar -x -C "$SPIKE_TEST_RELEASE"
+    "$SPIKE_TEST_RELEASE/spike" version
+  fi
+  config=$("$SPIKE_TEST_RELEASE/scripts/test/test-image.sh" "$dir/image")
+  cluster load-image "$dir/image" "${image%:*}:released" "$config"
+}
+
+if ! cluster check; then
   echo "kubernetes: to run the tests on another cluster, see CONTRIBUTING.md" >&2
   exit 1
 fi
 phase "building" ./spike version
-phase "installing the tools" node install
-# kubectl runs on the node, and looks for plugins on the node's PATH.
+phase "installing the tools" cluster install
+# kubectl runs beside the control plane, and looks for plugins on the PATH there.
 if [ -n "${SPIKE_TEST_CHART-}" ]; then
   tar -xOf "$SPIKE_TEST_CHART" spike/bin/kubectl-spike | install /dev/stdin "$dir/tools/bin/kubectl-spike"
 else
   install deploy/helm/spike/bin/kubectl-spike "$dir/tools/bin"
 fi
-phase "starting the node" node up
-trap 'node down' EXIT
+phase "starting the cluster" cluster "up$zones"
+trap 'cluster down' EXIT
 phase "loading the image" load_image
+if [ -n "$zones" ]; then
+  phase "loading the released image" load_released_image
+  export SPIKE_TEST_ZONES=$dir
+fi
 
 IFS= read -r java < cli/target/dist/java
 export JAVA_HOME=${java%/bin/java} PATH=$dir/bin:$PATH KUBECONFIG=$dir/state/kubeconfig SPIKE_TEST_IMAGE=$image SPIKE_REQUIRE_TOOLS=true
 # Failsafe would report the failures of an earlier run again.
 rm -f ./*/target/failsafe-reports/failsafe-summary.xml
 # Naming the tests saves a JVM for each other module. The last two properties keep the distribution and its AOT caches.
-phase "testing" mvn -B -pl chaos-tests -am verify -Pkubernetes -Dit.test='io.spike.chaos.kubernetes.*IT' \
+phase "testing" mvn -B -pl chaos-tests -am verify -Pkubernetes -Dit.test="$tests" \
   -Dfailsafe.failIfNoSpecifiedTests=false -Dmaven.clean.skip -Dexec.skip "$@"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests SPIKE with a real SPIRE server and agent instead of the development Workload API; see docs/operations/spire.md.
 # Usage: scripts/spire.sh [--load-seconds 300] [--agent-stop-seconds 60]
-# Needs root (each role runs under its own user ID), util-linux' setpriv, and spire-server and spire-agent 1.15 in
+# Needs root (each role runs under its own user ID), util-linux' setpriv, and spire-server and spire-agent in
 # $SPIRE_BIN or on PATH. Everything listens on loopback and is stored in one temporary directory, removed at the end.
 set -euo pipefail
 
@@ -103,7 +103,6 @@ for role in "${!uid[@]}"; do
   server entry create -parentID spiffe://spike.ist/node -spiffeID "spiffe://spike.ist${id[$role]}" \
     -selector "unix:uid:${uid[$role]}" -x509SVIDTTL 60 > /dev/null
 done
-case $(spire-server --version 2>&1) in *1.15*) ;; *) fail "spire-server must be version 1.15" ;; esac
 note "SPIRE $(spire-server --version 2>&1) serves $work/public/api.sock"
 
 # ---- SPIKE

@@ -28,8 +28,9 @@ is_x86_64() { [ "$(uname -m)" = x86_64 ] || lacks x86-64; }
 is_root_on_debian() { { [ "$(id -u)" = 0 ] && grep -qsx VERSION_CODENAME=bookworm /etc/os-release; } || lacks 'root on Debian 12'; }
 has_docker() { { is_root_on_debian || docker version; } > /dev/null 2>&1 || lacks 'a Docker engine, or root on Debian 12'; }
 can_emulate_arm64() { is_x86_64 && has_namespaces && { [ -d /proc/sys/fs/binfmt_misc ] || lacks 'a kernel with binfmt_misc'; }; }
-can_run_pods() { scripts/test/kube-node.sh check target/kube; }
+can_run_pods() { scripts/test/kube-cluster.sh check target/kube; }
 has_spire() { [ -n "${SPIRE_BIN-}" ] || lacks "SPIRE's programs in SPIRE_BIN"; }
+can_run_zones() { can_run_pods && has_spire; }
 
 # Prints the integration tests of module $1 as paths, because modules have classes of the same name.
 test_classes() { find "$1/src/test/java" -name '*IT.java' -printf '%P\n' | sort; }
@@ -183,6 +184,7 @@ soak_steps docker 'smoke|upgrade'
 chaos_step audit-storage --scenario audit-storage --runs 3
 step small-disks --needs has_namespaces tests chaos-tests SmallDiskIT
 chaos_step lost-disks --scenario lost-disks --runs 20 --rate 20
+chaos_step sick-node --scenario sick-node --runs 10 --rate 20
 chaos_step site-lost --scenario site-lost --runs 20 --rate 20
 step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT $optimized -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
@@ -197,6 +199,7 @@ step recovery ./spike bench recovery
 step maintenance ./spike bench maintenance
 step growth ./spike bench growth --plot "$results/growth/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
+step hanging-disk --needs has_namespaces ./spike bench hanging-disk
 step cold-start scripts/cold-start.sh --own 41
 step vault-clients scripts/vault-clients.sh
 step vault-import scripts/test/vault-import.sh
@@ -212,6 +215,7 @@ step release --needs has_docker release
 step image --needs has_docker scripts/release/image.sh "$results/image/image.tar"
 step x86-64-v2 --needs is_x86_64 oldest_processor
 step kubernetes --needs can_run_pods kubernetes
+step zones --needs can_run_zones scripts/kubernetes.sh --zones
 step what-happens examples/what-happens-when.sh all
 step spire --needs has_spire scripts/spire.sh
 step coverage scripts/coverage.sh --output "$results/coverage"

@@ -125,7 +125,7 @@ final class Pods implements AutoCloseable {
           kubectl -n $namespace get events --field-selector type=Warning
           for pod in $(kubectl -n $namespace get pods -o name); do
             echo "--- $namespace $pod"
-            kubectl -n $namespace logs $pod --all-containers --ignore-errors | grep -v '"audit":' | tail -40
+            kubectl -n $namespace logs $pod --request-timeout=5s --all-containers --ignore-errors | grep -v '"audit":' | tail -40
           done
         done
         true

@@ -36,8 +36,12 @@ final class SteadyWriter {
             kubectl -n spike create -f - <<< '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "writer"}, "spec": '"$spec}"
             kubectl -n spike wait pod/writer --for=condition=Ready --timeout=5m
             """);
-    SteadyWriter writer = new SteadyWriter(pods,
-        PodProgram.start(pods, "-n spike writer -c pilot", Program.class, "write"));
+    return startIn(pods, "-n spike writer -c pilot", "steady/");
+  }
+
+  /** Like {@link #start}, in an existing pod, which is given as arguments of {@code kubectl exec}. */
+  static SteadyWriter startIn(Pods pods, String pod, String folder) throws Exception {
+    SteadyWriter writer = new SteadyWriter(pods, PodProgram.start(pods, pod, Program.class, "write " + folder));
     writer.awaitProgress();
     return writer;
   }
@@ -66,7 +70,12 @@ final class SteadyWriter {
   void stop() {
     script.finish();
     System.out.printf("kubernetes: %d writes acknowledged, %d failed, at most %s ms between two acknowledgments%n",
-        acknowledged().size(), failures().size(), results(MAX_GAP).getFirst());
+        acknowledged().size(), failures().size(), maxPause().toMillis());
+  }
+
+  /** The longest time between two acknowledgments. Call it after {@link #stop}. */
+  Duration maxPause() {
+    return Duration.ofMillis(Long.parseLong(results(MAX_GAP).getFirst()));
   }
 
   /** Checks that writes still succeed, stops, and reads every acknowledged write back. */
@@ -78,7 +87,11 @@ final class SteadyWriter {
 
   /** Asserts that the release in this namespace stores each of these writes exactly once. */
   void verify(String namespace, List<String> paths) throws Exception {
-    Shell.Script check = PodProgram.start(pods, "-n " + namespace + " deploy/spike-pilot", Program.class, "verify");
+    verify(pods, "-n " + namespace + " deploy/spike-pilot", paths);
+  }
+
+  static void verify(Pods pods, String pod, List<String> paths) throws Exception {
+    Shell.Script check = PodProgram.start(pods, pod, Program.class, "verify");
     check.send(String.join(" ", paths));
     assertThat(check.finish()).contains("verified " + paths.size() + "\n");
     System.out.printf("kubernetes: %d writes read back%n", paths.size());
@@ -95,23 +108,23 @@ final class SteadyWriter {
       try (SvidSource identity = PodProgram.openIdentity();
           SpikeClient client = SpikeClient.open(PodProgram.settings(identity))) {
         if (arguments[0].equals("write")) {
-          writeUntilEndOfInput(client);
+          writeUntilEndOfInput(client, arguments[1]);
         } else {
           verify(client, List.of(IO.readln().split(" ")));
         }
       }
     }
 
-    private static void writeUntilEndOfInput(SpikeClient client) throws InterruptedException {
+    private static void writeUntilEndOfInput(SpikeClient client, String folder) throws InterruptedException {
       Thread input = Thread.ofPlatform().daemon().start(IO::readln);
       long previous = System.nanoTime();
       long maxGap = 0;
       for (int i = 0; !input.join(PAUSE); i++) {
-        String path = "steady/" + i;
+        String path = folder + i;
         try (SecretValues values = SecretValues.of(Map.of("path", path))) {
           client.put(path, values);
           IO.println(ACKNOWLEDGED + path);
-          maxGap = Math.max(maxGap, System.nanoTime() - previous);
+          maxGap = i == 0 ? 0 : Math.max(maxGap, System.nanoTime() - previous);
           previous = System.nanoTime();
         } catch (SpikeException e) {
           IO.println(FAILED + path + ": " + e.getMessage());
