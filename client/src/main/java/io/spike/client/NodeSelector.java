@@ -1,13 +1,10 @@
 package io.spike.client;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeSelector {
 
-  /** How long a failed address is tried last and ignored as a leader hint. */
-  private static final long FAILURE_PENALTY_NANOS = Duration.ofSeconds(5).toNanos();
-
   private final List<URI> configured;
   private final boolean leaderFirst;
   private final String zone;
   private final Consumer<List<URI>> onMembers;
-  private final Map<URI, Long> failedAt = new ConcurrentHashMap<>();
+  private final FailurePenalties penalties = new FailurePenalties(System::nanoTime);
   private volatile @Nullable Leader leader;
   private volatile Members members;
 
@@ -81,7 +75,7 @@ final class NodeSelector {
     Members all = members;
     if (anyNode) {
       for (URI address : all.sameZone) {
-        if (!tried.contains(address) && !hasFailedRecently(address))
+        if (!tried.contains(address) && !penalties.isAvoided(address))
           return address;
       }
     }
@@ -92,7 +86,7 @@ final class NodeSelector {
     for (URI address : all.known) {
       if (tried.contains(address))
         continue;
-      if (!hasFailedRecently(address))
+      if (!penalties.isAvoided(address))
         return address;
       if (recentlyFailed == null)
         recentlyFailed = address;
@@ -111,7 +105,7 @@ final class NodeSelector {
     } catch (IllegalArgumentException ignored) {
       return;
     }
-    if (hasFailedRecently(uri))
+    if (penalties.isAvoided(uri))
       return;
     leader = new Leader(uri, address);
   }
@@ -139,7 +133,7 @@ final class NodeSelector {
 
   /** Records that {@code address} refused the request or did not respond. */
   void recordFailure(URI address) {
-    failedAt.put(address, System.nanoTime());
+    penalties.recordFailure(address);
     Leader before = leader;
     if (before != null && address.equals(before.address))
       leader = null;
@@ -147,14 +141,6 @@ final class NodeSelector {
 
   /** Records that {@code address} responded. */
   void recordResponse(URI address) {
-    if (!failedAt.isEmpty())
-      failedAt.remove(address);
-  }
-
-  private boolean hasFailedRecently(URI address) {
-    if (failedAt.isEmpty())
-      return false;
-    Long at = failedAt.get(address);
-    return at != null && System.nanoTime() - at < FAILURE_PENALTY_NANOS;
+    penalties.recordResponse(address);
   }
 }
