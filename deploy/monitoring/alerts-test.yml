@@ -617,3 +617,13 @@ tests:
               runbook_url: "docs/operations/outage.md#problems"
               summary: "The cluster has had the problem no-backup for an hour"
               description: "Run 'spike status' for the consequence and the next command."
+  - name: full disks are not reported as a lost quorum
+    interval: 1m
+    input_series:
+      - {series: 'up{job="spike", instance="a"}', values: '1x5'}
+      - {series: 'up{job="spike", instance="b"}', values: '1x5'}
+      - {series: 'up{job="spike", instance="c"}', values: '1x5'}
+      - {series: 'spike_serving{instance="a"}', values: '0x5'}
+      - {series: 'spike_disk_refusing_requests{instance="a"}', values: '1x5'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: SpikeMajorityAtRisk}

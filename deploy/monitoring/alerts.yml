@@ -29,13 +29,15 @@ groups:
         annotations:
           runbook_url: "docs/operations/outage.md#read-the-status"
           summary: "{{ $labels.instance }} is running but not serving requests"
-          description: "The node is sealed, fenced or has no leader. Run 'spike status' for the reason."
+          description: "The node is sealed, fenced, stalled, out of disk space or without a leader. Run 'spike status' for the reason."
       - alert: SpikeMajorityAtRisk
         # The cluster size is the number of voters, because a pending pod is not a target. Targets count only if no serving node reports it.
+        # Full disks stop all nodes from serving without ending the quorum, and have their own alert.
         expr: >-
           (count by (cluster, namespace) (spike_serving == 1) or 0 * count by (cluster, namespace) (up{job="spike"}))
           <= floor((max by (cluster, namespace) (spike_raft_voters and spike_serving == 1) or count by (cluster, namespace) (up{job="spike"})) / 2) + 1
           < (max by (cluster, namespace) (spike_raft_voters and spike_serving == 1) or count by (cluster, namespace) (up{job="spike"}))
+          unless on (cluster, namespace) spike_disk_refusing_requests == 1
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -37,6 +37,15 @@ env:
   {{- if .Values.nexus.upgradeHold }}
   SPIKE_UPGRADE_HOLD: "true"
   {{- end }}
+  {{- $accepted := .Values.nexus.acceptedProblems | default list }}
+  {{- /* The scheduler puts at most a third of the replicas, rounded up, in one zone. */}}
+  {{- $keepersLeft := sub .Values.keeper.replicas (div (add .Values.keeper.replicas 2) 3) }}
+  {{- if and (eq .Values.spread.zones "required") (ge $keepersLeft (int64 .Values.keeper.threshold)) }}
+    {{- $accepted = append $accepted "zones-not-checked" }}
+  {{- end }}
+  {{- with $accepted }}
+  SPIKE_ACCEPTED_PROBLEMS: {{ uniq . | join "," | quote }}
+  {{- end }}
   {{- with .Values.nexus.leaderZone }}
   SPIKE_NEXUS_LEADER_ZONE: {{ quote . }}
   {{- end }}

@@ -14,7 +14,9 @@ const REFRESH_MILLIS = 5000;
 export function ClusterPage() {
   const { seesAudit } = useCaller();
   const load = useLoad("cluster", async (signal) => {
-    const [cluster, { members }] = await Promise.all([api.cluster({ signal }), api.members({ signal })]);
+    // A node that has not joined knows no members. Its problems explain that, and its zones show as unknown.
+    const membersOrNone = api.members({ signal }).catch(() => ({ members: [] }));
+    const [cluster, { members }] = await Promise.all([api.cluster({ signal }), membersOrNone]);
     return { cluster, members };
   });
   const { loading, reload } = load;

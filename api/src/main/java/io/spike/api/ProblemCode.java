@@ -145,8 +145,8 @@ public enum ProblemCode {
       "spike status --require-saved-shards"),
 
   NO_REDUNDANCY(Severity.WARNING,
-      "The failure of one node stops the cluster.",
-      "Run at least three nodes.",
+      "The failure of one server stops the cluster, or its unsealing.",
+      "Run at least three nodes, and more Keepers than their threshold.",
       "spike operator members list"),
 
   ZONE_INDISPENSABLE(Severity.WARNING,
@@ -199,6 +199,11 @@ public enum ProblemCode {
       "Look up the cause of each failed or overdue rule.",
       "spike secret rotation list"),
 
+  ISSUER_UNREACHABLE(Severity.WARNING,
+      "Keys that an issuer has withdrawn stay valid, and its logins fail after a day or a restart.",
+      "Search the node's log for 'signing keys', and repair or delete the issuer.",
+      "spike status --check"),
+
   TASK_FAILING(Severity.WARNING,
       "Background work, such as erasing destroyed values, is not being done.",
       "Search the node's log for the task's name, and fix the cause.",
@@ -213,6 +218,11 @@ public enum ProblemCode {
       "There may be problems that this list does not show.",
       "Fix the other problems, finish any upgrade, and check again.",
       "spike status --check"),
+
+  ZONES_NOT_CHECKED(Severity.UNKNOWN,
+      "The loss of one zone may stop the cluster, or its unsealing.",
+      "Configure the zones, or check the servers' placement yourself and accept this problem.",
+      "spike operator members list"),
 
   KEEPER_NOT_CHECKED(Severity.UNKNOWN,
       "A Keeper's certificate can expire without a warning.",
@@ -265,7 +275,7 @@ public enum ProblemCode {
   public boolean isAcceptable() {
     return switch (this) {
       case SHARDS_NOT_EXPORTED, NO_BACKUP, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE, DISK_LOW,
-          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, REHEARSAL, KEEPER_NOT_CHECKED, TENANTS_NOT_CHECKED ->
+          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED, KEEPER_NOT_CHECKED, TENANTS_NOT_CHECKED ->
         true;
       default -> false;
     };

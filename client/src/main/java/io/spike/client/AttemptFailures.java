@@ -141,7 +141,7 @@ final class AttemptFailures {
   private static boolean isCertificateRejection(SSLException e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       String text = cause.getMessage();
-      if (cause instanceof CertificateException || text != null && text.contains("fatal alert"))
+      if (cause instanceof CertificateException || (text != null && text.contains("fatal alert")))
         return true;
     }
     return false;

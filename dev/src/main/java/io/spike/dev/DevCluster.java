@@ -1,5 +1,6 @@
 package io.spike.dev;
 
+import io.spike.api.NodeRole;
 import io.spike.api.Position;
 import io.spike.cli.context.DevFile;
 import io.spike.dev.HealthProbe.Health;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * A development cluster: the SPIFFE Workload API in this process, and in separate processes the Nexus nodes, which
@@ -332,13 +334,25 @@ final class DevCluster implements AutoCloseable {
       bootstrap();
       shardFile.refresh();
     }
-    shutdown.await(() -> leader().isPresent() || isSealedByOperator(), READY_TIMEOUT,
+    long repairDeadline = System.nanoTime() + READY_TIMEOUT.minusSeconds(10).toNanos();
+    BooleanSupplier needsRepair = () -> System.nanoTime() - repairDeadline > 0 && hasUnreadyLeader();
+    shutdown.await(() -> leader().isPresent() || isSealedByOperator() || needsRepair.getAsBoolean(), READY_TIMEOUT,
         () -> "no leader was elected within " + READY_TIMEOUT.toSeconds() + " s; see the logs in " + directory.logs());
     if (isSealedByOperator()) {
       err.println("the cluster is still sealed; run '" + DevGreeting.LAUNCHER + " operator unseal' to unseal it");
       return false;
     }
+    if (needsRepair.getAsBoolean()) {
+      err.println("the cluster is running, but not serving; run '" + DevGreeting.LAUNCHER + " status' for the reason");
+      return false;
+    }
     return true;
+  }
+
+  /** With a full disk, the leader is never ready, but accepts the commands that free space. */
+  private boolean hasUnreadyLeader() {
+    return nodes.values().stream().flatMap(node -> health(node).stream())
+        .anyMatch(health -> !health.isLeader() && !health.response().sealed() && health.response().role() == NodeRole.LEADER);
   }
 
   private void bootstrap() throws DevException {

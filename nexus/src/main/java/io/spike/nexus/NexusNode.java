@@ -351,13 +351,6 @@ public final class NexusNode implements AutoCloseable {
         .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups"), continuous));
 
     components.<AutoCloseable>add(ClaimConfirmation.start(store, raft, backupTask)::stop);
-    RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
-    components.<AutoCloseable>add(rotationCheck.task().start()::stop);
-    NodeChecks checks = new NodeChecks(state,
-        new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck,
-            taskFailures));
-    components.<AutoCloseable>add(checks.task().start()::stop);
-    state.useChecks(checks::problems);
     ClusterStatusCollector clusterStatus = new ClusterStatusCollector(state, raft, keepers,
         comparisons::describeDivergence,
         backupTask::status, store.log(), upgrades::localStatus, continuous::status, config.acceptedProblems());
@@ -370,6 +363,13 @@ public final class NexusNode implements AutoCloseable {
     AuditFeature auditing = new AuditFeature(node, index);
     SecretFeature secrets = new SecretFeature(node, auditing);
     AuthFeature auth = new AuthFeature(node, identity);
+    RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
+    components.<AutoCloseable>add(rotationCheck.task().start()::stop);
+    NodeChecks checks = new NodeChecks(state,
+        new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck,
+            auth::unreachableKeySets, taskFailures));
+    components.<AutoCloseable>add(checks.task().start()::stop);
+    state.useChecks(checks::problems);
     AccessRules accessRules = new AccessRules(store, authorizer, auth.callers(),
         new SecretBindingLookup(store, node.newMetadataReader()));
     PolicyFeature policies = new PolicyFeature(node, auditing, accessRules);

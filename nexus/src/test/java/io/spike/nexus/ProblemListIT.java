@@ -83,4 +83,12 @@ class ProblemListIT {
       }
     }
   }
+
+  @Test
+  void clusterWithoutZonesIsNoAllClear(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3,
+        Map.of("SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart,shards-not-exported"))) {
+      awaitUnaccepted(cluster, "zones-not-checked");
+    }
+  }
 }

@@ -105,7 +105,7 @@ class ZonesIT {
     assertThat(writer.failures()).isEmpty();
     assertThat(serverFields("spec.containers[0].image")).containsOnly(System.getenv("SPIKE_TEST_IMAGE"));
     assertThat(pods.run("spike status --check || echo exit $?")).contains("no-backup", "sealed-after-restart", "exit 10")
-        .doesNotContain("upgrade-not-finalized", "OUTAGE");
+        .containsPattern("Accepted +zones-not-checked").doesNotContain("upgrade-not-finalized", "OUTAGE");
   }
 
   /** After the first case, one of the surviving nodes has only just rejoined. */

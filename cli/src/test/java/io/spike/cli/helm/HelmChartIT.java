@@ -308,6 +308,17 @@ class HelmChartIT {
   }
 
   @Test
+  void unknownZonesAreAcceptedOnlyIfTheSchedulerGuaranteesASafeSpread() throws Exception {
+    String accepted = "SPIKE_ACCEPTED_PROBLEMS";
+
+    assertThat(environment(render(DEFAULTS), "nexus")).doesNotContainKey(accepted);
+    assertThat(environment(render(ENTERPRISE), "nexus")).containsEntry(accepted, "zones-not-checked");
+    assertThat(environment(
+        render(ENTERPRISE + "--set keeper.replicas=5,keeper.threshold=4,nexus.acceptedProblems[0]=no-backup"), "nexus"))
+        .containsEntry(accepted, "no-backup");
+  }
+
+  @Test
   void disruptionBudgetsKeepRaftQuorumAndEnoughUnsealShards() throws Exception {
     assertDisruptions(render(DEFAULTS), "2", "2", "RollingUpdate");
     assertDisruptions(render(OPTIONS), "3", "4", "RollingUpdate");

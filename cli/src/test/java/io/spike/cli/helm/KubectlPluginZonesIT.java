@@ -115,6 +115,7 @@ class KubectlPluginZonesIT {
     assertThat(Files.writeString(home.resolve("kubectl"), KUBECTL).toFile().setExecutable(true)).isTrue();
     Files.createFile(home.resolve("file"));
     Files.createFile(home.resolve("job"));
+    Files.createFile(home.resolve("health"));
     server.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"" + namespace() + "\"}}");
     apply("");
   }
@@ -188,6 +189,8 @@ class KubectlPluginZonesIT {
         ClusterCodecs.HEALTH_ANSWER.encode(new HealthAnswer(true, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
 
     assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("has a quorum");
+    Files.delete(directory.resolve("health"));
+    assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("cannot find out");
     assertThat(directory.resolve("calls")).content().doesNotContain("delete pods");
   }
 

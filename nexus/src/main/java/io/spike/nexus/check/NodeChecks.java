@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * Looks for the problems of one node that do not stop it from serving. A periodic task does that, so that a status
@@ -36,7 +37,7 @@ public final class NodeChecks {
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
       BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
-      TaskFailures tasks) {}
+      IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
   /** The seal state and the role decide which checks run, so a result is complete only for those. */
   private record Snapshot(List<NodeProblem> problems, SealState seal, NodeRole role, long nanos) {}
@@ -78,6 +79,11 @@ public final class NodeChecks {
       checkLog(found);
       if (role == NodeRole.LEADER) {
         found.addAll(sources.rotations.problems());
+        found.addAll(sources.zones.missingZones(node.voterCount()));
+      }
+      int issuers = sources.unreachableIssuers.getAsInt();
+      if (issuers > 0) {
+        found.add(new NodeProblem(ProblemCode.ISSUER_UNREACHABLE, "key sets that cannot be fetched: " + issuers));
       }
       if (sources.zones.isCheckPending()) {
         found.add(NodeProblem.unknown("not all nodes have reported their zone yet"));

@@ -129,6 +129,9 @@ final class ClusterProblems {
     if (mayHoldShard < threshold) {
       found.add(ProblemCode.TOO_FEW_KEEPERS, "Keepers with a shard: " + mayHoldShard + ofAll);
     }
+    if (cluster.keepers().size() <= threshold) {
+      found.add(ProblemCode.NO_REDUNDANCY, "unsealing needs every Keeper");
+    }
     if (mayHaveSaved < threshold) {
       found.add(ProblemCode.SEALED_AFTER_RESTART, "Keepers with a saved shard: "
           + cluster.keepers().stream().filter(keeper -> keeper.storage() == ShardStorage.SAVED).count() + ofAll);

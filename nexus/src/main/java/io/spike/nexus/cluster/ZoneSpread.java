@@ -1,6 +1,8 @@
 package io.spike.nexus.cluster;
 
+import io.spike.api.ProblemCode;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,6 +31,21 @@ final class ZoneSpread {
     return largestZone(zones).filter(zone -> zones.size() - zone.getValue() < threshold && zones.size() > threshold)
         .map(zone -> "zone " + zone.getKey() + " has " + zone.getValue() + " of " + zones.size()
             + " Keepers: if it fails, restarted nodes cannot unseal");
+  }
+
+  /** Empty for fewer than three nodes, which already have the problem that they tolerate no failure. */
+  static List<NodeProblem> missingZones(int nodes, boolean nodesHaveZones, boolean keepersHaveZones) {
+    if (nodes < 3 || (nodesHaveZones && keepersHaveZones)) {
+      return List.of();
+    }
+    if (nodesHaveZones) {
+      return List.of(new NodeProblem(ProblemCode.ZONES_NOT_CHECKED, "SPIKE_NEXUS_KEEPER_ZONES is not set"));
+    }
+    NodeProblem unknown = new NodeProblem(ProblemCode.ZONES_NOT_CHECKED, "not all nodes have SPIKE_NEXUS_ZONE");
+    // The chart accepts that problem if it requires three zones, which are enough for every size but this one.
+    return nodes == 4
+        ? List.of(unknown, new NodeProblem(ProblemCode.ZONE_INDISPENSABLE, "4 nodes are not known to be in 4 zones"))
+        : List.of(unknown);
   }
 
   private static Optional<Map.Entry<String, Integer>> largestZone(Collection<String> zones) {

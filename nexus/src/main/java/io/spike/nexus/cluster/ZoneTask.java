@@ -41,6 +41,7 @@ public final class ZoneTask implements AutoCloseable {
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
   private volatile boolean hasChecked;
+  private volatile boolean peerLacksZone;
 
   /** Starts immediately; {@code threshold} is the number of Keeper shards needed to unseal. */
   public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
@@ -63,6 +64,11 @@ public final class ZoneTask implements AutoCloseable {
     return !hasChecked && isUnsealedLeader.isMet() && !(zones.own().isEmpty() && zones.keepers().isEmpty());
   }
 
+  /** What {@link #warning} cannot tell because zones are not configured. Never blocks. */
+  public List<NodeProblem> missingZones(int nodes) {
+    return ZoneSpread.missingZones(nodes, !zones.own().isEmpty() && !peerLacksZone, !zones.keepers().isEmpty());
+  }
+
   private void tick() throws Exception {
     if (!isUnsealedLeader.isMet()) {
       return;
@@ -71,8 +77,10 @@ public final class ZoneTask implements AutoCloseable {
         Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     if (peers.stream().allMatch(PeerReport::reachable)) {
       // An unreachable zone cannot report, so keep the previous finding.
+      List<String> nodeZones = peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList();
+      peerLacksZone = nodeZones.contains("");
       warning = Stream
-          .of(ZoneSpread.quorumRisk(peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList()),
+          .of(ZoneSpread.quorumRisk(nodeZones),
               ZoneSpread.unsealRisk(zones.keepers(), threshold))
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),

@@ -77,8 +77,10 @@ final class Setting {
   /** How many Raft entries are retained after a snapshot, for peers that were briefly offline. */
   static final ServerSetting KEPT_ENTRIES = new ServerSetting("SPIKE_NEXUS_RAFT_KEPT_ENTRIES",
       "--raft-kept-entries", "1000");
-  /** How long the disk may hang before the node leaves leadership and requests to the others. */
-  /** Not under SPIKE_NEXUS_, because earlier releases refuse unknown names there, which would prevent a rollback. */
+  /**
+   * How long the disk may hang before the node leaves leadership and requests to the others. Not under SPIKE_NEXUS_,
+   * because earlier releases refuse unknown names there, which would prevent a rollback.
+   */
   static final ServerSetting STALL_TIMEOUT = new ServerSetting("SPIKE_STALL_TIMEOUT", "--stall-timeout", "2s");
   /** Size of a Raft log file, the unit in which the log is purged. */
   static final ServerSetting SEGMENT_BYTES = new ServerSetting("SPIKE_NEXUS_RAFT_SEGMENT_BYTES",

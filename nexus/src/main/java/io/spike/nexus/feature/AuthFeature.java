@@ -89,6 +89,10 @@ public final class AuthFeature {
     return PeriodicTask.every("issuer-keys", REFRESH_INTERVAL, registry::refresh).start();
   }
 
+  public int unreachableKeySets() {
+    return registry.unreachableKeySets();
+  }
+
   public Issuers issuers() {
     return issuers;
   }

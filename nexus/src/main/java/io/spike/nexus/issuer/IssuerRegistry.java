@@ -175,6 +175,11 @@ public final class IssuerRegistry {
     }
   }
 
+  /** Issuers with the same key location count once. Never blocks. */
+  public int unreachableKeySets() {
+    return (int) remoteKeysByLocation.values().stream().filter(RemoteKeys::isOverdue).count();
+  }
+
   static byte[] encode(Issuer issuer) {
     return Codecs.of(Issuer.class).encode(issuer);
   }

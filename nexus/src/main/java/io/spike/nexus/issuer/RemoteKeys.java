@@ -72,6 +72,12 @@ final class RemoteKeys implements KeySource {
     }
   }
 
+  /** Whether fetching fails, and has for longer than a short outage of the issuer. Never blocks. */
+  boolean isOverdue() {
+    State latest = state;
+    return latest.lastAttemptFailed && !isWithin(latest.fetchedAt, REFRESH_INTERVAL.multipliedBy(2));
+  }
+
   /** Callers that wait for a running fetch share its result. */
   private State fetch() {
     fetchLock.lock();

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The loop of a {@link PeriodicTask}, on its own thread from {@link PeriodicTask#start()} to {@link #stop()}. No
- * exception ends it. A recurring failure is logged once, and so is the recovery. Thread-safe.
+ * exception or error ends it. A recurring failure is logged once, and so is the recovery. Thread-safe.
  */
 public final class RunningTask {
 
@@ -107,18 +107,18 @@ public final class RunningTask {
     } catch (SealedException e) {
       LOG.debug("{}: waiting for unseal", task.name(), e);
       return task.interval();
-    } catch (Exception e) {
+    } catch (Exception | Error e) {
       failures.recordFailure(task.name());
       logFailure(e);
       return task.afterFailure();
     }
   }
 
-  private void logFailure(Exception failure) {
+  private void logFailure(Throwable failure) {
     String message = failure.getMessage() == null ? failure.toString() : failure.getMessage();
     if (message.equals(lastFailure) || stopped) {
       LOG.debug("{}: still failing, will retry", task.name(), failure);
-    } else if (failure instanceof RuntimeException) {
+    } else if (failure instanceof RuntimeException || failure instanceof Error) {
       // Possibly a bug, so log the stack trace.
       LOG.warn("{}: failed, will retry: {}", task.name(), message, failure);
     } else {

@@ -31,6 +31,7 @@ class ClusterProblemsTest {
   private KeeperState keeperState = KeeperState.HOLDS_SHARD;
   private @Nullable ShardStorage storage = ShardStorage.SAVED;
   private @Nullable UpgradeStatus upgrade;
+  private int threshold = 1;
 
   private ClusterNode node(String name, NodeRole role) {
     return new ClusterNode(name, "", role, 1, 1, 0, role == NodeRole.UNREACHABLE ? SealState.UNKNOWN : seal, "0.3.0",
@@ -40,12 +41,12 @@ class ClusterProblemsTest {
   private List<ClusterProblem> problems() {
     ClusterAnswer cluster = new ClusterAnswer("00", true,
         List.of(node("a", NodeRole.LEADER), node("b", NodeRole.FOLLOWER), node("c", roleOfC)),
-        List.of(new ClusterKeeper("k", "", keeperState, storage, null)), null, leader, 1, null, null, null, null, false,
+        List.of(new ClusterKeeper("k", "", keeperState, storage, null), new ClusterKeeper("l", "", keeperState, storage, null)), null, leader, 1, null, null, null, null, false,
         upgrade, null, null);
     ProblemList found = new ProblemList();
     ClusterProblems rules = new ClusterProblems(cluster, reported, found);
     rules.checkNodes();
-    rules.checkKeepers(1);
+    rules.checkKeepers(threshold);
     rules.checkSetup(true);
     return found.toList(Set.of());
   }
@@ -97,6 +98,13 @@ class ClusterProblemsTest {
     assertThat(codes()).containsExactly("status-incomplete");
     keeperState = KeeperState.UNREACHABLE;
     assertThat(codes()).containsExactly("too-few-keepers", "keeper-without-shard");
+  }
+
+  @Test
+  void thresholdOfAllKeepersIsNoRedundancy() {
+    threshold = 2;
+
+    assertThat(codes()).containsExactly("no-redundancy");
   }
 
   @Test

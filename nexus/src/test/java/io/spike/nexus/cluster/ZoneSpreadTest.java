@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.SealState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,14 @@ class ZoneSpreadTest {
   @CsvSource({"abc, 2, false", "aab, 2, true", "aabbc, 3, false", "aaabc, 3, true", "a, 1, false"})
   void warnsWhenZoneLossWouldLeaveTooFewShards(String letters, int threshold, boolean warns) {
     assertThat(ZoneSpread.unsealRisk(zones(letters), threshold).isPresent()).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, true, true, ''", "1, false, false, ''", "3, true, false, zones-not-checked",
+      "5, false, true, zones-not-checked", "4, false, false, zones-not-checked zone-indispensable"})
+  void unknownZonesAreReported(int nodes, boolean nodesHaveZones, boolean keepersHaveZones, String codes) {
+    assertThat(ZoneSpread.missingZones(nodes, nodesHaveZones, keepersHaveZones).stream()
+        .map(problem -> problem.code().wire()).collect(Collectors.joining(" "))).isEqualTo(codes);
   }
 
   private static int fitness(SealState seal, String reason, String zone, String leading) {

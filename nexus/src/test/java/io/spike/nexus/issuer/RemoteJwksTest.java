@@ -83,4 +83,19 @@ class RemoteJwksTest {
     advance(RemoteKeys.MIN_FETCH_INTERVAL);
     assertThat(verify(published).getSubject()).isEqualTo("a");
   }
+
+  @Test
+  void onlyALastingOutageIsReported() throws Exception {
+    verify(published);
+    down = true;
+    advance(RemoteKeys.REFRESH_INTERVAL);
+    assertThat(keys.isOverdue()).isFalse();
+
+    advance(RemoteKeys.REFRESH_INTERVAL);
+    assertThat(keys.isOverdue()).isTrue();
+
+    down = false;
+    advance(RemoteKeys.MIN_FETCH_INTERVAL);
+    assertThat(keys.isOverdue()).isFalse();
+  }
 }

@@ -99,6 +99,15 @@ class RunningTaskTest {
   }
 
   @Test
+  void errorDoesNotEndTheTask() throws Exception {
+    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> {
+      throw new StackOverflowError();
+    }).afterFailure(AFTER_FAILURE);
+
+    assertThat(pausesOf(task, 3)).containsExactly(Duration.ZERO, AFTER_FAILURE, AFTER_FAILURE);
+  }
+
+  @Test
   void lastingFailureIsReportedUntilRecovery() throws Exception {
     AtomicInteger runs = new AtomicInteger();
     TaskFailures failures = new TaskFailures(() -> Instant.ofEpochSecond(30L * runs.get()));
