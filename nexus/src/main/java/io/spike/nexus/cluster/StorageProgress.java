@@ -35,8 +35,8 @@ public record StorageProgress(Supplier<Optional<Stall>> stall, BooleanSupplier j
         .or(() -> farBehind.getAsBoolean() ? Optional.of("this node is far behind the leader") : Optional.empty());
   }
 
-  /** Describes any stall, also while the node is ready. */
+  /** Describes any stall of the storage, also while the node is ready. */
   Optional<String> warning() {
-    return stall.get().map(Stall::describe);
+    return stall.get().filter(Stall::isOfStorage).map(Stall::describe);
   }
 }

@@ -3,7 +3,7 @@ package io.spike.raft.model;
 import java.time.Duration;
 
 /**
- * A node's storage has stopped making progress.
+ * A node's storage has stopped making progress, or the node gets too little CPU time.
  *
  * @param component what hangs, such as "the disk"
  * @param duration for how long it hangs or, shortly after it has resumed, hung
@@ -11,9 +11,15 @@ import java.time.Duration;
  */
 public record Stall(String component, Duration duration, boolean steppedAside) {
 
+  public static final String PROCESSOR = "the processor";
+
+  public boolean isOfStorage() {
+    return !component.equals(PROCESSOR);
+  }
+
   /** A clause for errors, logs and the status. */
   public String describe() {
-    return component + " has made no progress for " + duration.toSeconds() + " s"
+    return (isOfStorage() ? component + " has made no progress for " + duration.toSeconds() + " s" : "the process gets far less CPU time than its peers")
         + (steppedAside ? ", so this node leaves requests to the others" : "");
   }
 }

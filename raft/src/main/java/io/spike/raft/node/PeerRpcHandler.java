@@ -73,7 +73,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfRep
       case HISTORY -> CompletableFuture.supplyAsync(() -> historyExchange.respond(content), executor);
       case HOLD -> deadLeaderDetector.handleLongPoll();
       case GONE -> CompletableFuture.supplyAsync(() -> deadLeaderDetector.handleSuspicion(content), executor);
-      case PROGRESS -> CompletableFuture.supplyAsync(stallMonitor::handleProgressRequest, executor);
+      case PROGRESS -> CompletableFuture.supplyAsync(() -> stallMonitor.handleProgressRequest(content), executor);
       case TAKE_OVER -> CompletableFuture.supplyAsync(() -> stallFailover.handleTakeOver(content), executor);
       case APPLICATION -> applicationRpc.handleBroadcast(content);
       case TASK -> applicationRpc.handleTask(content);

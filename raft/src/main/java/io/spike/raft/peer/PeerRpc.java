@@ -76,7 +76,10 @@ public final class PeerRpc {
      * {@link HistoryReport}.
      */
     HISTORY(14),
-    /** A stalled node asks whether the peer's storage works. Response: a {@code ProgressReport}. */
+    /**
+     * A stalled node asks whether the peer's storage works. Request: optionally, u8 percentage of a processor that the
+     * peer must be able to get. Response: a {@code ProgressReport}.
+     */
     PROGRESS(15),
     /** A stalled leader asks the peer to start an election. Content: the leader's term (u64). The response is empty. */
     TAKE_OVER(16),

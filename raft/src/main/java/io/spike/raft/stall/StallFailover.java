@@ -28,6 +28,8 @@ public final class StallFailover {
 
   private static final Logger LOG = LoggerFactory.getLogger(StallFailover.class);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
+  /** The peer runs a test, and a starved node is slow to read the response. */
+  private static final Duration CPU_TEST_TIMEOUT = Duration.ofSeconds(5);
 
   private final PeerName self;
   private final Members members;
@@ -44,8 +46,17 @@ public final class StallFailover {
 
   /** Never fails. Omits peers that are stalled, unreachable or too old to report, so they do not count as healthy. */
   CompletableFuture<List<ProgressReport>> pollPeers() {
+    return pollPeers(new byte[0], RPC_TIMEOUT);
+  }
+
+  /** Also omits the peers that cannot get this percentage of a processor. */
+  CompletableFuture<List<ProgressReport>> pollPeersWithCpu(int minPercent) {
+    return pollPeers(new byte[]{(byte) minPercent}, CPU_TEST_TIMEOUT);
+  }
+
+  private CompletableFuture<List<ProgressReport>> pollPeers(byte[] request, Duration timeout) {
     List<CompletableFuture<Optional<ProgressReport>>> responses = members.clients().values().stream()
-        .map(client -> client.send(PeerRpc.Kind.PROGRESS, new byte[0], RPC_TIMEOUT)
+        .map(client -> client.send(PeerRpc.Kind.PROGRESS, request, timeout)
             .thenApply(content -> Optional.of(ProgressReport.decode(client.peer(), content)))
             .exceptionally(_ -> Optional.empty()))
         .toList();
@@ -78,7 +89,7 @@ public final class StallFailover {
     try {
       if (leader.isPresent() && group.term() == ByteBuffer.wrap(content).getLong()
           && group.startElection(leader.get())) {
-        LOG.warn("the storage of leader {} has stalled; node {} is starting an election", leader.get(), self);
+        LOG.warn("leader {} has stalled; node {} is starting an election", leader.get(), self);
       }
       return new byte[0];
     } catch (IOException e) {

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches this node's storage, and decides when the node steps aside and when it returns. It has platform threads of
+ * Watches this node's storage and CPU time, and decides when the node steps aside and when it returns. It has platform threads of
  * its own, and the deciding one touches neither the disk, nor Ratis' locks, nor the log output. Thread-safe.
  */
 public final class StallMonitor implements AutoCloseable {
@@ -43,6 +43,8 @@ public final class StallMonitor implements AutoCloseable {
   private final BooleanSupplier installingSnapshot;
   private final DiskProbe probe;
   private final SpareCarriers carriers = SpareCarriers.PROCESS;
+  private final CpuMeter cpu = new CpuMeter();
+  private final StarvationWatch starvation;
   private final ProgressWatch disk;
   private final List<ProgressWatch> watches = new CopyOnWriteArrayList<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -68,6 +70,8 @@ public final class StallMonitor implements AutoCloseable {
     probe = new DiskProbe(scratch.resolve("disk-probe"));
     disk = new ProgressWatch("the disk", settings.stallTimeout(), this::pendingProbe);
     watches.add(disk);
+    starvation = new StarvationWatch(settings.stallTimeout(), System::nanoTime, cpu::testCapacity,
+        (delayedFor, minPercent) -> failover.tryStepAside(delayedFor, failover.pollPeersWithCpu(minPercent).join()));
     watch("the Raft log", () -> nextPendingIndex(group.flushedIndex(), lastLogIndex));
     watch("the store", () -> nextPendingIndex(replica.appliedPosition().index(), group.commitIndex()));
   }
@@ -100,6 +104,7 @@ public final class StallMonitor implements AutoCloseable {
       probe.write();
       lastLogIndex = group.lastIndex();
     }, probe::close);
+    repeat("cpu-probe", StarvationWatch.INTERVAL, starvation::sample, () -> {});
     repeat("stall-monitor", ProgressWatch.TICK, this::tick, () -> {});
   }
 
@@ -113,7 +118,10 @@ public final class StallMonitor implements AutoCloseable {
   }
 
   /** Handles {@link io.spike.raft.peer.PeerRpc.Kind#PROGRESS}. Blocks briefly. */
-  public byte[] handleProgressRequest() {
+  public byte[] handleProgressRequest(byte[] request) {
+    if (request.length > 0 && cpu.testCapacityAsync().join() < request[0]) {
+      throw new CompletionException(new UnavailableException(Reason.OVERLOADED, "this node lacks CPU time too"));
+    }
     if (stall.isPresent() || installingSnapshot.getAsBoolean()) {
       throw new CompletionException(new UnavailableException(Reason.LAGGING, "this node cannot store entries now"));
     }
@@ -136,7 +144,8 @@ public final class StallMonitor implements AutoCloseable {
       ticksUntilPoll = 0;
       pollsUntilReturn = 0;
     }
-    publish(longest.map(found -> new Stall(found.component(), found.duration(), pollsUntilReturn > 0)));
+    // Starvation comes first, because it also delays the storage.
+    publish(starvation.stall().or(() -> longest.map(found -> new Stall(found.component(), found.duration(), pollsUntilReturn > 0))));
   }
 
   private void consultPeers(Duration stalledFor) {
@@ -167,8 +176,8 @@ public final class StallMonitor implements AutoCloseable {
     if (next.filter(Stall::steppedAside).isPresent()) {
       listeners.forEach(Runnable::run);
     }
-    next.ifPresentOrElse(found -> LOG.warn("{}; check the volume of {}", found.describe(), settings.directory()),
-        () -> LOG.info("the storage of node {} is making progress again", settings.self()));
+    next.ifPresentOrElse(found -> LOG.warn("{}; check {}", found.describe(), found.isOfStorage() ? "the volume of " + settings.directory() : "its CPU limit and the load of its machine"),
+        () -> LOG.info("node {} is making progress again", settings.self()));
   }
 
   private void repeat(String name, Duration interval, Runnable step, Runnable cleanUp) {
