@@ -58,7 +58,8 @@ public final class Bench {
     for (Scenario scenario : Scenario.values()) {
       all.add(new ScenarioCommand(scenario));
     }
-    all.addAll(List.of(new AllCommand(), new FailoverCommand(), new HangingDiskCommand(), new DuringCommand(), new BaselineCommand(),
+    all.addAll(List.of(new AllCommand(), new FailoverCommand(), new HangingDiskCommand(), new DuringCommand(),
+        new BaselineCommand(),
         new CompareCommand(),
         new TenantsCommand(), new RotationDebtCommand(), new NoisyNeighborCommand(), new FollowerCommand(),
         new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(), new RecoveryCommand(),

@@ -28,7 +28,8 @@ final class VaultProgram {
       return Programs.onPath("vault").orElse(null);
     }
     return (path.getParent() == null ? Programs.onPath(path.toString()) : Optional.of(path).filter(Files::isExecutable))
-        .orElseThrow(() -> CommandException.usage(FLAG + " " + path + " is not an executable file or a program on PATH."));
+        .orElseThrow(
+            () -> CommandException.usage(FLAG + " " + path + " is not an executable file or a program on PATH."));
   }
 
   static String describe(@Nullable Path program) throws BenchException, IOException, InterruptedException {

@@ -116,14 +116,15 @@ final class AttemptFailures {
       case SSLPeerUnverifiedException ignored ->
         noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e),
             RetryDecision.UNKNOWN, e);
-      case SSLException tls when settings.credentials() instanceof Credentials.Token && isCertificateRejection(tls) -> noResponse(address,
-          "failed the TLS handshake: "
-              + describe(e) + (settings.hostTrust().isPresent()
-                  ? "; check the host name and the trusted CAs. If the token listener presents an SVID, configure the CA "
-                      + "bundle of its trust domain"
-                  : "; check the CA bundle, the trust root, and that this port is the token listener. If it has an "
-                      + "ordinary server certificate, configure no CA bundle"),
-          RetryDecision.UNTRUSTED, e);
+      case SSLException tls when settings.credentials() instanceof Credentials.Token && isCertificateRejection(tls) ->
+        noResponse(address,
+            "failed the TLS handshake: "
+                + describe(e) + (settings.hostTrust().isPresent()
+                    ? "; check the host name and the trusted CAs. If the token listener presents an SVID, configure the CA "
+                        + "bundle of its trust domain"
+                    : "; check the CA bundle, the trust root, and that this port is the token listener. If it has an "
+                        + "ordinary server certificate, configure no CA bundle"),
+            RetryDecision.UNTRUSTED, e);
       case SSLException tls when isCertificateRejection(tls) ->
         noResponse(address, "failed mutual TLS authentication with this client: " + describe(e),
             RetryDecision.UNTRUSTED, e);

@@ -477,7 +477,8 @@ final class RetryingCaller implements AutoCloseable {
             text + "; most nodes are unreachable, so the cluster may have lost quorum: run 'spike status'",
             Kind.NOT_READY, lastFailure, requestId, unknown);
       }
-      return new SpikeException(text, AttemptFailures.kind(lastFailure.status(), lastFailure), lastFailure, requestId, unknown);
+      return new SpikeException(text, AttemptFailures.kind(lastFailure.status(), lastFailure), lastFailure, requestId,
+          unknown);
     }
 
     private SpikeException interruptedError(URI address, InterruptedException e) {

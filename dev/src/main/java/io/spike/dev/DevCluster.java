@@ -352,7 +352,8 @@ final class DevCluster implements AutoCloseable {
   /** With a full disk, the leader is never ready, but accepts the commands that free space. */
   private boolean hasUnreadyLeader() {
     return nodes.values().stream().flatMap(node -> health(node).stream())
-        .anyMatch(health -> !health.isLeader() && !health.response().sealed() && health.response().role() == NodeRole.LEADER);
+        .anyMatch(
+            health -> !health.isLeader() && !health.response().sealed() && health.response().role() == NodeRole.LEADER);
   }
 
   private void bootstrap() throws DevException {

@@ -44,7 +44,8 @@ final class Environment {
     // The audit stream is stored in the data directory, which must not contain secret names.
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
     // A development cluster is disposable.
-    variables.put("SPIKE_ACCEPTED_PROBLEMS", "shards-not-exported,no-backup,sealed-after-restart,no-redundancy,zones-not-checked");
+    variables.put("SPIKE_ACCEPTED_PROBLEMS",
+        "shards-not-exported,no-backup,sealed-after-restart,no-redundancy,zones-not-checked");
     return variables;
   }
 

@@ -46,7 +46,7 @@ import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.ScalingTask;
-import io.spike.nexus.cluster.StorageProgress;
+import io.spike.nexus.cluster.NodeProgress;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ReplicaComparisonTask;
 import io.spike.nexus.comparison.ReplicaComparisons;
@@ -272,7 +272,7 @@ public final class NexusNode implements AutoCloseable {
         .add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = components.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accessRecordProgress(tenant, self.name()).processStart()));
-    state.useStorageProgress(StorageProgress.watch(raft, journal));
+    state.useNodeProgress(NodeProgress.watch(raft, journal));
     RecordingMode.TenantModeLookup modes = tenant -> RecordingMode.of(store.state(), tenant);
     JournalTask journalTask = components.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
         new JournalLossCheck(markers, store, reader::catchUp, self.name())));

@@ -315,7 +315,10 @@ final class NodeComponents {
     if (closing || snapshotInstaller.isInProgress() || group.leader() == null) {
       replayProgress.reset();
     } else {
-      replayProgress.check(replica.appliedPosition().index(), group.highestCommitIndex());
+      // On a slow node, checks overlap. They must report the indexes in the order in which they read them.
+      synchronized (replayProgress) {
+        replayProgress.check(replica.appliedPosition().index(), group.highestCommitIndex());
+      }
     }
   }
 

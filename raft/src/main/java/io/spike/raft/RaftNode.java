@@ -173,7 +173,12 @@ public final class RaftNode implements AutoCloseable {
     return components.snapshotInstaller.isInProgress() || components.replayProgress.isFarBehind();
   }
 
-  /** Empty while this node's storage makes progress. Cheap enough for every request. */
+  /** Whether this process gets so little CPU time that requests time out. Never blocks. */
+  public boolean isTooSlowToServe() {
+    return components.stallMonitor.isTooSlowToServe();
+  }
+
+  /** Empty while this node makes progress. Cheap enough for every request. */
   public Optional<Stall> stall() {
     return components.stallMonitor.stall();
   }

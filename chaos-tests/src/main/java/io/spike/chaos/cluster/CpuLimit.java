@@ -31,7 +31,8 @@ public final class CpuLimit implements AutoCloseable {
   }
 
   public boolean hasThrottled() throws IOException {
-    return Files.readAllLines(group.resolve("cpu.stat")).stream().anyMatch(line -> line.matches("nr_throttled [1-9].*"));
+    return Files.readAllLines(group.resolve("cpu.stat")).stream()
+        .anyMatch(line -> line.matches("nr_throttled [1-9].*"));
   }
 
   @Override

@@ -41,7 +41,8 @@ public final class Network {
 
   /** Drops all packets between {@code server} and the clients, including their health checks. */
   public void partitionFromClients(Server server) throws IOException, InterruptedException {
-    drop("ip saddr " + GATEWAY + " ip daddr " + server.address(), "ip saddr " + server.address() + " ip daddr " + GATEWAY);
+    drop("ip saddr " + GATEWAY + " ip daddr " + server.address(),
+        "ip saddr " + server.address() + " ip daddr " + GATEWAY);
   }
 
   /** Blocks the Raft connections that {@code from} opens to {@code to}. Those in the other direction keep working. */

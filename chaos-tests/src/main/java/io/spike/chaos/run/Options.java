@@ -125,7 +125,8 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     }
     if (testRelease && scenarios.contains(Scenario.SITE_LOST)
         && RELEASES.indexOf(release) < RELEASES.indexOf(FIRST_WITH_CONTINUOUS_BACKUP)) {
-      throw new IllegalArgumentException("--release cannot run site-lost, because " + release + " has no continuous backup");
+      throw new IllegalArgumentException(
+          "--release cannot run site-lost, because " + release + " has no continuous backup");
     }
     if (scenarios.isEmpty() && defects.isEmpty()) {
       scenarios.addAll(List.of(Scenario.values()));

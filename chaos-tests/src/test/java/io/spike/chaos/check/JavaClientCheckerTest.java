@@ -13,7 +13,8 @@ class JavaClientCheckerTest {
   @Test
   void onlyFailedCallsAreReported() {
     assertThat(check(SUCCESS)).isEmpty();
-    assertThat(check(SUCCESS, new Event.ClientCall(2, 3, "timed out"))).singleElement().asString().contains("timed out");
+    assertThat(check(SUCCESS, new Event.ClientCall(2, 3, "timed out"))).singleElement().asString()
+        .contains("timed out");
   }
 
   @Test

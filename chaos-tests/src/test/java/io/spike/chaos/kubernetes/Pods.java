@@ -118,18 +118,20 @@ final class Pods implements AutoCloseable {
   }
 
   void printLogs() {
-    System.out.println(run("""
-        set +e
-        for namespace in %s; do
-          kubectl -n $namespace get pods -o wide
-          kubectl -n $namespace get events --field-selector type=Warning
-          for pod in $(kubectl -n $namespace get pods -o name); do
-            echo "--- $namespace $pod"
-            kubectl -n $namespace logs $pod --request-timeout=5s --all-containers --ignore-errors | grep -v '"audit":' | tail -40
-          done
-        done
-        true
-        """.formatted(NAMESPACES)));
+    System.out.println(
+        run("""
+            set +e
+            for namespace in %s; do
+              kubectl -n $namespace get pods -o wide
+              kubectl -n $namespace get events --field-selector type=Warning
+              for pod in $(kubectl -n $namespace get pods -o name); do
+                echo "--- $namespace $pod"
+                kubectl -n $namespace logs $pod --request-timeout=5s --all-containers --ignore-errors | grep -v '"audit":' | tail -40
+              done
+            done
+            true
+            """
+            .formatted(NAMESPACES)));
   }
 
   @Override

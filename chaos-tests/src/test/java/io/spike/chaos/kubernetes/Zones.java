@@ -14,15 +14,16 @@ record Zones(Pods pods) {
 
   /** Starts a superuser's pod on every node. A DaemonSet's pods stay during a drain. */
   void installClients() {
-    pods.run("""
-        spec=$(kubectl -n spike get cronjob/spike-pilot -o jsonpath='{.spec.jobTemplate.spec.template.spec}')
-        kubectl patch --local -f - -o json -p '{"spec": {"template": {"spec": {"restartPolicy": "Always", "containers":
-          [{"name": "pilot", "image": "'"$REPOSITORY:$TAG"'", "command": ["sleep", "infinity"]}]}}}}' <<END | kubectl -n spike create -f -
-        {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "client"}, "spec": {
-          "selector": {"matchLabels": {"app": "client"}}, "template": {"metadata": {"labels": {"app": "client"}}, "spec": $spec}}}
-        END
-        kubectl -n spike rollout status daemonset/client --timeout=3m
-        """);
+    pods.run(
+        """
+            spec=$(kubectl -n spike get cronjob/spike-pilot -o jsonpath='{.spec.jobTemplate.spec.template.spec}')
+            kubectl patch --local -f - -o json -p '{"spec": {"template": {"spec": {"restartPolicy": "Always", "containers":
+              [{"name": "pilot", "image": "'"$REPOSITORY:$TAG"'", "command": ["sleep", "infinity"]}]}}}}' <<END | kubectl -n spike create -f -
+            {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "client"}, "spec": {
+              "selector": {"matchLabels": {"app": "client"}}, "template": {"metadata": {"labels": {"app": "client"}}, "spec": $spec}}}
+            END
+            kubectl -n spike rollout status daemonset/client --timeout=3m
+            """);
   }
 
   /** The client's pod, as arguments of {@code kubectl exec}. */
@@ -35,8 +36,9 @@ record Zones(Pods pods) {
   }
 
   private String podOn(int node, String selector) {
-    return pods.run("kubectl -n spike get pods -l %s --field-selector spec.nodeName=node-%d -o jsonpath='{.items[0].metadata.name}'"
-        .formatted(selector, node));
+    return pods.run(
+        "kubectl -n spike get pods -l %s --field-selector spec.nodeName=node-%d -o jsonpath='{.items[0].metadata.name}'"
+            .formatted(selector, node));
   }
 
   /** Runs the CLI in the client's pod, which is quicker than the plugin's new pod for each command. */

@@ -88,7 +88,8 @@ class ZonesIT {
     pods.run(Pods.commands(RUNBOOKS, "Save the recovery shards"));
     zones.installClients();
 
-    assertThat(serverFields("spec.nodeName")).containsExactlyInAnyOrder("node-1", "node-1", "node-2", "node-2", "node-3",
+    assertThat(serverFields("spec.nodeName")).containsExactlyInAnyOrder("node-1", "node-1", "node-2", "node-2",
+        "node-3",
         "node-3");
   }
 
@@ -104,7 +105,8 @@ class ZonesIT {
     stop(writer);
     assertThat(writer.failures()).isEmpty();
     assertThat(serverFields("spec.containers[0].image")).containsOnly(System.getenv("SPIKE_TEST_IMAGE"));
-    assertThat(pods.run("spike status --check || echo exit $?")).contains("no-backup", "sealed-after-restart", "exit 10")
+    assertThat(pods.run("spike status --check || echo exit $?"))
+        .contains("no-backup", "sealed-after-restart", "exit 10")
         .containsPattern("Accepted +zones-not-checked").doesNotContain("upgrade-not-finalized", "OUTAGE");
   }
 
@@ -158,7 +160,8 @@ class ZonesIT {
 
     zones.control("stop-spire");
     eventually().untilAsserted(() -> assertThat(zones.spikeOn(1, "status || true")).contains("certificate-expiring"));
-    eventually().untilAsserted(() -> assertThat(serverFields("status.containerStatuses[0].ready")).containsOnly("false"));
+    eventually()
+        .untilAsserted(() -> assertThat(serverFields("status.containerStatuses[0].ready")).containsOnly("false"));
     zones.control("start-spire");
     pods.run(setLifetime.formatted(3600));
 
@@ -255,7 +258,8 @@ class ZonesIT {
     eventually().untilAsserted(() -> {
       assertThat(serverFields("status.containerStatuses[0].ready")).hasSize(6).containsOnly("true");
       String status = zones.spikeOn(node, "status");
-      assertThat(status.lines()).filteredOn(line -> line.matches("spike-\\S+ +((leader|follower) +unsealed|holds-shard) .*"))
+      assertThat(status.lines())
+          .filteredOn(line -> line.matches("spike-\\S+ +((leader|follower) .* unsealed|holds-shard) .*"))
           .as(status).hasSize(6);
       assertThat(status).doesNotContain("node-not-serving");
     });
@@ -263,6 +267,7 @@ class ZonesIT {
 
   private List<String> serverFields(String path) {
     return List
-        .of(pods.run("kubectl -n spike get pods -l '" + SERVERS + "' -o jsonpath='{.items[*]." + path + "}'").split(" "));
+        .of(pods.run("kubectl -n spike get pods -l '" + SERVERS + "' -o jsonpath='{.items[*]." + path + "}'")
+            .split(" "));
   }
 }

@@ -56,7 +56,7 @@ public final class NodeState {
   private volatile Supplier<Optional<String>> historyConflict = Optional::empty;
   private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
   private volatile Supplier<Optional<String>> catchUpProgress = Optional::empty;
-  private volatile StorageProgress storage = StorageProgress.UNWATCHED;
+  private volatile NodeProgress storage = NodeProgress.UNWATCHED;
   private volatile Supplier<String> members = () -> "";
   private volatile Supplier<List<NodeProblem>> checks = () -> List.of(NodeProblem.unknown("the node is starting"));
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
@@ -122,7 +122,7 @@ public final class NodeState {
   }
 
   /** From now on, this node is not serving while its storage hangs or lags. */
-  public void useStorageProgress(StorageProgress progress) {
+  public void useNodeProgress(NodeProgress progress) {
     storage = progress;
   }
 

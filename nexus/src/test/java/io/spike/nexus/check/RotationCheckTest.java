@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RotationCheckTest {
-  private final RotationCheck.Scan clean = new RotationCheck.Scan(List.of(), 7, Instant.EPOCH, 0, Duration.ofMinutes(1));
+  private final RotationCheck.Scan clean = new RotationCheck.Scan(List.of(), 7, Instant.EPOCH, 0,
+      Duration.ofMinutes(1));
 
   @Test
   void resultCountsWhileTheNextScanRuns() {

@@ -41,7 +41,9 @@ class ClusterProblemsTest {
   private List<ClusterProblem> problems() {
     ClusterAnswer cluster = new ClusterAnswer("00", true,
         List.of(node("a", NodeRole.LEADER), node("b", NodeRole.FOLLOWER), node("c", roleOfC)),
-        List.of(new ClusterKeeper("k", "", keeperState, storage, null), new ClusterKeeper("l", "", keeperState, storage, null)), null, leader, 1, null, null, null, null, false,
+        List.of(new ClusterKeeper("k", "", keeperState, storage, null),
+            new ClusterKeeper("l", "", keeperState, storage, null)),
+        null, leader, 1, null, null, null, null, false,
         upgrade, null, null);
     ProblemList found = new ProblemList();
     ClusterProblems rules = new ClusterProblems(cluster, reported, found);

@@ -19,7 +19,9 @@ public record Stall(String component, Duration duration, boolean steppedAside) {
 
   /** A clause for errors, logs and the status. */
   public String describe() {
-    return (isOfStorage() ? component + " has made no progress for " + duration.toSeconds() + " s" : "the process gets far less CPU time than its peers")
+    return (isOfStorage()
+        ? component + " has made no progress for " + duration.toSeconds() + " s"
+        : "the process gets far less CPU time than its peers")
         + (steppedAside ? ", so this node leaves requests to the others" : "");
   }
 }

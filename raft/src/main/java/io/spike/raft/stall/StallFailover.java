@@ -46,17 +46,17 @@ public final class StallFailover {
 
   /** Never fails. Omits peers that are stalled, unreachable or too old to report, so they do not count as healthy. */
   CompletableFuture<List<ProgressReport>> pollPeers() {
-    return pollPeers(new byte[0], RPC_TIMEOUT);
+    return pollPeers(new byte[0], RPC_TIMEOUT, () -> {});
   }
 
   /** Also omits the peers that cannot get this percentage of a processor. */
-  CompletableFuture<List<ProgressReport>> pollPeersWithCpu(int minPercent) {
-    return pollPeers(new byte[]{(byte) minPercent}, CPU_TEST_TIMEOUT);
+  CompletableFuture<List<ProgressReport>> pollPeersWithCpu(int minPercent, Runnable onResponse) {
+    return pollPeers(new byte[]{(byte) minPercent}, CPU_TEST_TIMEOUT, onResponse);
   }
 
-  private CompletableFuture<List<ProgressReport>> pollPeers(byte[] request, Duration timeout) {
+  private CompletableFuture<List<ProgressReport>> pollPeers(byte[] request, Duration timeout, Runnable onResponse) {
     List<CompletableFuture<Optional<ProgressReport>>> responses = members.clients().values().stream()
-        .map(client -> client.send(PeerRpc.Kind.PROGRESS, request, timeout)
+        .map(client -> client.send(PeerRpc.Kind.PROGRESS, request, timeout).whenComplete((_, _) -> onResponse.run())
             .thenApply(content -> Optional.of(ProgressReport.decode(client.peer(), content)))
             .exceptionally(_ -> Optional.empty()))
         .toList();

@@ -34,7 +34,7 @@ public final class StallMonitor implements AutoCloseable {
   private static final int WORK_TIMEOUT_FACTOR = 4;
   private static final int TICKS_PER_POLL = 5;
   /** One late response must not bring clients back to a node that still hangs. */
-  private static final int FAILED_POLLS_UNTIL_RETURN = 3;
+  static final int FAILED_POLLS_UNTIL_RETURN = 3;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final RaftSettings settings;
@@ -71,7 +71,8 @@ public final class StallMonitor implements AutoCloseable {
     disk = new ProgressWatch("the disk", settings.stallTimeout(), this::pendingProbe);
     watches.add(disk);
     starvation = new StarvationWatch(settings.stallTimeout(), System::nanoTime, cpu::testCapacity,
-        (delayedFor, minPercent) -> failover.tryStepAside(delayedFor, failover.pollPeersWithCpu(minPercent).join()));
+        (delayedFor, minPercent, onResponse) -> failover.tryStepAside(delayedFor,
+            failover.pollPeersWithCpu(minPercent, onResponse).join()));
     watch("the Raft log", () -> nextPendingIndex(group.flushedIndex(), lastLogIndex));
     watch("the store", () -> nextPendingIndex(replica.appliedPosition().index(), group.commitIndex()));
   }
@@ -104,12 +105,25 @@ public final class StallMonitor implements AutoCloseable {
       probe.write();
       lastLogIndex = group.lastIndex();
     }, probe::close);
-    repeat("cpu-probe", StarvationWatch.INTERVAL, starvation::sample, () -> {});
+    repeat("cpu-probe", StarvationWatch.INTERVAL, () -> {
+      // A single node's clients have no other to turn to.
+      if (hasPeers()) {
+        starvation.sample();
+      }
+    }, () -> {});
     repeat("stall-monitor", ProgressWatch.TICK, this::tick, () -> {});
   }
 
   public Optional<Stall> stall() {
     return stall;
+  }
+
+  public boolean isTooSlowToServe() {
+    return starvation.isTooSlowToServe() && hasPeers();
+  }
+
+  private boolean hasPeers() {
+    return group.voters().current().size() > 1;
   }
 
   /** Whether Raft requests would only queue up for the disk. The probe ends this state without any of them. */
@@ -145,7 +159,8 @@ public final class StallMonitor implements AutoCloseable {
       pollsUntilReturn = 0;
     }
     // Starvation comes first, because it also delays the storage.
-    publish(starvation.stall().or(() -> longest.map(found -> new Stall(found.component(), found.duration(), pollsUntilReturn > 0))));
+    publish(starvation.stall().filter(_ -> hasPeers())
+        .or(() -> longest.map(found -> new Stall(found.component(), found.duration(), pollsUntilReturn > 0))));
   }
 
   private void consultPeers(Duration stalledFor) {
@@ -176,7 +191,8 @@ public final class StallMonitor implements AutoCloseable {
     if (next.filter(Stall::steppedAside).isPresent()) {
       listeners.forEach(Runnable::run);
     }
-    next.ifPresentOrElse(found -> LOG.warn("{}; check {}", found.describe(), found.isOfStorage() ? "the volume of " + settings.directory() : "its CPU limit and the load of its machine"),
+    next.ifPresentOrElse(found -> LOG.warn("{}; check {}", found.describe(),
+        found.isOfStorage() ? "the volume of " + settings.directory() : "its CPU limit and the load of its machine"),
         () -> LOG.info("node {} is making progress again", settings.self()));
   }
 

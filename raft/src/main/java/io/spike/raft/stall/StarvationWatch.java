@@ -4,7 +4,6 @@ import io.spike.raft.model.Stall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -20,31 +19,45 @@ final class StarvationWatch {
   private static final long QUIET_NANOS_UNTIL_RETURN = Duration.ofSeconds(4).toNanos();
   private static final long MIN_CHECK_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long MAX_CHECK_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
+  /** The two capacity tests of a check take one second. */
+  private static final long MAX_RESPONSE_NANOS = Duration.ofSeconds(3).toNanos();
   private static final int MIN_SPEEDUP = 3;
   /** Smaller shares cannot be measured precisely enough to compare them. */
   private static final int MIN_PERCENT = 7;
   private static final int MAX_PERCENT = 25;
 
+  @FunctionalInterface
+  interface Peers {
+    /**
+     * Returns whether the peers can serve without this node.
+     *
+     * @param minPercent the percentage of a processor that a healthy peer can get
+     * @param onResponse called when the request to a peer ends, whatever its result
+     */
+    boolean tryStepAside(Duration delayedFor, int minPercent, Runnable onResponse);
+  }
+
   private final Duration limit;
   private final LongSupplier nanoTime;
   private final IntSupplier capacityTest;
-  private final BiPredicate<Duration, Integer> tryStepAside;
+  private final Peers peers;
   private volatile Optional<Stall> stall = Optional.empty();
-  private long lastOnTimeNanos;
-  private OptionalLong dueNanos = OptionalLong.empty();
-  private long lastDelayedNanos;
+  /** The start of the checks that have had no timely response. */
+  private volatile OptionalLong unansweredSince = OptionalLong.empty();
+  private OptionalLong pauseStart = OptionalLong.empty();
+  private long delayedNanos;
+  private long lastDelayNanos;
   private long nextCheckNanos;
   private long checkPauseNanos = MIN_CHECK_PAUSE_NANOS;
+  private int failedPolls;
 
-  /** @param tryStepAside takes the duration of the delays, and the percentage of a processor that a healthy peer gets */
-  StarvationWatch(Duration limit, LongSupplier nanoTime, IntSupplier capacityTest,
-      BiPredicate<Duration, Integer> tryStepAside) {
+  StarvationWatch(Duration limit, LongSupplier nanoTime, IntSupplier capacityTest, Peers peers) {
     this.limit = limit;
     this.nanoTime = nanoTime;
     this.capacityTest = capacityTest;
-    this.tryStepAside = tryStepAside;
-    lastDelayedNanos = nanoTime.getAsLong();
-    nextCheckNanos = lastDelayedNanos;
+    this.peers = peers;
+    lastDelayNanos = nanoTime.getAsLong();
+    nextCheckNanos = lastDelayNanos;
   }
 
   /** Present while this node has stepped aside. */
@@ -52,36 +65,61 @@ final class StarvationWatch {
     return stall;
   }
 
+  /** Whether this node is too starved for a round trip to any peer, which its clients' requests need too. */
+  boolean isTooSlowToServe() {
+    OptionalLong since = unansweredSince;
+    return since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > MAX_RESPONSE_NANOS;
+  }
+
   /** Call after each pause of {@link #INTERVAL}. Blocks while it compares this node with its peers. */
   void sample() {
     long now = nanoTime.getAsLong();
-    if (now - dueNanos.orElse(now) >= MIN_DELAY_NANOS) {
-      lastDelayedNanos = now;
+    long pause = now - pauseStart.orElse(now);
+    if (pause >= INTERVAL.toNanos() + MIN_DELAY_NANOS) {
+      lastDelayNanos = now;
+      delayedNanos = Math.min(delayedNanos + pause, limit.toNanos());
     } else {
-      lastOnTimeNanos = now;
+      // Even a starved thread sometimes wakes on time.
+      delayedNanos /= 2;
     }
-    Duration delayedFor = Duration.ofNanos(now - lastOnTimeNanos);
-    if (now - lastDelayedNanos >= QUIET_NANOS_UNTIL_RETURN) {
+    if (now - lastDelayNanos >= QUIET_NANOS_UNTIL_RETURN) {
       stall = Optional.empty();
+      unansweredSince = OptionalLong.empty();
       checkPauseNanos = MIN_CHECK_PAUSE_NANOS;
       nextCheckNanos = now;
-    } else if (now - nextCheckNanos >= 0 && (stall.isPresent() || delayedFor.compareTo(limit) >= 0)) {
-      check(delayedFor.compareTo(limit) > 0 ? delayedFor : limit);
-      now = nanoTime.getAsLong();
-      nextCheckNanos = now + checkPauseNanos;
+    } else if (now - nextCheckNanos >= 0 && (isUnready() || delayedNanos == limit.toNanos())) {
+      check(now);
+      // A check costs CPU time on all nodes, which they lack if they are throttled alike.
+      checkPauseNanos = Math.min(2 * (isUnready() ? MIN_CHECK_PAUSE_NANOS : checkPauseNanos), MAX_CHECK_PAUSE_NANOS);
+      long end = nanoTime.getAsLong();
+      nextCheckNanos = end + checkPauseNanos;
+      // No delay could be observed meanwhile.
+      lastDelayNanos += end - now;
     }
-    dueNanos = OptionalLong.of(now + INTERVAL.toNanos());
+    pauseStart = OptionalLong.of(nanoTime.getAsLong());
   }
 
-  private void check(Duration delayedFor) {
+  private boolean isUnready() {
+    return stall.isPresent() || unansweredSince.isPresent();
+  }
+
+  private void check(long startNanos) {
+    unansweredSince = OptionalLong.of(unansweredSince.orElse(startNanos));
     int percent = capacityTest.getAsInt();
-    if (percent <= MAX_PERCENT && tryStepAside.test(delayedFor, MIN_SPEEDUP * Math.max(percent, MIN_PERCENT))) {
-      stall = Optional.of(new Stall(Stall.PROCESSOR, delayedFor, true));
-      checkPauseNanos = 2 * MIN_CHECK_PAUSE_NANOS;
-    } else {
+    if (percent > MAX_PERCENT) {
       stall = Optional.empty();
-      // A check costs CPU time on all nodes, which they lack if they are throttled alike.
-      checkPauseNanos = Math.min(2 * checkPauseNanos, MAX_CHECK_PAUSE_NANOS);
+      unansweredSince = OptionalLong.empty();
+    } else if (peers.tryStepAside(limit, MIN_SPEEDUP * Math.max(percent, MIN_PERCENT), () -> onResponse(startNanos))) {
+      stall = Optional.of(new Stall(Stall.PROCESSOR, limit, true));
+      failedPolls = 0;
+    } else if (++failedPolls >= StallMonitor.FAILED_POLLS_UNTIL_RETURN) {
+      stall = Optional.empty();
+    }
+  }
+
+  private void onResponse(long startNanos) {
+    if (nanoTime.getAsLong() - startNanos <= MAX_RESPONSE_NANOS) {
+      unansweredSince = OptionalLong.empty();
     }
   }
 }

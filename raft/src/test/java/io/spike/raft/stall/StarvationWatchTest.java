@@ -15,9 +15,12 @@ class StarvationWatchTest {
   private int ownPercent = 4;
   private int peerPercent = 100;
   private int polls;
+  private Duration responseTime = Duration.ZERO;
   private final StarvationWatch watch = new StarvationWatch(Duration.ofSeconds(2), () -> nanos, () -> ownPercent,
-      (_, minPercent) -> {
+      (_, minPercent, onResponse) -> {
         polls++;
+        nanos += responseTime.toNanos();
+        onResponse.run();
         return peerPercent >= minPercent;
       });
 
@@ -54,6 +57,7 @@ class StarvationWatchTest {
 
     assertThat(isAsideAfter(300, THROTTLED)).isFalse();
     assertThat(polls).isBetween(1, 15);
+    assertThat(watch.isTooSlowToServe()).isFalse();
   }
 
   @Test
@@ -61,7 +65,20 @@ class StarvationWatchTest {
     assertThat(isAsideAfter(3, THROTTLED)).isTrue();
 
     peerPercent = 0;
-    assertThat(isAsideAfter(3, THROTTLED)).isFalse();
+    assertThat(isAsideAfter(3, THROTTLED)).as("after one failed poll").isTrue();
+    assertThat(isAsideAfter(4, THROTTLED)).isFalse();
+  }
+
+  @Test
+  void nodeThatCannotPollItsPeersInTimeIsUnreadyUntilItCan() {
+    peerPercent = 0;
+    responseTime = Duration.ofSeconds(5);
+    assertThat(isAsideAfter(20, THROTTLED)).isFalse();
+    assertThat(watch.isTooSlowToServe()).isTrue();
+
+    responseTime = Duration.ofSeconds(1);
+    assertThat(isAsideAfter(4, THROTTLED)).isFalse();
+    assertThat(watch.isTooSlowToServe()).isFalse();
   }
 
   private boolean isAsideAfter(int seconds, Duration delay) {

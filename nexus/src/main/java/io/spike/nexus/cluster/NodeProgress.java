@@ -8,20 +8,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Whether this node's storage keeps up well enough to serve. Never blocks.
+ * Whether this node keeps up well enough to serve. Never blocks.
  *
  * @param journalStalled whether the audit journal hangs; every read waits for it
  * @param farBehind whether linearizable reads time out because the store lags
+ * @param tooSlow whether requests time out for lack of CPU time
  */
-public record StorageProgress(Supplier<Optional<Stall>> stall, BooleanSupplier journalStalled,
-    BooleanSupplier farBehind) {
+public record NodeProgress(Supplier<Optional<Stall>> stall, BooleanSupplier journalStalled,
+    BooleanSupplier farBehind, BooleanSupplier tooSlow) {
 
   /** For a node whose components have not started. */
-  static final StorageProgress UNWATCHED = new StorageProgress(Optional::empty, () -> false, () -> false);
+  static final NodeProgress UNWATCHED = new NodeProgress(Optional::empty, () -> false, () -> false, () -> false);
 
-  public static StorageProgress watch(RaftNode raft, Journal journal) {
-    return new StorageProgress(raft::stall, raft.watchProgress("the audit journal", journal::pendingWrite),
-        raft::isFarBehind);
+  public static NodeProgress watch(RaftNode raft, Journal journal) {
+    return new NodeProgress(raft::stall, raft.watchProgress("the audit journal", journal::pendingWrite),
+        raft::isFarBehind, raft::isTooSlowToServe);
   }
 
   /** Why requests are refused. Without healthy nodes to turn to, a slow response is better than none. */
@@ -32,6 +33,7 @@ public record StorageProgress(Supplier<Optional<Stall>> stall, BooleanSupplier j
   /** Why reads fail or hang here, whether or not they are refused. */
   Optional<String> unreadyReason() {
     return stall.get().filter(found -> found.steppedAside() || journalStalled.getAsBoolean()).map(Stall::describe)
+        .or(() -> tooSlow.getAsBoolean() ? Optional.of("the process gets almost no CPU time") : Optional.empty())
         .or(() -> farBehind.getAsBoolean() ? Optional.of("this node is far behind the leader") : Optional.empty());
   }
 
