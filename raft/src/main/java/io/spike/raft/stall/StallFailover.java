@@ -2,6 +2,8 @@ package io.spike.raft.stall;
 
 import io.spike.raft.membership.Members;
 import io.spike.raft.model.Role;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,12 +59,21 @@ public final class StallFailover {
 
   private CompletableFuture<List<ProgressReport>> pollPeers(byte[] request, Duration timeout, Runnable onResponse) {
     List<CompletableFuture<Optional<ProgressReport>>> responses = members.clients().values().stream()
-        .map(client -> client.send(PeerRpc.Kind.PROGRESS, request, timeout).whenComplete((_, _) -> onResponse.run())
+        .map(client -> client.send(PeerRpc.Kind.PROGRESS, request, timeout).whenComplete((_, error) -> {
+          if (!isLost(error)) {
+            onResponse.run();
+          }
+        })
             .thenApply(content -> Optional.of(ProgressReport.decode(client.peer(), content)))
             .exceptionally(_ -> Optional.empty()))
         .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
         .thenApply(_ -> responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList());
+  }
+
+  private static boolean isLost(@Nullable Throwable error) {
+    return error instanceof UnavailableException failure
+        && (failure.reason() == Reason.UNKNOWN_OUTCOME || failure.reason() == Reason.NO_LEADER);
   }
 
   /** Returns whether the peers can serve without this node. If so, and this node leads, asks one to take over. */

@@ -70,7 +70,7 @@ public final class StallMonitor implements AutoCloseable {
     probe = new DiskProbe(scratch.resolve("disk-probe"));
     disk = new ProgressWatch("the disk", settings.stallTimeout(), this::pendingProbe);
     watches.add(disk);
-    starvation = new StarvationWatch(settings.stallTimeout(), System::nanoTime, cpu::testCapacity,
+    starvation = new StarvationWatch(settings.stallTimeout(), System::nanoTime, cpu::capacity,
         (delayedFor, minPercent, onResponse) -> failover.tryStepAside(delayedFor,
             failover.pollPeersWithCpu(minPercent, onResponse).join()));
     watch("the Raft log", () -> nextPendingIndex(group.flushedIndex(), lastLogIndex));
@@ -108,7 +108,7 @@ public final class StallMonitor implements AutoCloseable {
     repeat("cpu-probe", StarvationWatch.INTERVAL, () -> {
       // A single node's clients have no other to turn to.
       if (hasPeers()) {
-        starvation.sample();
+        starvation.sample(cpu.sample());
       }
     }, () -> {});
     repeat("stall-monitor", ProgressWatch.TICK, this::tick, () -> {});

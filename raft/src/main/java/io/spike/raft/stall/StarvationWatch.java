@@ -24,7 +24,7 @@ final class StarvationWatch {
   private static final int MIN_SPEEDUP = 3;
   /** Smaller shares cannot be measured precisely enough to compare them. */
   private static final int MIN_PERCENT = 7;
-  private static final int MAX_PERCENT = 25;
+  static final int MAX_PERCENT = 25;
 
   @FunctionalInterface
   interface Peers {
@@ -32,7 +32,7 @@ final class StarvationWatch {
      * Returns whether the peers can serve without this node.
      *
      * @param minPercent the percentage of a processor that a healthy peer can get
-     * @param onResponse called when the request to a peer ends, whatever its result
+     * @param onResponse called when a peer responds, even with an error
      */
     boolean tryStepAside(Duration delayedFor, int minPercent, Runnable onResponse);
   }
@@ -71,11 +71,15 @@ final class StarvationWatch {
     return since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > MAX_RESPONSE_NANOS;
   }
 
-  /** Call after each pause of {@link #INTERVAL}. Blocks while it compares this node with its peers. */
-  void sample() {
+  /**
+   * Call after each pause of {@link #INTERVAL}. Blocks while it compares this node with its peers.
+   *
+   * @param requestDelayNanos how long a new request waits for its thread to run
+   */
+  void sample(long requestDelayNanos) {
     long now = nanoTime.getAsLong();
     long pause = now - pauseStart.orElse(now);
-    if (pause >= INTERVAL.toNanos() + MIN_DELAY_NANOS) {
+    if (Math.max(pause - INTERVAL.toNanos(), requestDelayNanos) >= MIN_DELAY_NANOS) {
       lastDelayNanos = now;
       delayedNanos = Math.min(delayedNanos + pause, limit.toNanos());
     } else {
@@ -88,9 +92,10 @@ final class StarvationWatch {
       checkPauseNanos = MIN_CHECK_PAUSE_NANOS;
       nextCheckNanos = now;
     } else if (now - nextCheckNanos >= 0 && (isUnready() || delayedNanos == limit.toNanos())) {
-      check(now);
-      // A check costs CPU time on all nodes, which they lack if they are throttled alike.
-      checkPauseNanos = Math.min(2 * (isUnready() ? MIN_CHECK_PAUSE_NANOS : checkPauseNanos), MAX_CHECK_PAUSE_NANOS);
+      // A comparison costs CPU time on all nodes, which they lack if they are throttled alike.
+      checkPauseNanos = check(now) && !isUnready()
+          ? Math.min(2 * checkPauseNanos, MAX_CHECK_PAUSE_NANOS)
+          : 2 * MIN_CHECK_PAUSE_NANOS;
       long end = nanoTime.getAsLong();
       nextCheckNanos = end + checkPauseNanos;
       // No delay could be observed meanwhile.
@@ -103,7 +108,8 @@ final class StarvationWatch {
     return stall.isPresent() || unansweredSince.isPresent();
   }
 
-  private void check(long startNanos) {
+  /** Returns whether it asked the peers. */
+  private boolean check(long startNanos) {
     unansweredSince = OptionalLong.of(unansweredSince.orElse(startNanos));
     int percent = capacityTest.getAsInt();
     if (percent > MAX_PERCENT) {
@@ -115,6 +121,7 @@ final class StarvationWatch {
     } else if (++failedPolls >= StallMonitor.FAILED_POLLS_UNTIL_RETURN) {
       stall = Optional.empty();
     }
+    return percent <= MAX_PERCENT;
   }
 
   private void onResponse(long startNanos) {

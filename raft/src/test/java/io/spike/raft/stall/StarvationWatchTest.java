@@ -15,6 +15,7 @@ class StarvationWatchTest {
   private int ownPercent = 4;
   private int peerPercent = 100;
   private int polls;
+  private Duration requestDelay = Duration.ZERO;
   private Duration responseTime = Duration.ZERO;
   private final StarvationWatch watch = new StarvationWatch(Duration.ofSeconds(2), () -> nanos, () -> ownPercent,
       (_, minPercent, onResponse) -> {
@@ -31,6 +32,13 @@ class StarvationWatchTest {
 
     ownPercent = 100;
     assertThat(isAsideAfter(3, THROTTLED)).isFalse();
+  }
+
+  @Test
+  void waitingRequestsCountEvenIfTheSamplerIsOnTime() {
+    requestDelay = THROTTLED;
+
+    assertThat(isAsideAfter(3, ON_TIME)).isTrue();
   }
 
   @Test
@@ -84,7 +92,7 @@ class StarvationWatchTest {
   private boolean isAsideAfter(int seconds, Duration delay) {
     for (long end = nanos + Duration.ofSeconds(seconds).toNanos(); nanos < end;) {
       nanos += StarvationWatch.INTERVAL.plus(delay).toNanos();
-      watch.sample();
+      watch.sample(requestDelay.toNanos());
     }
     return watch.stall().isPresent();
   }
