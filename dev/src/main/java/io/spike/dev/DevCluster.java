@@ -23,7 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 
 /**
  * A development cluster: the SPIFFE Workload API in this process, and in separate processes the Nexus nodes, which
@@ -334,26 +333,20 @@ final class DevCluster implements AutoCloseable {
       bootstrap();
       shardFile.refresh();
     }
-    long repairDeadline = System.nanoTime() + READY_TIMEOUT.minusSeconds(10).toNanos();
-    BooleanSupplier needsRepair = () -> System.nanoTime() - repairDeadline > 0 && hasUnreadyLeader();
-    shutdown.await(() -> leader().isPresent() || isSealedByOperator() || needsRepair.getAsBoolean(), READY_TIMEOUT,
+    shutdown.await(() -> hasUnsealedLeader() || isSealedByOperator(), READY_TIMEOUT,
         () -> "no leader was elected within " + READY_TIMEOUT.toSeconds() + " s; see the logs in " + directory.logs());
     if (isSealedByOperator()) {
       err.println("the cluster is still sealed; run '" + DevGreeting.LAUNCHER + " operator unseal' to unseal it");
-      return false;
-    }
-    if (needsRepair.getAsBoolean()) {
-      err.println("the cluster is running, but not serving; run '" + DevGreeting.LAUNCHER + " status' for the reason");
       return false;
     }
     return true;
   }
 
   /** With a full disk, the leader is never ready, but accepts the commands that free space. */
-  private boolean hasUnreadyLeader() {
+  private boolean hasUnsealedLeader() {
     return nodes.values().stream().flatMap(node -> health(node).stream())
         .anyMatch(
-            health -> !health.isLeader() && !health.response().sealed() && health.response().role() == NodeRole.LEADER);
+            health -> !health.response().sealed() && health.response().role() == NodeRole.LEADER);
   }
 
   private void bootstrap() throws DevException {

@@ -87,7 +87,7 @@ public final class BackupSpool {
     long free = Files.getFileStore(directory).getUsableSpace();
     if (free - bytes < reservedBytes) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "not enough disk space: the backup needs " + (bytes >> MIB_SHIFT) + " MiB, but this node has "
+          "not enough disk space: the backup needs " + Math.ceilDiv(bytes, 1L << MIB_SHIFT) + " MiB, but this node has "
               + (free >> MIB_SHIFT) + " MiB free and must reserve " + (reservedBytes >> MIB_SHIFT) + " MiB");
     }
   }
