@@ -1,6 +1,7 @@
 package io.spike.chaos.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ public final class Network {
   static final String SUBNET = PREFIX + "0/24";
   static final String GATEWAY = PREFIX + 1;
   private static final String CHAIN = "bridge faults rules";
+  private static final Duration PROCESSING_TIME = Duration.ofSeconds(2);
   private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
 
   private final AtomicInteger addresses = new AtomicInteger();
@@ -59,6 +61,13 @@ public final class Network {
     String rules = Shell.run("nft", "list chain " + CHAIN);
     Shell.run("nft", "flush chain " + CHAIN);
     return COUNTER.matcher(rules).results().mapToLong(counter -> Long.parseLong(counter.group(1))).sum();
+  }
+
+  /** TCP keeps retransmitting a request that its client has abandoned, so it can take effect long after a fault. */
+  public void awaitAbandonedRequests() throws IOException, InterruptedException {
+    Await.until("the abandoned requests have arrived",
+        () -> Shell.runLine("ss --no-header --tcp state fin-wait-1 dport = :" + Server.API_PORT).isEmpty());
+    Thread.sleep(PROCESSING_TIME);
   }
 
   private static void drop(String... matches) throws IOException, InterruptedException {

@@ -154,6 +154,9 @@ final class Run {
       Await.within(ProgressChecker.MAX_WRITE_STALL,
           () -> CoverageChecker.missingRequests(recorder.history(), schedule.faultCount()).isEmpty());
       load.stop();
+      if (scenario == Scenario.SICK_NODE) {
+        cluster.network().awaitAbandonedRequests();
+      }
       nemesis.awaitRecovery();
       load.recordFinalState();
     }
