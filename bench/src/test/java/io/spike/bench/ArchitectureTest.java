@@ -12,6 +12,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
+import io.spike.testkit.process.Disk;
+import io.spike.testkit.process.DiskFreeze;
+import io.spike.testkit.process.FreezableDisk;
 import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Path;
 import java.util.Set;
@@ -37,5 +40,6 @@ class ArchitectureTest {
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..")
-          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, KubeApiServer.class)));
+          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, KubeApiServer.class, Disk.class,
+              DiskFreeze.class, FreezableDisk.class)));
 }
