@@ -12,6 +12,9 @@ final class ProgressWatch {
   /** For how many ticks a wait still counts after it has ended, so that a series of slow operations is one stall. */
   static final int MEMORY_TICKS = 40;
   static final long IDLE = -1;
+  /** This many operations in a row that take half the limit are a stall too, because a request needs several. */
+  private static final int SLOW_OPERATIONS = 3;
+  private static final int MAX_TICKS_BETWEEN_SLOW_OPERATIONS = 10;
 
   private final String component;
   private final Duration limit;
@@ -23,6 +26,8 @@ final class ProgressWatch {
   private long startNanos;
   private long lastStalledTick = -MEMORY_TICKS;
   private Duration lastStall = Duration.ZERO;
+  private long lastSlowTick;
+  private int slowOperations;
 
   /** @param pendingOperation a number that changes with any progress, or a negative one if no work is pending */
   ProgressWatch(String component, Duration limit, LongSupplier pendingOperation) {
@@ -47,11 +52,21 @@ final class ProgressWatch {
         startNanos = nowNanos;
       }
       Duration waited = TICK.multipliedBy(tick - startTick);
-      if (waited.compareTo(limit) >= 0) {
-        lastStalledTick = tick;
-        lastStall = waited;
+      if (waited.multipliedBy(2).compareTo(limit) >= 0) {
+        countSlowOperation();
+        if (waited.compareTo(limit) >= 0 || slowOperations >= SLOW_OPERATIONS) {
+          lastStalledTick = tick;
+          lastStall = waited;
+        }
       }
     }
+  }
+
+  private void countSlowOperation() {
+    if (lastSlowTick < startTick) {
+      slowOperations = startTick - lastSlowTick <= MAX_TICKS_BETWEEN_SLOW_OPERATIONS ? slowOperations + 1 : 1;
+    }
+    lastSlowTick = tick;
   }
 
   synchronized boolean isStalled() {

@@ -3,6 +3,7 @@ package io.spike.raft.stall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgressWatchTest {
@@ -28,12 +29,12 @@ class ProgressWatchTest {
   }
 
   @Test
-  void slowProgressIsNoStall() {
+  void progressWithinHalfTheLimitIsNoStall() {
     for (; operation < 10; operation++) {
-      tick(15);
+      tick(9);
       assertThat(watch.recentStall()).isEmpty();
     }
-    assertThat(watch.maxRecentWait()).isEqualTo(Duration.ofMillis(1500));
+    assertThat(watch.maxRecentWait()).isEqualTo(Duration.ofMillis(900));
   }
 
   @Test
@@ -50,5 +51,22 @@ class ProgressWatchTest {
       now += ProgressWatch.TICK.toNanos();
       watch.sample(now);
     }
+  }
+
+  @Test
+  void seriesOfOperationsJustBelowTheLimitIsAStall() {
+    assertThat(stallAfterSlowOperations(3, 5)).contains(Duration.ofMillis(1500));
+    assertThat(stallAfterSlowOperations(2, 5)).as("a short series").isEmpty();
+    assertThat(stallAfterSlowOperations(10, 30)).as("occasional slow operations").isEmpty();
+  }
+
+  private Optional<Duration> stallAfterSlowOperations(int operations, int idleTicks) {
+    ProgressWatch disk = new ProgressWatch("the disk", Duration.ofSeconds(2), () -> operation);
+    int cycle = idleTicks + 16;
+    for (int tick = 0; tick < operations * cycle; tick++) {
+      operation = tick % cycle < idleTicks ? ProgressWatch.IDLE : tick / cycle;
+      disk.sample(ProgressWatch.TICK.toNanos() * tick);
+    }
+    return disk.recentStall();
   }
 }
