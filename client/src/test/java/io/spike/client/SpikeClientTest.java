@@ -99,10 +99,15 @@ class SpikeClientTest {
   }
 
   private SpikeClient client(Duration deadline, URI... addresses) {
+    // A handshake on a busy machine must not cause a retry that the test does not expect.
+    return client(deadline, Duration.ofSeconds(4), addresses);
+  }
+
+  private SpikeClient client(Duration deadline, Duration attemptTimeout, URI... addresses) {
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
     List<String> texts = Arrays.stream(addresses).map(URI::toString).toList();
     return keep(SpikeClient.open(ClientSettings.of(texts, source, FakeNode.NEXUS::equals).withDeadline(deadline)
-        .withAttemptTimeout(Duration.ofMillis(500))));
+        .withAttemptTimeout(attemptTimeout)));
   }
 
   /** An address that refuses connections for the duration of the test. */
@@ -297,7 +302,7 @@ class SpikeClientTest {
   void timeoutFailsOverWithSameRequestId() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
-    client(first.address(), second.address()).put("a", null);
+    client(Duration.ofSeconds(15), Duration.ofSeconds(2), first.address(), second.address()).put("a", null);
     assertThat(first.requestIds()).hasSize(1).isEqualTo(second.requestIds());
   }
 
@@ -322,7 +327,8 @@ class SpikeClientTest {
   void moveFailsOverFromSilentNode() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
-    client(Duration.ofSeconds(6), first.address(), second.address()).call(OperatorEndpoints.CANCEL_MOVE,
+    client(Duration.ofSeconds(6), Duration.ofMillis(500), first.address(), second.address()).call(
+        OperatorEndpoints.CANCEL_MOVE,
         new CancelMoveRequest(false));
     assertThat(second.requestIds()).hasSize(1);
   }
