@@ -48,14 +48,10 @@ load_image() {
 
 # The newest release, from which the tests upgrade.
 load_released_image() {
-  local commit config
-  commit=$(awk '!/^#/ && NF { commit = $2 } END { print substr(commit, 1, 7) }' config/releases.txt)
-  export SPIKE_TEST_RELEASE=$PWD/target/released-$commit
-  if [ ! -e "$SPIKE_TEST_RELEASE/cli/target/dist/built" ]; then
-    mkdir -p "$SPIKE_TEST_RELEASE"
-    git archive "$commit" | tar -x -C "$SPIKE_TEST_RELEASE"
-    "$SPIKE_TEST_RELEASE/spike" version
-  fi
+  local config
+  . scripts/release/releases.sh
+  SPIKE_TEST_RELEASE=$(build_release "$(awk 'END { print $1 }' config/releases.txt)")
+  export SPIKE_TEST_RELEASE
   config=$("$SPIKE_TEST_RELEASE/scripts/test/test-image.sh" "$dir/image")
   cluster load-image "$dir/image" "${image%:*}:released" "$config"
 }
