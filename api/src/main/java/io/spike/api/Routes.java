@@ -37,6 +37,8 @@ public final class Routes {
   public static final String SECRETS_DESTROY = "/v1/secrets/destroy";
   /** {@code POST}, extension: lists and searches secret paths, with pagination. */
   public static final String SECRETS_NAMES = "/v1/secrets/names";
+  /** Secrets with their key names. */
+  public static final String SECRETS_KEYS = "/v1/secrets/keys";
   /** {@code POST}, extension: everything about a secret except its values. */
   public static final String SECRETS_DETAILS = "/v1/secrets/details";
   /** Rotation rules and their status. */

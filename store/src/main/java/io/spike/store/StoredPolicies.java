@@ -10,6 +10,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
+import io.spike.store.policy.FolderCoverage;
 import io.spike.store.policy.PastPolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.Policy;
@@ -65,6 +66,13 @@ public final class StoredPolicies {
       SealManager.requireKeys(unsealedState, tenant);
     }
     return allowing;
+  }
+
+  /** Like {@link #findAllowingPolicy}, for every possible path in a folder; see {@link FolderCoverage}. */
+  public Optional<ActivePolicy> findPolicyCoveringFolder(String caller, TenantPath folder, Permission permission) {
+    int tenant = tenantOf(sealManager.requireUnsealed(), folder.fullPath() + "-");
+    return FolderCoverage.findPolicy(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller,
+        folder, permission);
   }
 
   /** A tenant that is closed to operators is also closed to their policies: only its own apply. */

@@ -3,6 +3,7 @@ package io.spike.store;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.log.LogState;
@@ -45,6 +46,12 @@ public final class StoredSecrets {
   public Optional<byte[]> value(Secret.Version version) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     return log.cachedValue(version.sequence()).map(stored -> decrypt(unsealedState, stored));
+  }
+
+  /** The same for a scan, which must not displace the cached values that applications read. */
+  public Optional<byte[]> uncachedValue(Secret.Version version) {
+    return log.payload(version.sequence(), PayloadType.VALUE)
+        .map(ciphertext -> decrypt(new StoredValue(log.requireEntry(version.sequence()).header(), ciphertext)));
   }
 
   /** The same for a value that was already read. */

@@ -8,6 +8,8 @@ import io.spike.api.GetSecretAnswer;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.ImportSecretAnswer;
 import io.spike.api.ImportSecretRequest;
+import io.spike.api.ListKeysRequest;
+import io.spike.api.ListKeysResponse;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.ListSecretsAnswer;
@@ -132,6 +134,13 @@ public final class SecretEndpoints {
   public static final Endpoint<ListNamesRequest, ListNamesAnswer> SECRET_NAMES = Endpoint
       .read(Routes.SECRETS_NAMES, ListNamesRequest.class, ListNamesAnswer.class, "secret names").fromNearestNode()
       .withErrorsAs(ListNamesAnswer.class);
+
+  /**
+   * List secrets with their key names, or search paths and key names for words, one page at a time. Key names need the
+   * permission to read the secret's metadata. Values are never searched. A page can be empty even if more pages follow.
+   */
+  public static final Endpoint<ListKeysRequest, ListKeysResponse> SECRET_KEYS = Endpoint
+      .read(Routes.SECRETS_KEYS, ListKeysRequest.class, ListKeysResponse.class, "secret names").fromNearestNode();
 
   /** Read the metadata of a secret and of its newest 100 versions. Works even if no version is live. */
   public static final Endpoint<GetSecretRequest, SecretDetails> SECRET_DETAILS = Endpoint

@@ -75,6 +75,12 @@ public final class Permissions {
     return allowingRule(other, resource, state).isPresent();
   }
 
+  /** Like {@code allows}, but only roles and the policies that {@code policies} finds count. */
+  public boolean allowsWith(Authorizer.PolicyLookup policies, Operation other, String resource, LogState state) {
+    return authorizer.withPolicies(policies).authorize(new Access(access.principal(), other, resource),
+        state) instanceof AuthorizationDecision.Allowed;
+  }
+
   /** The role or policy by which {@code state} also allows the caller {@code other}, if any. */
   public Optional<String> allowingRule(Operation other, String resource, LogState state) {
     return authorizer.authorize(new Access(access.principal(), other, resource),

@@ -164,7 +164,7 @@ public final class SecretNames {
     });
   }
 
-  private Page page(Call call, ReadView view, Query query, Selection selection) throws Exception {
+  Page page(Call call, ReadView view, Query query, Selection selection) throws Exception {
     String prefix = query.prefix.startsWith(scopeRoot(call)) ? query.prefix : scopeRoot(call);
     if (!prefix.startsWith(query.prefix)) {
       return new Page(List.of(), "");

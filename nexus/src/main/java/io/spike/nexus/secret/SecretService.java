@@ -5,6 +5,7 @@ import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
 import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
+import io.spike.api.ListKeysResponse;
 import io.spike.api.PendingPaths;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
@@ -128,6 +129,16 @@ public final class SecretService {
     return names;
   }
 
+  /** A page of the secrets that the caller may see and that match, with their key names. */
+  public Result<ListKeysResponse> listKeys(Call call, SecretNames.Query query, SearchWords words,
+      Optional<SecretFilter> filter) throws Exception {
+    return reader.read(call, view -> {
+      KeyNameCollector collector = new KeyNameCollector(call, view.state(), store, metadata.latest(), keys, words,
+          filter);
+      return collector.response(query.prefix(), names.page(call, view, query, collector).next());
+    });
+  }
+
   /** In lower-case hex. Call it only after a successful read. */
   public String clusterId() {
     return HexFormat.of().formatHex(store.state().requireCluster().clusterId());
@@ -239,12 +250,11 @@ public final class SecretService {
         throw names.secretNotFound(call, path);
       }
       SecretState latestState = metadata.latest().secretWithoutVersions(tenant, path.path());
-      boolean maySeeKeyNames = ValueAccess.maySeeKeyNames(call, latestState, store.state());
+      boolean maySeeKeyNames = ValueAccess.maySeeKeyNames(call, path.fullPath(), latestState, store.state());
       List<SecretDescription.Version> versions = new ArrayList<>();
       secret.versions(selection).reversed().stream().limit(detailedVersionCount).forEach(version -> {
         Optional<SecretValue> value = SecretValue.read(store, version.stored());
-        long expiry = latestState.describe(version.stored()).expiry();
-        boolean includesValue = maySeeKeyNames && (expiry == 0 || expiry > latestState.time());
+        boolean includesValue = maySeeKeyNames && !ValueAccess.hasExpired(latestState, version.stored());
         if (!includesValue) {
           value.ifPresent(SecretValue::close);
         }

@@ -8,6 +8,7 @@ import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
+import io.spike.store.secret.Secret;
 
 /**
  * Enforces a secret's own access restrictions, its binding to one workload's SPIFFE ID and its validity period, in
@@ -24,10 +25,16 @@ final class ValueAccess {
   }
 
   /** Whether the caller may see the secret's key names now. */
-  static boolean maySeeKeyNames(Call call, SecretState secret, LogState state) {
+  static boolean maySeeKeyNames(Call call, String fullPath, SecretState secret, LogState state) {
     return WorkloadBinding.allows(call.principal(), secret.attributes())
         && secret.attributes().isValid(secret.instant())
-        && call.permissions().allows(Operation.SECRET_SUBKEYS, call.permissions().access().resource(), state);
+        && call.permissions().allows(Operation.SECRET_SUBKEYS, fullPath, state);
+  }
+
+  /** Whether the version's lifetime has ended according to the secret's latest metadata, which hides its key names. */
+  static boolean hasExpired(SecretState latest, Secret.Version version) {
+    long expiry = latest.describe(version).expiry();
+    return expiry != 0 && expiry <= latest.time();
   }
 
   static void requireBoundWorkload(Call call, SecretState secret) throws DeniedException {

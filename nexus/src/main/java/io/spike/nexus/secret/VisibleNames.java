@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
@@ -86,6 +87,27 @@ final class VisibleNames {
                   .or(() -> permissions.allowingRule(Operation.SECRET_METADATA, path, state))
                   .ifPresent(rule -> call.audit().setAllowedBy(rule, TenantPath.parse(path).tenant())));
     }
+  }
+
+  /**
+   * Whether {@code prefix} is a folder of one tenant in which the caller may know of every possible secret. Stored secrets
+   * are not consulted, so the result does not reveal whether a hidden one exists.
+   */
+  static boolean coversFolder(Call call, String prefix, EventStore store, LogState state) {
+    String example = prefix + "-";
+    TenantPath parsed = TenantPath.find(example).orElse(null);
+    if (parsed == null || !prefix.endsWith("/")
+        || call.principal().scope().filter(scope -> !prefix.startsWith(scope.pathPrefix())).isPresent()) {
+      return false;
+    }
+    TenantPath folder = new TenantPath(parsed.tenant(), parsed.path().substring(0, parsed.path().length() - 1));
+    Authorizer.PolicyLookup covering = (caller, _, permission) -> store.policies().findPolicyCoveringFolder(caller,
+        folder, permission);
+    Permissions permissions = call.permissions();
+    return permissions.allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+        || (isVisible(call, example, state)
+            && (permissions.allowsWith(covering, Operation.SECRET_METADATA, example, state)
+                || permissions.allowsWith(covering, Operation.SECRET_LIST, example, state)));
   }
 
   /** Whether the caller may know of a secret at {@code path} now. */

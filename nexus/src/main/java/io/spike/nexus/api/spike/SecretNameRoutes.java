@@ -5,6 +5,8 @@ import static io.spike.nexus.api.spike.SpikeRoute.route;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.GoDuration;
 import io.spike.api.Limits;
+import io.spike.api.ListKeysRequest;
+import io.spike.api.ListKeysResponse;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.SecretAttributes;
@@ -17,7 +19,10 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.LabelSelector;
+import io.spike.nexus.secret.SearchWords;
 import io.spike.nexus.secret.SecretDescription;
+import io.spike.nexus.secret.SecretFilter;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
@@ -30,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes for secret names and details, without values. */
@@ -46,6 +52,10 @@ public final class SecretNameRoutes {
     return List.of(
         route(SecretEndpoints.SECRET_NAMES, routes::listNames).authorizedOn(ReservedPaths.SECRETS)
             .auditedAs(ListNamesRequest::prefix)
+            .validatedBy(request -> limitError(request.limit())),
+        // The words are not recorded, because a user may search for a password.
+        route(SecretEndpoints.SECRET_KEYS, routes::listKeys).authorizedOn(ReservedPaths.SECRETS)
+            .auditedAs(ListKeysRequest::prefix)
             .validatedBy(request -> limitError(request.limit())),
         route(SecretEndpoints.SECRET_DETAILS, routes::details).authorizedOn(GetSecretRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())));
@@ -65,6 +75,16 @@ public final class SecretNameRoutes {
         .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted(), name.summary())).toList();
     return new Result<>(new ListNamesAnswer(page, found.value().next(), null),
         found.position());
+  }
+
+  private Result<ListKeysResponse> listKeys(Call call, ListKeysRequest request) throws Exception {
+    int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
+    Optional<SecretFilter> filter = request.selector().isEmpty() && request.expiresBefore() == null
+        ? Optional.empty()
+        : Optional.of(new SecretFilter(null, LabelSelector.parse(request.selector()), request.expiresBefore()));
+    return secrets.listKeys(call,
+        new SecretNames.Query(request.prefix(), true, "", request.withDeleted(), request.after(), limit),
+        SearchWords.parse(request.words()), filter);
   }
 
   private Result<SecretDetails> details(Call call, GetSecretRequest request) throws Exception {
