@@ -240,6 +240,84 @@ test("a diff hides values until they are shown", async () => {
   await button(page, "Close").click();
 });
 
+test("a diff marks the changed lines of a text", async () => {
+  const texts = ["A=1\nB=canary-1\nC=3", "NEW=0\nA=1\nB=canary-2\nC=3"];
+  const page = await open("lines", ...texts.map((env) => JSON.stringify({ env })));
+  await confirm(page, "Compare version 1", "Compare values");
+  await awaitRow(page, "env changed Hidden (line 2) Hidden (lines 1, 3)");
+  assert.doesNotMatch(await page.content(), /canary/);
+  await button(page.getByRole("dialog"), "Show env").click();
+  await inspect(page, "secret-diff-lines");
+  assert.deepEqual(await page.locator("del").allTextContents(), ["B=canary-1"]);
+  assert.deepEqual(await page.locator("ins").allTextContents(), ["NEW=0", "B=canary-2"]);
+  await button(page, "Close").click();
+});
+
+/** @param {Page} page @param {string} destination */
+async function compareWith(page, destination) {
+  await button(page, "Compare and promote").click();
+  await page.getByLabel(/^Destination/).fill(FOLDER + destination);
+  await button(page, "Compare").click();
+}
+
+test("one dialog compares folders and promotes chosen keys", async () => {
+  const { page, requests } = admin;
+  await put(`${FOLDER}staging/web`, '{"DB":"canary-s","FLAG":12345678901234567890,"POOL":{"a":null},"SAME":"x"}');
+  await put(`${FOLDER}staging/jobs`, '{"QUEUE":"q","DEBUG":"1"}');
+  await put(`${FOLDER}prod/web`, '{"DB":"canary-p","POOL":{"b":1},"SAME":"x","STRIPE_KEY":"k"}');
+  await visit(page, `secrets?prefix=${FOLDER}staging/`);
+  await link(page, "jobs").waitFor();
+  requests.length = 0;
+  await compareWith(page, "prod");
+  for (const row of ["FLAG present missing", "STRIPE_KEY missing present", "DB value not compared"])
+    await awaitRow(page, row);
+  assert.ok(!requests.some((path) => path.endsWith("/read")));
+
+  await page.getByLabel("Also compare values").check();
+  await button(page, "Compare").click();
+  await awaitRow(page, "web DB differs differs");
+  for (const label of ["Add FLAG", "Replace POOL", "Add QUEUE"]) await page.getByLabel(label).check();
+  assert.doesNotMatch(await page.content(), /canary|SAME/);
+  await inspect(page, "compare-folders");
+  await button(page, "Copy 3 keys").click();
+  await button(page, "Copy 0 keys").waitFor();
+  assert.equal(
+    await stored("prod/web"),
+    '{"DB":"canary-p","POOL":{"a":null},"SAME":"x","STRIPE_KEY":"k","FLAG":12345678901234567890}',
+  );
+  assert.equal(await stored("prod/jobs"), '{"QUEUE":"q"}');
+
+  await put(`${FOLDER}prod/jobs`, '{"DEBUG":"concurrent"}');
+  await page.getByLabel("Add DEBUG").check();
+  await button(page, "Copy 1 key").click();
+  await page.getByText("since the comparison").waitFor();
+  assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
+  await button(page, "Close").click();
+});
+
+test("a partial comparison does not report equal secrets", async () => {
+  const attributes = { type: "raw", notBefore: "2099-01-01T00:00:00Z" };
+  await call("secrets/typed/write", { path: `${FOLDER}partial/b`, attributes, data: { k: "2" }, revision: "0" });
+  const page = await open("partial/a", '{"k":"1"}');
+  await compareWith(page, "partial/b");
+  await page.getByText(`you may not see the keys of ${FOLDER}partial/b`).waitFor();
+  assert.doesNotMatch(await page.content(), /same keys/);
+  await inspect(page, "compare-incomplete");
+  await button(page, "Close").click();
+});
+
+test("search finds several words in paths and key names", async () => {
+  const { page } = admin;
+  await put(`${FOLDER}search/eu/api`, '{"MAIL_TOKEN":"1","OTHER":"2"}');
+  await put(`${FOLDER}search/us/api`, '{"MAIL_TOKEN":"3"}');
+  await visit(page, `secrets?prefix=${FOLDER}search/`);
+  await page.getByLabel("Words in path or key names").fill("mail_token EU");
+  await page.keyboard.press("Enter");
+  await awaitRow(page, /api MAIL_TOKEN$/);
+  await inspect(page, "search-keys");
+  assert.deepEqual(await page.locator("tbody a").allTextContents(), [`${FOLDER}search/eu/api`]);
+});
+
 test("the audit page hides only the viewer's own browsing", async () => {
   const { page } = admin;
   await visit(page, `audit?path=${FOLDER}keys`);

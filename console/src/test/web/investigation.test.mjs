@@ -177,7 +177,7 @@ test("hostile names stay text, and values keep their types through an edit and a
   const stored = () => spike("secret", "get", HOSTILE_PATH, "-f", "json");
   const original = stored();
   await link(page, "Secrets").click();
-  await page.getByLabel("Path contains").fill("ONERROR");
+  await page.getByLabel("Words in path or key names").fill("ONERROR");
   await page.keyboard.press("Enter");
   await link(page, HOSTILE_PATH.replace("\u202e", "\\u{202e}")).click();
   await button(page, "Reveal").click();

@@ -36,6 +36,7 @@ export const api = {
   cluster: get<"ClusterAnswer">("/v1/cluster"),
   members: get<"MembersAnswer">("/v1/cluster/members"),
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),
+  keys: post<"ListKeysRequest", "ListKeysResponse">("/v1/secrets/keys"),
   search: post<"SearchSecretsRequest", "SearchSecretsResponse">("/v1/secrets/search"),
   details: post<"GetSecretRequest", "SecretDetails">("/v1/secrets/details"),
   metadata: post<"ReadMetadataRequest", "ReadMetadataResponse">("/v1/secrets/metadata/read"),

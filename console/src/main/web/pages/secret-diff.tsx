@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { LineNumbers, MarkedText } from "../components/changed-lines";
 import { Select } from "../components/forms";
 import { Badge, Dialog } from "../components/layout";
 import { Failure } from "../components/states";
@@ -6,6 +7,7 @@ import { Table } from "../components/tables";
 import { Hidden, RowButton } from "../components/values";
 import { api } from "../lib/api";
 import { canonical, members } from "../lib/json";
+import { changedLines } from "../lib/line-diff";
 import { useAction } from "../lib/load";
 import { asOfHeader } from "../lib/time";
 import { keysOf, type SecretDialogProps } from "./secret-context";
@@ -44,8 +46,19 @@ function Diff({ details, asOf, older, newer, onClose }: SecretDialogProps & { ol
     const [a, b] = values.map((each) => canonical(each.get(key) ?? ""));
     return a === b ? <Badge>same</Badge> : <Badge tone="warning">changed</Badge>;
   };
-  const value = (side: number, keys: string[]) => (key: string) =>
-    keys.includes(key) && <Hidden json={key === revealed ? values?.[side]?.get(key) : undefined} />;
+  const value = (side: number, keys: string[]) => (key: string) => {
+    const json = key === revealed ? values?.[side]?.get(key) : undefined;
+    const lines = changedLines(values?.[0]?.get(key), values?.[1]?.get(key))[side] ?? [];
+    if (json !== undefined && lines.length > 0) return <MarkedText json={json} lines={lines} isNewer={side === 1} />;
+    return (
+      keys.includes(key) && (
+        <>
+          <Hidden json={json} />
+          <LineNumbers lines={lines} />
+        </>
+      )
+    );
+  };
   const toggle = (key: string) => (
     <RowButton
       label={key === revealed ? "Hide" : "Show"}

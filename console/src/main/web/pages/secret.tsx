@@ -10,6 +10,7 @@ import { href, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 import { invalidity } from "../lib/validity";
+import { CompareButton } from "./compare";
 import { OpenIncident } from "./incident-open";
 import { RuleDialog } from "./rotation-rule";
 import { WhoCan } from "./secret-access";
@@ -37,6 +38,7 @@ export function SecretPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
+            {!asOf && !path.endsWith("/") && <CompareButton source={path} />}
             {!asOf && <OpenIncident subject={path} />}
             {seesAudit && (
               <a class="button" href={href("audit", { path, last: "30d" })}>

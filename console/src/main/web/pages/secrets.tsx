@@ -4,20 +4,23 @@ import { Badge, Heading, Panel } from "../components/layout";
 import { Notice } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Labels, SecretLink, Time } from "../components/values";
-import { api, type Gap } from "../lib/api";
+import { api } from "../lib/api";
 import { loadCapabilities, useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { href, type Params, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader, iso, period } from "../lib/time";
 import { hasPassed, invalidity } from "../lib/validity";
+import { CompareButton } from "./compare";
 import { OpenIncidents } from "./incidents";
+import { toGaps, WordMatches } from "./secret-search";
 
 export function SecretsPage({ route }: { route: Route }) {
   const { isAuditor, hasRole, folder, seesAudit, may } = useCaller();
   const isStartPage = !may("cluster read") && Object.keys(route.params).length === 0;
   const params = { prefix: folder, ...route.params };
   const { prefix, asOf, expires, selector } = route.params;
+  const Listing = expires || selector || isAuditor ? Matches : Names;
   // Someone whose folder is still empty cannot open it, and so starts from the root.
   const mayCreate = useLoad(
     params.prefix,
@@ -31,6 +34,9 @@ export function SecretsPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
+            {!asOf && params.prefix.endsWith("/") && params.prefix !== "tenants/" && (
+              <CompareButton source={params.prefix} />
+            )}
             {!asOf && mayCreate && (
               <a class="button" href={href("new-secret", { prefix: params.prefix })}>
                 New secret
@@ -42,7 +48,7 @@ export function SecretsPage({ route }: { route: Route }) {
       <AsOfBanner route={route} />
       {isStartPage && seesAudit && <OpenIncidents />}
       <Filters route={route} submit="Search">
-        <Input label="Path contains" name="contains" type="search" wide />
+        <Input label="Words in path or key names" name="contains" type="search" wide />
         <Input label="Label selector" name="selector" placeholder="app=shop" />
         <Select
           label="Expires"
@@ -53,7 +59,7 @@ export function SecretsPage({ route }: { route: Route }) {
       </Filters>
       <Panel title={route.params.contains || expires || selector ? "Results" : "Contents"}>
         <Breadcrumbs path={prefix ?? folder} asOf={asOf} />
-        {expires || selector || isAuditor ? <Matches params={params} /> : <Names params={params} />}
+        {route.params.contains?.trim() ? <WordMatches params={params} /> : <Listing params={params} />}
       </Panel>
     </>
   );
@@ -77,14 +83,6 @@ export function Breadcrumbs({ path, asOf }: { path: string; asOf?: string }) {
   );
 }
 
-function toGaps(skippedTenants: string[] = []): Gap[] {
-  return skippedTenants.map((tenant) => ({
-    reason: "tenant_unavailable",
-    tenant,
-    message: `tenant ${tenant} is sealed or suspended`,
-  }));
-}
-
 function Expiry({ time, asOf }: { time?: string | null; asOf?: string }) {
   if (!time) return <span class="muted">Never</span>;
   return (
@@ -95,20 +93,20 @@ function Expiry({ time, asOf }: { time?: string | null; asOf?: string }) {
 }
 
 function Names({ params }: { params: Params }) {
-  const { prefix = "", contains, deleted, asOf } = params;
+  const { prefix = "", deleted, asOf } = params;
   return (
     <CursorTable
       input={params}
       fetch={async (after, limit, signal) => {
-        const request = { prefix, contains, deep: Boolean(contains), withDeleted: Boolean(deleted), after, limit };
+        const request = { prefix, deep: false, withDeleted: Boolean(deleted), after, limit };
         const options = { signal, asOf: asOfHeader(asOf) };
         const { names, next } = await api.names({ ...request, withSummary: true }, options);
         // Only the metadata search says which tenants a listing omits.
-        const spansTenants = "tenants/".startsWith(prefix) && (contains || prefix);
+        const spansTenants = "tenants/".startsWith(prefix) && prefix;
         const search = spansTenants ? await api.search({ prefix, limit: 1 }, options) : undefined;
         return { items: names, next, gaps: toGaps(search?.skippedTenants) };
       }}
-      empty={contains ? "No path that you may see contains this text." : "There is nothing here that you may see."}
+      empty="There is nothing here that you may see."
       columns={{
         Name: ({ path, folder }) => (
           <a class="mono" href={folder ? href("secrets", { ...params, prefix: path }) : href("secret", { path, asOf })}>
@@ -130,7 +128,7 @@ function Names({ params }: { params: Params }) {
 
 /** Searches metadata. Auditors may do this, although they may not list names. */
 function Matches({ params }: { params: Params }) {
-  const { prefix, contains = "", selector, expires, deleted, asOf } = params;
+  const { prefix, selector, expires, deleted, asOf } = params;
   return (
     <>
       {deleted && <Notice tone="info">This search covers only secrets with a live version.</Notice>}
@@ -138,14 +136,9 @@ function Matches({ params }: { params: Params }) {
         input={params}
         fetch={async (after, limit, signal) => {
           const expiresBefore = expires ? iso(Date.now() + period(expires)) : undefined;
-          // The API cannot filter this search by text, so request its largest pages.
-          const request = { prefix, selector, expiresBefore, after, limit: contains ? 0 : limit };
+          const request = { prefix, selector, expiresBefore, after, limit };
           const { secrets, next, skippedTenants } = await api.search(request, { signal, asOf: asOfHeader(asOf) });
-          return {
-            items: secrets.filter(({ path }) => path.toLowerCase().includes(contains.toLowerCase())),
-            next,
-            gaps: toGaps(skippedTenants),
-          };
+          return { items: secrets, next, gaps: toGaps(skippedTenants) };
         }}
         empty="No secret that you may see matches."
         columns={{

@@ -1,0 +1,32 @@
+// Follows KeyCopyPlan.java.
+import { api } from "./api";
+import type { Pair } from "./compare";
+import { members, toObject } from "./json";
+import { metadata } from "./move";
+import { checkNewPath } from "./paths";
+
+/** Copies keys between the versions that were compared, and keeps the destination's other keys and its metadata. */
+export async function copyKeys({ from, to, destination }: Pair, keys: string[]): Promise<{ warning?: string }> {
+  if (!from) throw new Error("the source does not exist");
+  if (!to) checkNewPath(destination);
+  const { currentVersion, secret } = await metadata(destination);
+  if (currentVersion !== (to?.version ?? 0)) throw changedError(destination);
+  const source = await api.readIgnoringValidity(from.path);
+  if (source.secret.version !== from.version) throw changedError(from.path);
+  const { attributes, revision } = secret;
+  const isBound = source.secret.attributes.type === "workload";
+  if (isBound && (attributes.type !== "workload" || attributes.spiffeId !== source.secret.attributes.spiffeId)) {
+    throw new Error(`${from.path} is a workload secret; bind ${destination} to the same SPIFFE ID first`);
+  }
+  // A merge patch would mix nested objects and drop nulls.
+  const kept = to ? members(await api.read(destination, currentVersion)) : [];
+  const data = toObject([...new Map([...kept, ...members(source.data).filter(([key]) => keys.includes(key))])]);
+  // Only a revision also guarantees that the destination still has its binding.
+  return isBound
+    ? api.writeTyped({ path: destination, attributes, revision }, data)
+    : api.write(destination, data, currentVersion);
+}
+
+function changedError(path: string): Error {
+  return new Error(`someone has changed ${path} since the comparison; check it, then try again`);
+}
