@@ -63,7 +63,7 @@ public final class Bench {
         new CompareCommand(),
         new TenantsCommand(), new RotationDebtCommand(), new NoisyNeighborCommand(), new FollowerCommand(),
         new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(), new RecoveryCommand(),
-        new MaintenanceCommand(),
+        new MaintenanceCommand(), new SearchCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
         new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),
         new GrowthCommand(new TemporaryDirectories("growth-"))));
