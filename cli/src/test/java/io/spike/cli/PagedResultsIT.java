@@ -203,7 +203,7 @@ class PagedResultsIT {
 
   private void assertAllComplete() {
     List.of("secret list " + FOLDER, "secret list --type raw " + FOLDER, "audit query --limit 0 --actor " + WRITER,
-        "audit diff --from " + start,
+        "secret search paged --folder " + FOLDER, "audit diff --from " + start,
         "operator log --kind SecretWritten --from " + start, "tenant restore paged --dry-run --as-of " + start,
         "audit rotation-debt")
         .forEach(this::assertPrinted);

@@ -15,6 +15,7 @@ public final class SecretCommands {
         .add("get", () -> new SecretGet())
         .add("list", () -> SecretList.list())
         .add("find", () -> SecretList.find())
+        .add("search", () -> new SecretWordSearch())
         .add("diff", () -> new SecretDiff())
         .add("rollback", () -> new SecretRollback())
         .add("copy", () -> SecretCopy.copy())

@@ -20,7 +20,7 @@ import java.util.Map;
 /** {@code spike secret copy} and {@code move}. Every destination is checked before the first write. */
 public final class SecretCopy extends ClusterVerb {
 
-  private static final String OVERWRITE = "--overwrite";
+  static final String OVERWRITE = "--overwrite";
   private static final String NO_METADATA = "--no-metadata";
 
   private final boolean isMove;
@@ -47,12 +47,17 @@ public final class SecretCopy extends ClusterVerb {
             "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
             "A move is not a rotation: values that were exposed stay exposed at the destination.",
             "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
-        : Command.named("copy", "<source> <destination>", "Copy a secret or a folder.",
+        : Command.named("copy", "<source> <destination>", "Copy a secret or a folder, or promote chosen keys.",
             "Copies the current version, with its JSON types, and the metadata. Earlier versions are not copied.",
             "The type, SPIFFE ID, labels and validity period are written in the same atomic step as the values.",
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
             "interrupted command can be run again.",
-            "\nExamples:\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run");
+            "\nWith --key, copies only those keys, and the destination keeps its other keys and its metadata. Add",
+            "--overwrite if a key exists with another value. With -r, the keys are copied from each secret that has them.",
+            "\nExamples:\n  spike secret copy staging/web prod/web --key FLAG"
+                + "\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run")
+            .with(Flag.value("KEY", "copy only this key, and keep the destination's other keys", KeyCopy.KEY)
+                .repeatable());
     return Confirmation.addTo(command)
         .with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
         .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
@@ -80,12 +85,16 @@ public final class SecretCopy extends ClusterVerb {
           .path(target.endsWith("/") ? target + source.substring(source.lastIndexOf('/') + 1) : target);
       if (destination.equals(source))
         throw CommandException.usage("cannot " + operationName() + " " + source + " onto itself.");
+      if (parsed.has(KeyCopy.KEY))
+        return client -> new KeyCopy(parsed, console).copySecret(client, source, destination);
       return client -> run(client, Map.of(source, destination), parsed, console);
     }
     String from = FolderOperations.prefix(source);
     String to = FolderOperations.prefix(target);
     if (to.startsWith(from))
       throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself.");
+    if (parsed.has(KeyCopy.KEY))
+      return client -> new KeyCopy(parsed, console).copyFolder(client, from, to);
     return client -> {
       List<String> sources = FolderOperations.withoutRotatorSecrets(from,
           FolderOperations.listSecrets(client, from, _ -> false).stream().map(ListNamesAnswer.Name::path).toList(),
@@ -97,17 +106,22 @@ public final class SecretCopy extends ClusterVerb {
   private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
     Map<String, String> destinations = new LinkedHashMap<>();
     for (String source : sources) {
-      String destination = to + source.substring(from.length());
-      String invalid = Validation.secretPath(destination);
-      if (invalid != null)
-        throw CommandException.usage("cannot " + operationName() + " " + source + ": the destination " + invalid + ".");
-      // Possible when the destination is a parent folder. A second run would take the copy for a source.
-      if (destination.startsWith(from))
-        throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself: " + source
-            + " would become " + destination + ".");
-      destinations.put(source, destination);
+      destinations.put(source, destination(operationName(), source, from, to));
     }
     return destinations;
+  }
+
+  /** The path in the folder {@code to} that corresponds to {@code source} in the folder {@code from}. */
+  static String destination(String operation, String source, String from, String to) throws CommandException {
+    String destination = to + source.substring(from.length());
+    String invalid = Validation.secretPath(destination);
+    if (invalid != null)
+      throw CommandException.usage("cannot " + operation + " " + source + ": the destination " + invalid + ".");
+    // Possible when the destination is a parent folder. A second run would take the copy for a source.
+    if (destination.startsWith(from))
+      throw CommandException.usage("cannot " + operation + " the folder " + from + " into itself: " + source
+          + " would become " + destination + ".");
+    return destination;
   }
 
   private int run(SpikeClient client, Map<String, String> destinations, ParsedArguments parsed, Console console)
@@ -131,7 +145,10 @@ public final class SecretCopy extends ClusterVerb {
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
-          "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
+          "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them."
+              + (isMove || plans.stream().allMatch(plan -> plan.droppedKeys().isEmpty())
+                  ? ""
+                  : " To copy some keys and keep the others, use " + KeyCopy.KEY + "."),
           conflicts);
     plans.stream()
         .filter(plan -> plan.sourceMetadata().newestVersion() > plan.sourceMetadata().currentVersion())

@@ -42,9 +42,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       throws CommandException {
     ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
     if (sourceMetadata.currentVersion() == 0)
-      throw new CommandException(ExitCode.NOT_FOUND,
-          "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE
-              + ".");
+      throw noVersionError(source);
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
     SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
@@ -61,6 +59,12 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       return plan.withComparison(sourceValues.json().isEquivalent(destinationValues.json()),
           DroppedKeys.between(destinationValues.members().keySet(), sourceValues.members().keySet()));
     }
+  }
+
+  static CommandException noVersionError(String source) {
+    return new CommandException(ExitCode.NOT_FOUND,
+        "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE
+            + ".");
   }
 
   private SecretCopyPlan withComparison(boolean isIdentical, List<String> dropped) {
@@ -98,7 +102,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   }
 
   /** The planned version, even outside its validity period if the caller may read it then. */
-  private static TypedSecret readPlannedVersion(SpikeClient client, String path, ReadMetadataResponse planned)
+  static TypedSecret readPlannedVersion(SpikeClient client, String path, ReadMetadataResponse planned)
       throws CommandException {
     SecretAttributes attributes = planned.secret().attributes();
     if (attributes.notBefore() == null && attributes.expirationDate() == null)

@@ -41,20 +41,34 @@ public final class SecretDiff extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format.addTo(Command
-        .named("diff", "<path> [other-path]", "Show the keys that differ between two versions or two secrets.",
+        .named("diff", "<path> [other-path]", "Show the keys that differ between two versions, secrets or folders.",
             "With one path and no flags, compares the previous version with the current one. Marks keys as added (+),",
             "removed (-) or changed (~). Exits with 0 if nothing differs, and with 10 otherwise.",
+            "\nWith -r, shows the missing and differing keys of two folders side by side, without values, and exits with 9",
+            "if something could not be compared. To promote a key, use 'spike secret copy --key'.",
+            "\nComparing values is audited as reading them, so incidents count you as knowing them; --keys-only is not.",
             "\nExamples:\n  spike secret diff app/db --from 2 --to 5\n  spike secret diff app/db --as-of 2h"
-                + "\n  spike secret diff staging/db prod/db --show-values")
+                + "\n  spike secret diff staging/db prod/db --show-values\n  spike secret diff -r staging prod")
+        .with(Flag.toggle("compare all secrets of two folders", "-r", FolderOperations.RECURSIVE))
+        .with(Flag.toggle("with -r, show only missing keys, and read no values", FolderDiff.KEYS_ONLY))
         .with(Flag.value("N", "version of <path> to compare from", FROM))
         .with(Flag.value("N", "version to compare to, of [other-path] if given (default: the current version)", TO))
         .with(Flag.value("MOMENT",
             "compare from <path> as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
-        .with(Flag.toggle("also print the values that differ, as JSON", SHOW_VALUES)));
+        .with(Flag.toggle("also print the values that differ, as JSON, or the changed lines of a text", SHOW_VALUES)));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return parsed.has(FolderOperations.RECURSIVE);
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.rejectTogether(FolderOperations.RECURSIVE, FROM, TO, AS_OF, SHOW_VALUES);
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderDiff.KEYS_ONLY);
+    if (parsed.has(FolderOperations.RECURSIVE))
+      return FolderDiff.of(parsed, console);
     List<String> paths = parsed.arguments(1, 2);
     String first = SecretArguments.path(paths.getFirst());
     String second = SecretArguments.path(paths.getLast());
@@ -127,7 +141,11 @@ public final class SecretDiff extends ClusterVerb {
     out.println("--- " + from.path() + " (version " + from.version() + ")");
     out.println("+++ " + to.path() + " (version " + to.version() + ")");
     for (KeyChange change : changes) {
-      if (showValues) {
+      List<LineDiff.ChangedLine> lines = showValues ? LineDiff.between(change.from, change.to) : List.of();
+      if (!lines.isEmpty()) {
+        lines.forEach(line -> out
+            .println((line.isAdded() ? "+ " : "- ") + change.key + ", line " + line.number() + ": " + line.text()));
+      } else if (showValues) {
         printValue(out, "- " + change.key, change.from);
         printValue(out, "+ " + change.key, change.to);
       } else {

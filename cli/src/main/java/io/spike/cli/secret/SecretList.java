@@ -41,7 +41,8 @@ public final class SecretList extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     Command command = isFind
-        ? Command.named("find", "<text>", "Find secrets whose path contains the text, ignoring case.")
+        ? Command.named("find", "<text>", "Find secrets whose path contains the text, ignoring case.",
+            "For key names or several words, use 'spike secret search'.")
         : SecretSearch.addTo(Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
             "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
                 + "trailing slash."
@@ -60,6 +61,8 @@ public final class SecretList extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    if (isFind && parsed.arguments(1, Integer.MAX_VALUE).size() > 1)
+      throw CommandException.usage("'find' takes one text; for several words, use 'spike secret search'.");
     List<String> arguments = parsed.arguments(isFind ? 1 : 0, 1);
     String argument = arguments.isEmpty() ? "" : arguments.getFirst();
     if (isFind && argument.isEmpty())
@@ -79,7 +82,11 @@ public final class SecretList extends ClusterVerb {
         // Report a denial, not an empty list, if the caller may not list anything.
         client.list();
       }
-      renderer.endList(() -> console.out().print("No secrets found.\n"));
+      renderer.endList(() -> {
+        console.out().print("No secrets found.\n");
+        if (isFind)
+          console.notice("only paths were searched; for key names or several words, use 'spike secret search'");
+      });
       return ExitCode.OK;
     };
   }

@@ -1,0 +1,222 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.WriteJsonRequest;
+import io.spike.cli.line.ExitCode;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Comparing folders, copying chosen keys and searching key names. Each test has its own tenant, written as {@code @}. */
+@ExtendWith(RealNexus.Shared.class)
+class PromotionIT {
+
+  private static final AtomicInteger TENANTS = new AtomicInteger();
+
+  private final String tenant = "promotion-" + TENANTS.incrementAndGet();
+  private final String root = "tenants/" + tenant;
+  private final String userId = "spiffe://spike.ist/" + tenant;
+  private final RealNexus nexus;
+  private final List<String> policies = new ArrayList<>();
+
+  PromotionIT(RealNexus nexus) {
+    this.nexus = nexus;
+  }
+
+  @AfterEach
+  void deletePolicies() {
+    policies.forEach(name -> nexus.admin.deletePolicy(name, OptionalLong.empty()));
+  }
+
+  @Test
+  void diffShowsKeysSideBySideWithoutValues() {
+    put("staging/web", "{'DB':'hunter2','FLAG':'on','SAME':{'a':1,'b':2},'env':'A=1\\nB=hunter2\\nC=3'}");
+    put("prod/web", "{'DB':'hunter3','SAME':{'b':2,'a':1},'STRIPE':'s','env':'A=1\\nB=hunter3\\nC=3'}");
+    put("staging/jobs", "{'QUEUE':'q'}");
+    put("prod/empty", "{}");
+    put("prod-eu/web", "{'OTHER':'o'}");
+
+    assertThat(admin("secret diff -r @/staging @/prod", ExitCode.CHANGES).replaceAll(" {2,}", "|")).isEqualTo("""
+        SECRET|KEY|@/staging/|@/prod/
+        empty|(whole secret)|missing|present
+        jobs|QUEUE|present|missing
+        web|DB|differs|differs
+        web|FLAG|present|missing
+        web|STRIPE|missing|present
+        web|env|differs in line 2|differs in line 2
+        """);
+    assertThat(admin("secret diff -r @/staging @/prod -f json", ExitCode.CHANGES)).contains("\"complete\": true")
+        .doesNotContain("hunter");
+    assertThat(admin("secret diff @/staging/web @/prod/web --show-values", ExitCode.CHANGES))
+        .endsWith("- env, line 2: B=hunter2\n+ env, line 2: B=hunter3\n");
+    admin("secret diff -r @/typo @/other", ExitCode.NOT_FOUND);
+    admin("secret diff -r @/prod @/prod/eu", ExitCode.USAGE);
+    admin("secret diff -r @/staging @/prod --show-values", ExitCode.USAGE);
+    admin("secret diff @/staging/web @/prod/web --keys-only", ExitCode.USAGE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"^@/.*/web$", "^@/(a|b)/[^/]+$", "^@/.*$ --exclude-pattern /deep/"})
+  void partialViewIsIncompleteWhetherOrNotSecretsAreHidden(String pattern) {
+    put("a/web", "{'k':'1'}");
+    put("b/web", "{'k':'1'}");
+    grant("read", pattern);
+    String before = user("secret diff -r @/a @/b", ExitCode.INCOMPLETE);
+    put("b/deep/hidden", "{'k':'2'}");
+
+    assertThat(user("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).isEqualTo(before).doesNotContain("same");
+    assertThat(user("secret search k --folder @", ExitCode.OK)).isEqualTo("- @/a/web (k)\n- @/b/web (k)\n");
+  }
+
+  @Test
+  void equalityNeedsReadPermissionAndCountsAsKnowing() {
+    put("a/web", "{'k':'1'}");
+    put("b/web", "{'k':'1'}");
+    nexus.admin.audit().recording(tenant, "strict");
+    grant("read", "^@/a/.*$");
+    assertThat(user("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).contains("@/b/web is missing or hidden");
+    grant("list", "^@/b/.+$");
+    assertThat(user("secret diff -r @/a @/b --keys-only", ExitCode.INCOMPLETE)).contains("see the keys of @/b/web");
+    grant("metadata", "^@/b/.*$");
+    assertThat(user("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).contains("read the values of @/b/web");
+    grant("get", "^@/b/.*$");
+    assertThat(user("secret diff -r @/a @/b --keys-only", ExitCode.OK)).contains("Values were not compared");
+    user("secret search pasted-password --folder @", ExitCode.OK);
+    assertThat(nexus.shell().run("audit blast-radius " + userId).out()).doesNotContain("/web");
+    assertThat(nexus.shell().run("audit query -f json --actor " + userId).out()).contains("secret names")
+        .doesNotContain("pasted-password", "secret get");
+
+    assertThat(user("secret diff -r @/a @/b", ExitCode.OK)).contains("same keys and values in 1 secret");
+    assertThat(nexus.shell().run("audit blast-radius " + userId).out()).contains(root + "/a/web", root + "/b/web");
+  }
+
+  @Test
+  void copyKeepsOtherKeysTypesAndMetadata() {
+    put("staging/web", "{'DB':'s','FLAG':1.10,'POOL':{'a':null}}");
+    put("staging/jobs", "{'FLAG':null,'DEBUG':'1'}");
+    put("prod/web", "{'DB':'p','POOL':{'b':1},'STRIPE':'k'}");
+    admin("secret metadata put @/prod/web --label env=production", ExitCode.OK);
+    String copy = "secret copy -r @/staging @/prod --key FLAG --key POOL";
+
+    assertThat(admin("secret copy -r @/staging @/prod", ExitCode.CONFLICT)).contains("--key");
+    assertThat(admin(copy, ExitCode.CONFLICT)).contains("@/prod/web: POOL");
+    assertThat(admin(copy + " --overwrite --key DB=hunter2", ExitCode.NOT_FOUND)).doesNotContain("hunter2");
+    assertThat(admin(copy + " --overwrite --dry-run", ExitCode.OK)).contains("would copy FLAG, POOL");
+    admin("secret get @/prod/jobs", ExitCode.NOT_FOUND);
+    admin(copy + " --overwrite", ExitCode.OK);
+
+    assertThat(stored("prod/web")).isEqualTo("{'DB':'p','POOL':{'a':null},'STRIPE':'k','FLAG':1.10}");
+    assertThat(stored("prod/jobs")).isEqualTo("{'FLAG':null}");
+    assertThat(admin("secret metadata get @/prod/web", ExitCode.OK)).contains("production");
+    assertThat(admin(copy, ExitCode.OK)).doesNotContain("copied");
+    assertThat(nexus.admin.readMetadata(root + "/prod/web").currentVersion()).isEqualTo(2);
+  }
+
+  @Test
+  void copiedKeyKeepsItsWorkloadBinding() {
+    String binding = " --type workload --spiffe-id " + userId;
+    admin("secret put @/a k=1" + binding, ExitCode.OK);
+    admin("secret put @/b other=2" + binding, ExitCode.OK);
+
+    assertThat(admin("secret copy @/a @/open --key k", ExitCode.USAGE)).contains("workload secret");
+    admin("secret copy @/a @/b --key k", ExitCode.OK);
+    assertThat(stored("b")).isEqualTo("{'other':'2','k':'1'}");
+  }
+
+  @Test
+  void searchMatchesAllWordsInPathsAndCurrentKeys() {
+    put("prod/api", "{'FORMER':'x'}");
+    put("prod/api", "{'STRIPE_SECRET_KEY':'hunter2','db':{'nested':1},'ключ':'x'}");
+    put("staging/api", "{'STRIPE_SECRET_KEY':'x'}");
+
+    assertThat(admin("secret search API prod --folder @", ExitCode.OK)).isEqualTo("- @/prod/api\n");
+    assertThat(admin("secret search stripe КЛЮЧ --folder @", ExitCode.OK))
+        .isEqualTo("- @/prod/api (STRIPE_SECRET_KEY, ключ)\n");
+    for (String word : List.of("hunter2", "nested", "former")) {
+      assertThat(admin("secret search --folder @ " + word, ExitCode.OK)).startsWith("No path");
+    }
+    assertThat(admin("secret search" + " w".repeat(17), ExitCode.USAGE)).contains("at most 16 words");
+    assertThat(admin("secret find prod api", ExitCode.USAGE)).contains("spike secret search");
+  }
+
+  @Test
+  void searchRevealsOnlyVisibleKeyNames() {
+    for (String name : List.of("metadata", "list", "get", "metadata-bound", "metadata-early")) {
+      put(name, "{'MERGER':'x'}");
+    }
+    Instant unrestricted = nexus.admin.readMetadata(root + "/metadata-early").secret().lastUpdated();
+    List.of("metadata", "list", "get").forEach(permission -> grant(permission, "^@/" + permission + ".*$"));
+    admin("secret metadata put @/metadata-bound --type workload --spiffe-id spiffe://spike.ist/other", ExitCode.OK);
+    admin("secret metadata put @/metadata-early --not-before 1d", ExitCode.OK);
+
+    for (String flags : List.of("", " --as-of " + unrestricted)) {
+      assertThat(user("secret search merger --folder @" + flags, ExitCode.OK)).isEqualTo(
+          "- @/metadata (MERGER)\nspike: you may not see the key names of 3 secrets, so they were not searched\n");
+    }
+    assertThat(run(nexus.shell("spike/pilot/scope/" + root + "/role/auditor"), "secret search merger", ExitCode.OK))
+        .doesNotContain("MERGER");
+    assertThat(run(nexus.shell("spike/pilot/scope/tenants/another"), "secret search merger --folder @", ExitCode.OK))
+        .isEqualTo("No path or key name that you may see matches.\n");
+  }
+
+  @Test
+  void closedAndSuspendedTenantsAreNotReportedAsEqual() {
+    put("a/web", "{'MERGER':'1'}");
+    put("b/web", "{'MERGER':'1'}");
+    Shell pilot = nexus.shell("spike/pilot/scope/" + root);
+    run(pilot, "tenant close " + tenant, ExitCode.OK);
+    assertThat(admin("secret search merger --folder @", ExitCode.OK)).doesNotContain("MERGER");
+    admin("secret diff -r @/a @/b", ExitCode.INCOMPLETE);
+    run(pilot, "secret diff -r @/a @/b", ExitCode.OK);
+    run(nexus.shell("spike/pilot/scope/" + root + "/a"), "secret diff -r @/a @/b", ExitCode.INCOMPLETE);
+    run(pilot, "tenant open " + tenant, ExitCode.OK);
+
+    admin("tenant suspend " + tenant, ExitCode.OK);
+    try {
+      admin("secret diff -r @/a @/b", ExitCode.NOT_READY);
+      assertThat(admin("secret search merger", ExitCode.INCOMPLETE)).contains(tenant).doesNotContain("@/a/web");
+    } finally {
+      admin("tenant resume " + tenant, ExitCode.OK);
+    }
+  }
+
+  private void put(String path, String json) {
+    nexus.admin.writeJson(new WriteJsonRequest(root + "/" + path,
+        json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), false, OptionalLong.empty()));
+  }
+
+  private String stored(String path) {
+    return admin("secret get --typed @/" + path, ExitCode.OK).replaceAll("\\s", "").replace('"', '\'');
+  }
+
+  private void grant(String permission, String pattern) {
+    String name = tenant + "-" + permission;
+    admin("policy create --name " + name + " --spiffe-id-pattern ^" + userId.replace(".", "\\.") + "$ --permissions "
+        + permission + " --path-pattern " + pattern, ExitCode.OK);
+    policies.add(name);
+  }
+
+  private String admin(String command, int exitCode) {
+    return run(nexus.shell(), command, exitCode);
+  }
+
+  private String user(String command, int exitCode) {
+    return run(nexus.shell(tenant), command, exitCode);
+  }
+
+  /** Returns standard output, followed by standard error. */
+  private String run(Shell shell, String command, int exitCode) {
+    Shell.Result result = shell.run(command.replace("@", root));
+    assertThat(result.exitCode()).as("%s: %s", command, result).isEqualTo(exitCode);
+    return (result.out() + result.err()).replace(root, "@");
+  }
+}
