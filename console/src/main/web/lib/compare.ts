@@ -85,7 +85,8 @@ export async function compare(
     const unknown = [left, right].find((side) => !side.isComplete && !side.secrets.has(name));
     const hidden = pair.from && pair.to && [pair.from, pair.to].find((secret) => secret.keysHidden);
     if (unknown) gaps.push(`${unknown.path}${name} is missing or hidden from you`);
-    else if (hidden) gaps.push(`you may not see the keys of ${hidden.path}`);
+    else if (hidden)
+      gaps.push(`you may not see the keys of ${hidden.path}; check its validity period, its binding and your access`);
     else rows.push(readsValues ? await compareValues(pair, gaps, signal) : compareKeys(pair));
   }
   return { source, destination, rows: rows.flat(), gaps };

@@ -1,5 +1,6 @@
 // Follows KeyCopyPlan.java.
 import { api } from "./api";
+import { loadCapabilities } from "./caller";
 import type { Pair } from "./compare";
 import { members, toObject } from "./json";
 import { metadata } from "./move";
@@ -9,6 +10,8 @@ import { checkNewPath } from "./paths";
 export async function copyKeys({ from, to, destination }: Pair, keys: string[]): Promise<{ warning?: string }> {
   if (!from) throw new Error("the source does not exist");
   if (!to) checkNewPath(destination);
+  // Checked first, so that a refused copy does not count as a read.
+  if (!(await loadCapabilities(destination)).may("secret put")) throw new Error("you may not write to it");
   const { currentVersion, secret } = await metadata(destination);
   if (currentVersion !== (to?.version ?? 0)) throw changedError(destination);
   const source = await api.readIgnoringValidity(from.path);

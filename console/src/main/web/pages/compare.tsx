@@ -12,10 +12,11 @@ import { copyKeys } from "../lib/copy-keys";
 import { useAction, useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
 import { count, showSpaces } from "../lib/text";
+import type { SecretDialogProps } from "./secret-context";
 
 const MAX_GAPS = 10;
 
-/** `source` is a secret, or a folder with its trailing slash. */
+/** `source` is a folder with its trailing slash. */
 export function CompareButton({ source }: { source: string }) {
   const [opened, setOpened] = useState<string>();
   return (
@@ -28,6 +29,10 @@ export function CompareButton({ source }: { source: string }) {
   );
 }
 
+export function CompareSecret({ details, onClose }: SecretDialogProps) {
+  return <CompareDialog source={details.path} onClose={onClose} />;
+}
+
 function CompareDialog({ source, onClose }: { source: string; onClose(): void }) {
   const [request, setRequest] = useState<{ fields: Params; attempt: number }>();
   const label = source.endsWith("/") ? "Destination folder" : "Destination secret";
@@ -37,7 +42,15 @@ function CompareDialog({ source, onClose }: { source: string; onClose(): void })
         class="filters comparison"
         onSubmit={(fields) => setRequest({ fields, attempt: (request?.attempt ?? 0) + 1 })}
       >
-        <Input label={label} name="target" class="mono" required wide defaultValue={source.replace(/[^/]+\/$/, "")} />
+        <Input
+          label={label}
+          name="target"
+          onInput={() => setRequest(undefined)}
+          class="mono"
+          required
+          wide
+          defaultValue={source.replace(/[^/]+\/$/, "")}
+        />
         <Checkbox label="Also compare values" name="values" />
         <button type="submit">Compare</button>
       </Form>

@@ -10,7 +10,7 @@ import { href, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 import { invalidity } from "../lib/validity";
-import { CompareButton } from "./compare";
+import { CompareSecret } from "./compare";
 import { OpenIncident } from "./incident-open";
 import { RuleDialog } from "./rotation-rule";
 import { WhoCan } from "./secret-access";
@@ -38,7 +38,6 @@ export function SecretPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
-            {!asOf && !path.endsWith("/") && <CompareButton source={path} />}
             {!asOf && <OpenIncident subject={path} />}
             {seesAudit && (
               <a class="button" href={href("audit", { path, last: "30d" })}>
@@ -132,6 +131,7 @@ function Actions(secret: SecretProps) {
         RuleDialog,
         isLive && may("secret terms") && !secret.details.rotation && secret.details.attributes?.type !== "workload",
       ],
+      ["Compare and promote", CompareSecret, isLive && may("secret put") && !secret.details.path.endsWith("/")],
       ["Move", MoveDialog, isLive && may("secret get") && may("secret delete")],
       ["Delete", DeleteSecret, isLive && may("secret delete")],
       ["Undelete", UndeleteSecret, !isLive && may("secret undelete") && lastDeleted(secret.details).length > 0],
