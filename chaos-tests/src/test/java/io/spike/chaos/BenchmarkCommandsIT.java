@@ -71,6 +71,15 @@ class BenchmarkCommandsIT {
         directory);
   }
 
+  /** Ignores the exit code, because the ratio of such short times is noise. */
+  @Test
+  void searchBenchmarkPrintsBothRatios() {
+    Spike.Result result = Spike.run(Map.of(), "bench", "search", "--secrets", "1100", "--times", "1");
+
+    assertThat(result.out()).as(result.err()).containsSubsequence("listing: median", "for 1100 secrets",
+        "for 110 secrets, ratio", "key search: median", "ratio");
+  }
+
   /** Ignores the exit code, because puts may fail on a slow machine. */
   private static void measurePause(List<String> scenario, String key, String title, ProcessCluster cluster,
       Path directory)

@@ -2,8 +2,11 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.ListKeysRequest;
 import io.spike.api.WriteJsonRequest;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,6 +78,32 @@ class PromotionIT {
 
     assertThat(user("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).isEqualTo(before).doesNotContain("same");
     assertThat(user("secret search k --folder @", ExitCode.OK)).isEqualTo("- @/a/web (k)\n- @/b/web (k)\n");
+  }
+
+  @Test
+  void excludingReservedPathsStillCoversTenant() {
+    put("web", "{'k':'1'}");
+    grant("read", "^@/.*$ --exclude-pattern ^@/spike/system/.*$");
+    try (SpikeClient client = nexus.client(tenant)) {
+      assertThat(List.of(root + "/", root + "/spike/", root, "tenants/", ""))
+          .filteredOn(
+              prefix -> client.call(SecretEndpoints.SECRET_KEYS, ListKeysRequest.below(prefix, "")).coversFolder())
+          .containsExactly(root + "/");
+    }
+  }
+
+  @Test
+  void labelFilterNeedsMetadataPermission() {
+    for (String secret : List.of("seen/a --label app=shop", "seen/b", "listed --label app=shop")) {
+      admin("secret put @/" + secret + " k=1", ExitCode.OK);
+    }
+    grant("list", "^@/.*$");
+    grant("metadata", "^@/seen/.*$");
+    try (SpikeClient client = nexus.client(tenant)) {
+      ListKeysRequest request = new ListKeysRequest(root + "/", "", "app=shop", null, false, "", 0);
+      assertThat(client.call(SecretEndpoints.SECRET_KEYS, request).secrets()).map(secret -> secret.path())
+          .containsExactly(root + "/seen/a");
+    }
   }
 
   @Test

@@ -61,7 +61,8 @@ record FolderComparison(SpikeClient client, FolderKeys from, FolderKeys to, bool
     if (left == null || right == null) {
       addUnpaired(name, Objects.requireNonNull(left == null ? right : left), left != null, findings);
     } else if (left.keysHidden() || right.keysHidden()) {
-      findings.gaps.add("you may not see the keys of " + (left.keysHidden() ? left : right).path());
+      findings.gaps.add("you may not see the keys of " + (left.keysHidden() ? left : right).path()
+          + "; check its validity period, its binding and your access");
     } else {
       comparePair(name, left, right, findings);
     }

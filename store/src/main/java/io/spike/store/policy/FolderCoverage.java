@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Proves from the patterns alone that a policy applies to every possible secret in a folder. */
+/** Proves from the patterns alone that a policy applies to every possible secret in a folder, apart from {@link ReservedPaths}. */
 public final class FolderCoverage {
 
   /** Bounds the work, because each proof can need automata. */
@@ -30,9 +30,12 @@ public final class FolderCoverage {
   }
 
   private static boolean covers(PolicyText policy, TenantPath folder) {
-    String anyPath = "^" + Pattern.quote(policy.form() == PatternForm.FULL ? folder.fullPath() : folder.path()) + ".+$";
+    String start = "^" + Pattern.quote(policy.form() == PatternForm.FULL ? folder.fullPath() : folder.path());
+    String anyPath = start + ".+$";
+    // A grant on a whole tenant excludes the paths that stand for operations.
+    List<String> reserved = folder.path().isEmpty() ? List.of(start + "spike/system/") : List.of();
     return !PathSearch.exists(List.of(anyPath), List.of(policy.widestPathPattern()))
         && policy.excludePatterns().stream()
-            .noneMatch(excluded -> PathSearch.exists(List.of(anyPath, excluded), List.of()));
+            .noneMatch(excluded -> PathSearch.exists(List.of(anyPath, excluded), reserved));
   }
 }
