@@ -3,7 +3,7 @@ package io.spike.api;
 /**
  * Asks whether an identity may perform an action, and why.
  *
- * @param spiffeId the identity
+ * @param spiffeId a SPIFFE ID, or any other subject of a {@link GrantAccessRequest}
  * @param path a SPIKE path, or a path that stands for an operation
  * @param action {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put} or {@code metadata}
  */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param findings grouped by policy, in policy order
  * @param unchecked the number of policies not checked for matching any secret, because there are too many policies and
- *     secrets
+ *     secrets; for all tenants, the number of policies in sealed ones
  */
 @Json
 public record LintAnswer(List<Finding> findings, long unchecked, @Nullable ErrorCode err) {
@@ -18,12 +18,27 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
    *
    * @param policy the policy's name
    * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused},
-   *     {@code operator-written}, {@code unknown-issuer} or {@code ineffective-exclusion}
+   *     {@code operator-written}, {@code unknown-issuer}, {@code ineffective-exclusion}, {@code glob},
+   *     {@code no-boundary}, {@code writes-policies} or {@code untrusted-domain}
    * @param text one sentence without a final period
+   * @param advice if the policy probably does not grant what its author meant, an example and the grant to use instead; otherwise empty
    */
   @Json
   public record Finding(String policy,
-      @JsonField(oneOf = {"unanchored", "unescaped-dot", "crosses-tenants", "shadowed", "unused",
-          "operator-written", "unknown-issuer", "ineffective-exclusion"}) String rule,
-      String text) {}
+      @JsonField(oneOf = {
+          "unanchored", "unescaped-dot", "crosses-tenants", "shadowed", "unused",
+          "operator-written", "unknown-issuer", "ineffective-exclusion", "glob", "no-boundary", "writes-policies",
+          "untrusted-domain"}) String rule,
+      String text, @OmitEmpty String advice) {
+
+    /** A finding without advice. */
+    public Finding(String policy, String rule, String text) {
+      this(policy, rule, text, "");
+    }
+
+    /** The text, followed by any advice. */
+    public String fullText() {
+      return advice.isEmpty() ? text : text + "; " + advice;
+    }
+  }
 }

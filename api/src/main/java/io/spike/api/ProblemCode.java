@@ -199,10 +199,13 @@ public enum ProblemCode {
       "Look up the cause of each failed or overdue rule.",
       "spike secret rotation list"),
 
-  ISSUER_UNREACHABLE(Severity.WARNING,
-      "Keys that an issuer has withdrawn stay valid, and its logins fail after a day or a restart.",
-      "Search the node's log for 'signing keys', and repair or delete the issuer.",
-      "spike status --check"),
+  RISKY_POLICIES(Severity.WARNING,
+      "Some policies probably grant other access than their authors meant.",
+      "Replace each with the grant that lint suggests.",
+      "spike policy lint --risky"), ISSUER_UNREACHABLE(Severity.WARNING,
+          "Keys that an issuer has withdrawn stay valid, and its logins fail after a day or a restart.",
+          "Search the node's log for 'signing keys', and repair or delete the issuer.",
+          "spike status --check"),
 
   TASK_FAILING(Severity.WARNING,
       "Background work, such as erasing destroyed values, is not being done.",
@@ -230,7 +233,7 @@ public enum ProblemCode {
       "spike status --check"),
 
   TENANTS_NOT_CHECKED(Severity.UNKNOWN,
-      "A sealed tenant's rotation rules can be overdue without a warning.",
+      "A sealed tenant can have overdue rotation rules or risky policies without a warning.",
       "Unseal the tenant, unless it should stay sealed.",
       "spike tenant list");
 
@@ -275,7 +278,8 @@ public enum ProblemCode {
   public boolean isAcceptable() {
     return switch (this) {
       case SHARDS_NOT_EXPORTED, NO_BACKUP, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE, DISK_LOW,
-          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED, KEEPER_NOT_CHECKED,
+          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, RISKY_POLICIES, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED,
+          KEEPER_NOT_CHECKED,
           TENANTS_NOT_CHECKED ->
         true;
       default -> false;

@@ -140,6 +140,8 @@ public final class Routes {
   public static final String AUDIT_WHY = "/v1/audit/why";
   /** {@code POST}, extension: simulates policy changes. For pilots and auditors, within their scope. */
   public static final String POLICY_SIMULATE = "/v1/acl/simulate";
+  /** Grant, revoke and list access by name. */
+  public static final String ACCESS = "/v1/acl/access";
   /** {@code POST}, extension: proves that a range of log entries is complete, within the caller's scope. */
   public static final String AUDIT_SPAN = "/v1/audit/span";
   /** {@code GET}, extension: streams the changes that the caller may see, in one long response. */

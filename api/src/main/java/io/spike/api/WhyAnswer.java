@@ -20,15 +20,23 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
+ * @param grant the narrowest grant that would allow the request; null if none would, or it is allowed now
  */
 @Json
 public record WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
     long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty @Nullable GrantAccessRequest grant) {
 
   public WhyAnswer {
     near = List.copyOf(near);
     gaps = List.copyOf(gaps);
+  }
+
+  /** Without a grant. */
+  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
+      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
+      List<AuditGap> gaps, String login) {
+    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, gaps, login, null);
   }
 
   /** Without a login. */

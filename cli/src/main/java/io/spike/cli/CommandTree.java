@@ -1,6 +1,7 @@
 package io.spike.cli;
 
 import io.spike.api.BuildVersion;
+import io.spike.cli.access.AccessCommands;
 import io.spike.cli.audit.AuditCommands;
 import io.spike.cli.audit.ExplainDenial;
 import io.spike.cli.audit.IncidentCommands;
@@ -41,6 +42,7 @@ public final class CommandTree {
 
   static final CommandTable TOP_LEVEL = new CommandTable()
       .group("secret", () -> SecretCommands.table())
+      .group("access", () -> AccessCommands.table())
       .group("policy", () -> PolicyCommands.table())
       .group("auth", () -> AuthCommands.table())
       .group("cipher", () -> CipherCommands.table())
@@ -99,7 +101,7 @@ public final class CommandTree {
     return CommandAliases.addTo(root)
         .withSection("Use secrets", "secret", "run", "watch", "apply", "export", "cipher", "ui")
         .withSection("Connect to a cluster", "login", "logout", "whoami", "context")
-        .withSection("Manage access and tenants", "policy", "auth", "tenant", "tenancy", "mount", "config")
+        .withSection("Manage access and tenants", "access", "policy", "auth", "tenant", "tenancy", "mount", "config")
         .withSection("Investigate", "audit", "incident", "why")
         .withSection("Operate a cluster", "status", "operator", "bootstrap", "bench")
         .withSection("Run servers and controllers", "dev", "nexus", "keeper", "sync", "rotator")
@@ -130,7 +132,10 @@ public final class CommandTree {
     return withHelp(Command.named(name, "", switch (name) {
       case "secret" -> "Read, write and delete secrets." + "\n\nExamples:"
           + "\n  spike secret put app/db user=app password=@password.txt" + "\n  spike secret get app/db password";
-      case "policy" -> "Manage access policies." + "\n\nExamples:" + "\n  spike policy apply -f policies/ --dry-run"
+      case "access" -> "Give people, teams and workloads access by name, and take it away." + "\n\nExamples:"
+          + "\n  spike access grant ann@example.org tenants/shop/ --as reader" + "\n  spike access list tenants/shop/";
+      case "policy" -> "Manage access policies with patterns, for what 'spike access' cannot express." + "\n\nExamples:"
+          + "\n  spike policy apply -f policies/ --dry-run"
           + "\n  spike policy get shop-db";
       case "incident" -> "Track what a leaver or a leak has exposed, until all of it is revoked." + "\n\nExamples:"
           + "\n  spike incident open ann@example.org --block" + "\n  spike incident get 1";

@@ -54,7 +54,7 @@ final class Status extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       ClusterAnswer cluster = client.cluster();
-      StatusProblems problems = StatusProblems.of(cluster, client.credentials(), Instant.now());
+      StatusProblems problems = StatusProblems.of(cluster, client.credentials(), Instant.now()).withPolicyNames(client);
       new Renderer(console.out(), format, Renderer.Style.GO)
           .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster.withProblems(problems.all()))), () -> {
             problems.print(console.out());

@@ -2,20 +2,25 @@ package io.spike.cli;
 
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
+import io.spike.api.LintRequest;
 import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.client.Credentials;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import io.spike.identity.CertificateExpiry;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The list of problems that {@code spike status} prints: the server's, and those that only the client can see. */
 record StatusProblems(List<ClusterProblem> all) {
 
   private static final String INDENT = " ".repeat(10);
+  private static final int MAX_POLICIES = 10;
 
   static StatusProblems of(ClusterAnswer cluster, Credentials credentials, Instant now) {
     List<ClusterProblem> reported = cluster.problems();
@@ -34,6 +39,27 @@ record StatusProblems(List<ClusterProblem> all) {
     return mayServe
         ? List.of(incomplete)
         : List.of(ProblemCode.NO_SERVING_NODE.toProblem(List.of(), false), incomplete);
+  }
+
+  /** Nodes report only the number of risky policies, because they exchange no tenant's names. */
+  StatusProblems withPolicyNames(SpikeClient client) {
+    return new StatusProblems(all.stream()
+        .map(problem -> problem.code().equals(ProblemCode.RISKY_POLICIES.wire()) && !problem.accepted() && !hasOutage()
+            ? ProblemCode.RISKY_POLICIES
+                .toProblem(Stream.concat(problem.details().stream(), riskyPolicies(client)).toList(), false)
+            : problem)
+        .toList());
+  }
+
+  private static Stream<String> riskyPolicies(SpikeClient client) {
+    try {
+      return client.whoAmI().isAdministrator()
+          ? client.lint(LintRequest.ALL_TENANTS, List.of()).findings().stream().limit(MAX_POLICIES)
+              .map(finding -> "policy " + finding.policy() + ": " + finding.rule())
+          : Stream.empty();
+    } catch (SpikeException e) {
+      return Stream.of("their names could not be read: " + e.getMessage());
+    }
   }
 
   boolean hasOutage() {

@@ -32,6 +32,7 @@ import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.check.NodeChecks;
+import io.spike.nexus.check.PolicyCheck;
 import io.spike.nexus.check.RotationCheck;
 import io.spike.nexus.checkpoint.BackupCheckpoints;
 import io.spike.nexus.checkpoint.CheckpointTask;
@@ -42,11 +43,11 @@ import io.spike.nexus.cluster.DiskReserveTask;
 import io.spike.nexus.cluster.DiskSpaceTask;
 import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeProblem;
+import io.spike.nexus.cluster.NodeProgress;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.ScalingTask;
-import io.spike.nexus.cluster.NodeProgress;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ReplicaComparisonTask;
 import io.spike.nexus.comparison.ReplicaComparisons;
@@ -88,6 +89,7 @@ import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.metrics.StorageMetrics;
 import io.spike.nexus.metrics.TenantCountMetric;
 import io.spike.nexus.mount.MountResolver;
+import io.spike.nexus.policy.TrustedDomains;
 import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.seal.LeaderKeyTask;
 import io.spike.nexus.seal.RootKeyRestorer;
@@ -365,21 +367,25 @@ public final class NexusNode implements AutoCloseable {
     AuthFeature auth = new AuthFeature(node, identity);
     RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
     components.<AutoCloseable>add(rotationCheck.task().start()::stop);
+    TrustedDomains domains = new TrustedDomains(() -> identity.current().bundles().keySet(), auth.callers());
+    PolicyCheck policyCheck = new PolicyCheck(store, raft, domains);
+    components.<AutoCloseable>add(policyCheck.task().start()::stop);
     NodeChecks checks = new NodeChecks(state,
         new NodeChecks.Sources(identity, certificate, keepers, backupTask, continuous, zones, rotationCheck,
+            policyCheck,
             auth::unreachableKeySets, taskFailures));
     components.<AutoCloseable>add(checks.task().start()::stop);
     state.useChecks(checks::problems);
     AccessRules accessRules = new AccessRules(store, authorizer, auth.callers(),
         new SecretBindingLookup(store, node.newMetadataReader()));
-    PolicyFeature policies = new PolicyFeature(node, auditing, accessRules);
+    PolicyFeature policies = new PolicyFeature(node, auditing, accessRules, domains);
     TenantFeature tenants = new TenantFeature(node);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
     IncidentServices incidents = components
         .add(auditing.startIncidents(accessRules, auth, drain::flushAll, admission::hasRoomForNodeWrites));
     incidentMonitor = incidents.monitor;
-    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(incidents.incidents),
+    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(incidents), auth.routes(incidents.incidents),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(accessRules, tenants, incidents),
         tenants.routes(secrets, policies, auth, grants, scopeUsage, identity),

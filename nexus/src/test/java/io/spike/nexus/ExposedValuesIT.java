@@ -18,6 +18,7 @@ import io.spike.nexus.inspect.exposure.ExposedValues.Status;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.exposure.ValueSplitter;
 import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.AccountDirectory;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.KnownCallers;
@@ -87,7 +88,8 @@ class ExposedValuesIT {
     AccessRules rules = new AccessRules(store,
         new Authorizer(cluster.roles, store.policies()::findAllowingPolicy, store.tenants()::number),
         new KnownCallers(issuers, new GroupDirectory(store, writer, issuers),
-            new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"), cluster.roles,
+            new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"),
+            new AccountDirectory(store, writer, issuers), cluster.roles,
             Instant::now),
         new SecretBindingLookup(store, metadata));
     return new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata, splitter);

@@ -20,6 +20,7 @@ import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.tenant.PastSetting;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
@@ -105,6 +106,15 @@ public final class StoredPolicies {
    */
   static int tenantOf(UnsealedState unsealedState, String path) {
     return TenantPath.find(path).flatMap(parsed -> unsealedState.tenants().number(parsed.tenant())).orElse(SYSTEM);
+  }
+
+  /** The number of a tenant's active policies. It needs no keys, and so does not load the tenant. */
+  public long count(Tenant tenant) {
+    long[] count = {0};
+    if (tenant.state() != Tenant.State.ERASED) {
+      log.forEachPolicy(tenant.number(), head -> count[0] += head.isActive() ? 1 : 0);
+    }
+    return count[0];
   }
 
   /** A tenant's active policies. */

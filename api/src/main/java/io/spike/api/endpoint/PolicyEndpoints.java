@@ -4,16 +4,25 @@ import io.spike.api.DeleteTenantPolicyRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
+import io.spike.api.GrantAccessRequest;
+import io.spike.api.GrantAccessResponse;
 import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
+import io.spike.api.ListAccessRequest;
+import io.spike.api.ListAccessResponse;
 import io.spike.api.ListPoliciesAnswer;
 import io.spike.api.ListPoliciesRequest;
 import io.spike.api.PolicyAnswer;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
 import io.spike.api.PolicyIdRequest;
+import io.spike.api.PreviewGrantRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.PutTenantPolicyRequest;
+import io.spike.api.ResolveSubjectRequest;
+import io.spike.api.ResolveSubjectResponse;
+import io.spike.api.RevokeAccessRequest;
+import io.spike.api.RevokeAccessResponse;
 import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateRequest;
@@ -80,6 +89,29 @@ public final class PolicyEndpoints {
    */
   public static final Endpoint<SimulateRequest, SimulateAnswer> SIMULATE_POLICIES = Endpoint
       .read(Routes.POLICY_SIMULATE, SimulateRequest.class, SimulateAnswer.class, "audit query");
+
+  /** Give a subject access to a secret, a folder or a transit key. The result is a policy. Repeating it changes nothing. */
+  public static final Endpoint<GrantAccessRequest, GrantAccessResponse> GRANT_ACCESS = Endpoint
+      .write(Routes.ACCESS, GrantAccessRequest.class, GrantAccessResponse.class, "policy put");
+
+  /** Show the policy that a grant would write. */
+  public static final Endpoint<PreviewGrantRequest, GrantAccessResponse> PREVIEW_GRANT = Endpoint
+      .read(Routes.ACCESS, PreviewGrantRequest.class, GrantAccessResponse.class, "policy lint").withAction("preview");
+
+  /** Remove a subject's grant on a path. List its access afterwards to see whether any remains. */
+  public static final Endpoint<RevokeAccessRequest, RevokeAccessResponse> REVOKE_ACCESS = Endpoint
+      .write(Routes.ACCESS, RevokeAccessRequest.class, RevokeAccessResponse.class, "policy delete")
+      .withAction("revoke");
+
+  /** List the grants, other policies and built-in roles that give access, by subject or by path. */
+  public static final Endpoint<ListAccessRequest, ListAccessResponse> LIST_ACCESS = Endpoint
+      .read(Routes.ACCESS, ListAccessRequest.class, ListAccessResponse.class, "policy explain")
+      .withAction(Routes.ACTION_LIST);
+
+  /** Find the SPIFFE ID or login under which a subject appears in audit records. */
+  public static final Endpoint<ResolveSubjectRequest, ResolveSubjectResponse> RESOLVE_SUBJECT = Endpoint
+      .read(Routes.ACCESS, ResolveSubjectRequest.class, ResolveSubjectResponse.class, "audit query")
+      .withAction("resolve");
 
   private PolicyEndpoints() {}
 }

@@ -2,7 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
 import io.spike.api.AuditQuery;
-import io.spike.api.EscapedIds;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
@@ -19,7 +19,6 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
-import io.spike.identity.SpiffeId;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,7 +55,8 @@ public final class AuditExposureReport extends ClusterVerb {
   }
 
   /** @param audit reports to {@code gaps} */
-  private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments,
+  private record QueryContext(SpikeClient client, Audit audit, AuditGapCollector gaps, Console console,
+      List<String> arguments,
       TimeRangeFlags timeRange,
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys, ReportNotes notes) {
 
@@ -100,10 +100,10 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code blast-radius}. */
   public static AuditExposureReport blastRadiusCommand() {
-    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id-or-login>",
+    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<subject>",
         "List the secrets exposed to an identity, and which of them to rotate.",
         "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
-        "version that is still readable does. A login, such as sso:ann@example.org, covers all its SPIFFE IDs."
+        "version that is still readable does. The subject is one identity, spelled as in 'spike access grant'.\nAn address or a login covers all its SPIFFE IDs."
             + "\n\nExample:"
             + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
         1, "no secrets are recorded as exposed to this identity", AuditExposureReport::blastRadius);
@@ -148,26 +148,14 @@ public final class AuditExposureReport extends ClusterVerb {
         .filter(SecretUse::read).toList();
   }
 
-  /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
-  static String requireSpiffeId(String text) throws CommandException {
-    try {
-      return SpiffeId.parse(EscapedIds.fromReadable(text)).toString();
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
-    }
-  }
-
-  static boolean isLogin(String text) {
-    return text.matches("(?!(?i)spiffe:)[^:]+:.+");
-  }
-
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
     String target = context.arguments.getFirst();
     context.console.hint("without an incident, this lists only secrets; 'spike incident open " + ShellWord.of(target)
         + " --dry-run' adds credentials, policies and keys");
-    if (isLogin(target))
-      return context.fetchUsesOfLogin(target);
-    String id = requireSpiffeId(target);
+    ResolveSubjectResponse subject = AuditSubject.parse(target).resolve(context.client, "");
+    if (!subject.login().isEmpty())
+      return context.fetchUsesOfLogin(subject.login());
+    String id = subject.actor();
     Console console = context.console;
     TimeRangeFlags timeRange = context.timeRange;
     List<SecretUse> uses = context.fetchUses("", id);
@@ -256,7 +244,7 @@ public final class AuditExposureReport extends ClusterVerb {
     if (parsed.has(COPIES) && parsed.has(NO_COPIES))
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
     Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
-    BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(
+    BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(client,
         gaps.listenTo(client.audit()), gaps,
         console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS), new ReportNotes());
     if (isDebt())
@@ -271,9 +259,10 @@ public final class AuditExposureReport extends ClusterVerb {
     };
   }
 
-  private Call debtCall(BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts, DebtFilter filter,
+  private Call debtCall(BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts, DebtFilter given,
       @Nullable DebtRotation rotation, @Nullable GapAcknowledgment acknowledgment, boolean isCheck, Format format) {
     return client -> {
+      DebtFilter filter = given.resolve(client);
       if (acknowledgment != null) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
         query.run(before);

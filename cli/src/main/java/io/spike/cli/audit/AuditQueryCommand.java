@@ -2,6 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.EntryPosition;
@@ -59,9 +60,9 @@ public final class AuditQueryCommand extends ClusterVerb {
         "--prove also writes the results to a file, with all other records in the same range of log entries",
         "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'."
             + "\n\nExamples:" + "\n  spike audit query --path tenants/acme/db/creds --since 1h"
-            + "\n  spike audit query --login '*:alice@example.com' --since 1d"
+            + "\n  spike audit query --actor alice@example.com --since 1d"
             + "\n  spike audit query --outcome denied --since 1d --group-by actor")
-        .with(Flag.value("SPIFFE-ID", "filter by caller", ACTOR))
+        .with(Flag.value("SUBJECT", "filter by caller: one identity, spelled as in 'spike access grant'", ACTOR))
         .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
         .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
         .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
@@ -98,19 +99,18 @@ public final class AuditQueryCommand extends ClusterVerb {
     String group = parsed.value(GROUP_BY, parsed.has(COUNT) ? AuditQuery.ALL : "");
     if (!group.isEmpty() && !AuditQuery.GROUPS.contains(group))
       throw CommandException.usage(GROUP_BY + " must be one of " + String.join(", ", AuditQuery.GROUPS) + ".");
-    String actor = parsed.has(ACTOR) ? AuditExposureReport.requireSpiffeId(parsed.value(ACTOR, "")) : "";
+    AuditSubject actor = parsed.has(ACTOR) ? AuditSubject.parse(parsed.value(ACTOR, "")) : AuditSubject.ANYONE;
     if (parsed.has(LIMIT) && !group.isEmpty())
       throw CommandException
           .usage(LIMIT + " cannot be used with " + COUNT + " or " + GROUP_BY + ", which count all records.");
     EntryPosition from = EntryPosition.of(parsed, FROM);
     EntryPosition to = EntryPosition.of(parsed, TO);
     from.requireNotAfter(to);
-    AuditQuery query = AuditQuery.builder().tenant(parsed.has(TENANT) ? parsed.value(TENANT, "") : null).actor(actor)
+    AuditQuery.Builder filters = AuditQuery.builder().tenant(parsed.has(TENANT) ? parsed.value(TENANT, "") : null)
         .path(parsed.value(PATH, "")).prefix(parsed.value(PREFIX, "")).operation(parsed.value(OPERATION, ""))
         .outcome(parsed.value(OUTCOME, "")).policy(parsed.value(POLICY, "")).request(parsed.value(REQUEST, ""))
         .node(parsed.value(NODE, "")).since(timeRange.since()).until(timeRange.until()).from(from.sequence())
-        .to(to.sequence()).limit(group.isEmpty() && limit < 1000 ? limit : 0).groupBy(group)
-        .login(parsed.value(LOGIN, "")).build();
+        .to(to.sequence()).limit(group.isEmpty() && limit < 1000 ? limit : 0).groupBy(group);
     String file = parsed.value(PROVE, "");
     WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
     if (file.isEmpty() && cosigner != WitnessCosigner.NONE)
@@ -119,6 +119,8 @@ public final class AuditQueryCommand extends ClusterVerb {
       throw CommandException.usage(PROVE + " covers all matching records and cannot be used with " + LIMIT + ", "
           + COUNT + " or " + GROUP_BY + ".");
     return client -> {
+      ResolveSubjectResponse subject = actor.resolve(client, parsed.value(LOGIN, ""));
+      AuditQuery query = filters.actor(subject.actor()).login(subject.login()).build();
       from.requireInLog(client);
       to.requireInLog(client);
       try (QueryProgress progress = new QueryProgress(console)) {

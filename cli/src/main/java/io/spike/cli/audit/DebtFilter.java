@@ -2,6 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
 import io.spike.api.ListNamesRequest;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.cli.line.Command;
@@ -26,16 +27,22 @@ record DebtFilter(List<String> paths, String actor, String login) {
   static Command addTo(Command command) {
     return command
         .with(Flag.value("PATH", "only this secret, or the secrets in this folder; repeatable", PATH).repeatable())
-        .with(Flag.value("ID", "only what this SPIFFE ID knows", ACTOR))
+        .with(Flag.value("SUBJECT", "only what this identity knows, spelled as in 'spike access grant'", ACTOR))
         .with(Flag.value("LOGIN", "only what this login knows, such as sso:ann@example.org", LOGIN));
   }
 
   static DebtFilter of(ParsedArguments parsed) throws CommandException {
     String login = parsed.value(LOGIN, "");
-    if (parsed.has(LOGIN) && !AuditExposureReport.isLogin(login))
+    if (parsed.has(LOGIN) && !AuditSubject.isLogin(login))
       throw CommandException.usage(LOGIN + " must have the form ISSUER:SUBJECT, such as sso:ann@example.org.");
     return new DebtFilter(parsed.values(PATH),
-        parsed.has(ACTOR) ? AuditExposureReport.requireSpiffeId(parsed.value(ACTOR, "")) : "", login);
+        parsed.has(ACTOR) ? AuditSubject.parse(parsed.value(ACTOR, "")).text() : "", login);
+  }
+
+  /** Returns a filter whose actor is a SPIFFE ID, which the following methods need. */
+  DebtFilter resolve(SpikeClient client) throws CommandException {
+    ResolveSubjectResponse subject = new AuditSubject(actor).resolve(client, login);
+    return new DebtFilter(paths, subject.actor(), subject.login());
   }
 
   /** @param usesOfLogin is needed because a row names only a SPIFFE ID, which several logins can share */

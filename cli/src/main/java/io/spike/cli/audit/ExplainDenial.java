@@ -2,6 +2,8 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.EscapedIds;
+import io.spike.api.GrantAccessRequest;
+import io.spike.api.ShellWord;
 import io.spike.api.WhyAnswer;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
@@ -29,7 +31,8 @@ public final class ExplainDenial extends ClusterVerb {
   protected Command declareCommand() {
     return Format.addTo(Command.named("why", "<reference>", "Explain why a request was denied.",
         "The reference is the request ID that the denied command printed. Shows the rule that applied, the",
-        "closest policies and their authors, and the change that revoked access." + "\n\nExample:"
+        "closest policies and their authors, the change that revoked access, and the narrowest grant that would allow it."
+            + "\n\nExample:"
             + "\n  spike why REQUEST_ID"));
   }
 
@@ -95,6 +98,10 @@ public final class ExplainDenial extends ClusterVerb {
                 + closeMatch.missing() + "\n  it applies to " + closeMatch.pathPattern() + " and "
                 + closeMatch.spiffeIdPattern()
                 + "\n  written at " + closeMatch.position() + " by " + closeMatch.author() + "\n"));
+    GrantAccessRequest grant = response.grant();
+    if (grant != null)
+      out.println("To allow it: spike access grant " + ShellWord.of(grant.subject()) + " " + ShellWord.of(grant.path())
+          + " --as " + grant.level());
     if (response.allowedNow())
       out.print("The request would now be allowed.\n");
   }

@@ -39,8 +39,8 @@ final class IncidentOpen extends ClusterVerb {
     return Format.addTo(TimeRangeFlags.addTo(Command.named("open", "<who>",
         "Open an incident, and list everything that an identity took or left behind.",
         """
-            WHO is a login (ISSUER:SUBJECT), an address at any issuer, a SPIFFE ID, or the path of a secret or folder
-            that has leaked. On a terminal, it offers to block the logins that it finds.
+            WHO is one identity as in 'spike access grant', such as an address, a login or a SPIFFE ID, or the path
+            of a secret or folder that has leaked. On a terminal, it offers to block the logins that it finds.
             For a leaked value, store it in a new secret and name that path: the incident lists its copies.
 
             Examples:

@@ -41,6 +41,8 @@ final class SelectionFlags {
       kinds.add(
           Kinds.find(name).orElseThrow(() -> CommandException.usage(KIND + " must be one of: " + Kinds.names() + ".")));
     }
+    if (kinds.contains(Kinds.GRANT) && !kinds.contains(Kinds.POLICY))
+      throw CommandException.usage("grants are policies, and cannot be selected alone; --kind Policy selects both.");
     return new Selection(tenants, Set.copyOf(kinds));
   }
 }

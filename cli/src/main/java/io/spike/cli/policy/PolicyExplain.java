@@ -24,7 +24,7 @@ import java.util.List;
 /** {@code spike policy explain}: whether an identity has a permission, and why or why not. */
 public final class PolicyExplain extends ClusterVerb {
 
-  private static final String SPIFFE_ID = "--spiffe-id";
+  private static final String SUBJECT = "--subject";
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
 
@@ -37,8 +37,10 @@ public final class PolicyExplain extends ClusterVerb {
     return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
         "Check whether an identity has a permission, and show the policy that grants it.",
         "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
-            + "\n  spike policy explain --spiffe-id spiffe://example.org/workload/shop --path app/db --action read")
-        .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID).withAlias("--spiffeid"))
+            + "\n  spike policy explain --subject ann@example.org --path app/db --action read")
+        .with(Flag.value("SUBJECT",
+            "whom to check: a SPIFFE ID, an address, or any other subject of 'spike access grant'; required", SUBJECT)
+            .withAlias("--spiffe-id", "--spiffeid"))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
@@ -58,11 +60,11 @@ public final class PolicyExplain extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    for (String flag : List.of(SPIFFE_ID, PATH, ACTION)) {
+    for (String flag : List.of(SUBJECT, PATH, ACTION)) {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
-    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SPIFFE_ID, "")),
+    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SUBJECT, "")),
         parsed.value(PATH, ""),
         PolicyFields.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);

@@ -1,6 +1,7 @@
 package io.spike.cli.policy;
 
 import io.spike.api.LintAnswer;
+import io.spike.api.LintRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.wire.PolicyCheckCodecs;
 import io.spike.api.wire.RawJson;
@@ -20,6 +21,7 @@ import java.util.List;
 public final class PolicyLint extends ClusterVerb {
 
   private static final String TENANT = "--tenant";
+  private static final String RISKY = "--risky";
 
   public PolicyLint() {
     super(/* write= */ false);
@@ -31,13 +33,20 @@ public final class PolicyLint extends ClusterVerb {
         "Checks the active policies, or those in the given files and directories. Exits with 1 on any finding:",
         "  unanchored        a pattern can match a substring"
             + "\n  unescaped-dot     a SPIFFE ID pattern has an unescaped dot",
+        "  glob              a pattern uses * as in a file name",
+        "  no-boundary       a wildcard continues a name, so that shop.* matches shop-admin",
+        "  writes-policies   a wildcard lets its holders write policies",
+        "  untrusted-domain  the SPIFFE ID pattern is outside the cluster's trust domains",
         "  crosses-tenants   the policy reaches across tenants"
             + "\n  shadowed          another policy already grants the same access"
             + "\n  unused            the path pattern matches no secret"
             + "\n  unknown-issuer    the group's issuer does not exist or has no groups claim",
         "  ineffective-exclusion  an exclusion matches none of the policy's paths",
         "  operator-written  an operator wrote the policy in a tenant that is closed to operators")
-        .with(Flag.value("NAME", "check this tenant's policies (default: those shown by 'policy list')", TENANT)));
+        .with(Flag.value("NAME", "check this tenant's policies (default: those shown by 'policy list')", TENANT))
+        .with(Flag.toggle(
+            "check all tenants, only for patterns that probably match something other than was meant; for superusers",
+            RISKY)));
   }
 
   @Override
@@ -47,11 +56,20 @@ public final class PolicyLint extends ClusterVerb {
         ? List.of()
         : List.copyOf(PolicyFiles.read(console, files).values());
     Format format = Format.of(parsed);
-    String tenant = parsed.value(TENANT, "");
+    if (parsed.has(RISKY) && (parsed.has(TENANT) || !files.isEmpty()))
+      throw CommandException
+          .usage(RISKY + " checks the active policies of all tenants; omit " + TENANT + " and the files.");
+    String tenant = parsed.has(RISKY) ? LintRequest.ALL_TENANTS : parsed.value(TENANT, "");
     return client -> {
       LintAnswer response = client.lint(tenant, policies);
       print(console, format, response);
-      return response.findings().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
+      boolean hasSealed = parsed.has(RISKY) && response.unchecked() > 0;
+      if (hasSealed)
+        console.notice("incomplete: policies of sealed tenants, which were not checked: " + response.unchecked());
+      else if (response.unchecked() > 0 && format == Format.HUMAN)
+        console.hint("the 'unused' check was skipped for " + response.unchecked()
+            + " policies: there are too many policies and secrets");
+      return !response.findings().isEmpty() ? ExitCode.USAGE : hasSealed ? ExitCode.INCOMPLETE : ExitCode.OK;
     };
   }
 
@@ -59,10 +77,7 @@ public final class PolicyLint extends ClusterVerb {
     PrintStream out = console.out();
     new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(response)), () -> {
       response.findings()
-          .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
-      if (response.unchecked() > 0)
-        console.hint("the 'unused' check was skipped for " + response.unchecked()
-            + " policies: there are too many policies and secrets");
+          .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.fullText()));
     });
   }
 }

@@ -35,7 +35,7 @@ final class PolicyWarnings {
         console.hint("policy lint was skipped: " + e.getMessage());
     }
     for (LintAnswer.Finding finding : findings) {
-      console.notice(finding.policy() + ": " + finding.rule() + ": " + finding.text());
+      console.notice(finding.policy() + ": " + finding.rule() + ": " + finding.fullText());
     }
     if (strict && !findings.isEmpty())
       throw new CommandException(ExitCode.USAGE, "nothing was changed: there are lint findings and --strict is set.");

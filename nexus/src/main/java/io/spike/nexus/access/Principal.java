@@ -104,6 +104,13 @@ public final class Principal {
     return scope == null ? has(Role.SUPERUSER) : !scope.auditor() && !scope.isNested();
   }
 
+  /** Whether it may read a tenant's audit records and issuers; {@code name} is empty for the system tenant. */
+  public boolean mayAudit(String name) {
+    return scope == null
+        ? has(Role.SUPERUSER) || has(Role.AUDITOR)
+        : !scope.isNested() && !name.isEmpty() && scope.tenant().equals(name);
+  }
+
   /** Whether only policies determine which secrets it may see: no role or scope shows it any or hides them all. */
   public boolean isAuthorizedByPolicies() {
     return scope == null && !has(Role.SUPERUSER) && !has(Role.AUDITOR) && !has(Role.LITE);

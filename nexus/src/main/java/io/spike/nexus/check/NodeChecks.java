@@ -37,6 +37,7 @@ public final class NodeChecks {
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
       BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
+      PolicyCheck policies,
       IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
   /** The seal state and the role decide which checks run, so a result is complete only for those. */
@@ -79,6 +80,7 @@ public final class NodeChecks {
       checkLog(found);
       if (role == NodeRole.LEADER) {
         found.addAll(sources.rotations.problems());
+        found.addAll(sources.policies.problems());
         found.addAll(sources.zones.missingZones(node.voterCount()));
       }
       int issuers = sources.unreachableIssuers.getAsInt();

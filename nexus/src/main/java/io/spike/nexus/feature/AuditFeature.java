@@ -52,7 +52,7 @@ public final class AuditFeature {
             node.newMetadataReader(), node.clock(), node.checkpoints()),
         trail,
         new ExposureReports(trail, rules, node.newMetadataReader(), ValuesJson::forEachScalar), auth.history,
-        auth.tokens(), rules.authorizer(), flushJournals, hasRoom);
+        auth.tokens(), rules, flushJournals, hasRoom);
   }
 
   public List<SpikeRoute<?>> routes(AccessRules rules, TenantFeature tenants, IncidentServices incidents) {

@@ -61,9 +61,10 @@ public final class AuthFeature {
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
     RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock(), node.id());
-    callers = new KnownCallers(registry, groups, roles, node.config().roles(), node.clock());
+    AccountDirectory accounts = new AccountDirectory(node.store(), node.writer(), registry);
+    callers = new KnownCallers(registry, groups, roles, accounts, node.config().roles(), node.clock());
     secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
-    logins = new Logins(registry, tokens, groups, new AccountDirectory(node.store(), node.writer(), registry),
+    logins = new Logins(registry, tokens, groups, accounts,
         roles, secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());

@@ -1,12 +1,19 @@
 package io.spike.nexus.feature;
 
+import io.spike.nexus.api.spike.AccessRoutes;
 import io.spike.nexus.api.spike.PolicyCheckRoutes;
 import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.grant.AccessLists;
+import io.spike.nexus.grant.Grants;
+import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessExplainer;
 import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.access.AuditSubjectLookup;
+import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
+import io.spike.nexus.policy.TrustedDomains;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,20 +23,29 @@ public final class PolicyFeature {
   final Policies policies;
   private final PolicyChecks checks;
   private final AccessExplainer explainer;
+  private final Grants grants;
+  private final AuditTrail trail;
+  private final AccessRules rules;
   private final boolean lite;
 
-  public PolicyFeature(NodeContext node, AuditFeature auditing, AccessRules rules) {
+  public PolicyFeature(NodeContext node, AuditFeature auditing, AccessRules rules, TrustedDomains domains) {
+    this.rules = rules;
+    trail = auditing.trail;
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
-    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), rules.callers());
+    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), domains);
     explainer = new AccessExplainer(auditing.trail, rules);
+    grants = new Grants(node.reader(), policies, rules, domains);
     lite = node.config().isLite();
   }
 
   /** In lite mode (cipher API only) there are none, as in Go SPIKE. */
-  public List<SpikeRoute<?>> routes() {
+  public List<SpikeRoute<?>> routes(IncidentServices incidents) {
     return lite
         ? List.of()
-        : Stream.concat(PolicyRoutes.of(policies).stream(), PolicyCheckRoutes.of(checks, explainer).stream())
+        : Stream.of(PolicyRoutes.of(policies), PolicyCheckRoutes.of(checks, explainer),
+            AccessRoutes.of(grants, new AccessLists(trail, rules, incidents::flushJournals),
+                new AuditSubjectLookup(trail, rules)))
+            .flatMap(List::stream)
             .toList();
   }
 }

@@ -4,6 +4,8 @@ import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.checkpoint.CheckpointWaiter;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.access.AuditSubjectLookup;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
@@ -19,6 +21,7 @@ import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -32,6 +35,7 @@ public final class IncidentServices implements AutoCloseable {
   public final GapAcknowledgments acknowledgments;
   public final IncidentDebt debt;
   public final IncidentMonitor monitor;
+  private final SharedFlush journalFlush;
   private final ScanJobs jobs = new ScanJobs();
   private final RunningTask expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, jobs::expire).start();
 
@@ -44,20 +48,27 @@ public final class IncidentServices implements AutoCloseable {
    * @param hasRoom whether the node may add entries to a tenant
    */
   public IncidentServices(Node node, AuditTrail trail, ExposureReports exposure, IssuerHistory issuers,
-      Tokens tokens, Authorizer authorizer, Supplier<List<String>> flushJournals, IntPredicate hasRoom) {
+      Tokens tokens, AccessRules rules, Supplier<List<String>> flushJournals, IntPredicate hasRoom) {
     EventStore store = node.store();
+    Authorizer authorizer = rules.authorizer();
     ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.metadata(), issuers,
         tokens, authorizer, node.clock(), node.name());
-    SharedFlush journalFlush = new SharedFlush(flushJournals);
+    journalFlush = new SharedFlush(flushJournals);
     IncidentScanner scanner = new IncidentScanner(services,
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
         journalFlush);
-    incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs);
+    incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs,
+        new AuditSubjectLookup(trail, rules));
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader());
     monitor = new IncidentMonitor(services, scanner, debt,
         authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
+  }
+
+  /** Makes all nodes commit their pending audit records, and returns those that could not. */
+  public List<String> flushJournals() throws InterruptedException, ExecutionException {
+    return journalFlush.await();
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.AuditSubjectLookup;
 import io.spike.nexus.inspect.query.AuditCoverage;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -53,6 +54,7 @@ public final class Incidents {
   private static final Pattern ID = Pattern.compile("(?:([^/]+)/)?([1-9][0-9]{0,8})");
 
   private final ScanContext.Services services;
+  private final AuditSubjectLookup auditSubjects;
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
@@ -63,7 +65,9 @@ public final class Incidents {
   private final IncidentScanner scanner;
   private final ScanJobs jobs;
 
-  Incidents(ScanContext.Services services, LogReader reader, LogWriter writer, IncidentScanner scanner, ScanJobs jobs) {
+  Incidents(ScanContext.Services services, LogReader reader, LogWriter writer, IncidentScanner scanner, ScanJobs jobs,
+      AuditSubjectLookup auditSubjects) {
+    this.auditSubjects = auditSubjects;
     this.services = services;
     this.store = services.store();
     this.reader = reader;
@@ -78,7 +82,7 @@ public final class Incidents {
 
   public Result<OpenIncidentResponse> open(Call call, OpenIncidentRequest request) throws Exception {
     int tenant = requireTenant(call, request.tenant());
-    Opening opening = parseSubject(request, tenant);
+    Opening opening = parseSubject(call, request, tenant);
     return open(call, tenant, opening, request.reason(), id -> {
       Opening other = records.opening(id);
       return subjects.isSameSubject(opening, other) && other.since() == opening.since()
@@ -86,8 +90,9 @@ public final class Incidents {
     });
   }
 
-  private Opening parseSubject(OpenIncidentRequest request, int tenant) throws Exception {
-    Opening opening = subjects.parse(request, names.tenantName(tenant));
+  private Opening parseSubject(Call call, OpenIncidentRequest request, int tenant) throws Exception {
+    Opening opening = subjects.parse(request, names.tenantName(tenant),
+        text -> auditSubjects.resolve(call, text).value());
     // With the prefix "*:", the caller has said that the word is a name.
     if (opening.type() == SubjectType.ADDRESS && opening.name().equals(request.subject().strip())) {
       new SubjectGuard(services, scanner).requireName(opening.name(), tenant == 0 ? null : tenant);
@@ -179,7 +184,7 @@ public final class Incidents {
 
   public Result<IncidentResponse> preview(Call call, OpenIncidentRequest request) throws Exception {
     int tenant = requireTenant(call, request.tenant());
-    Opening opening = parseSubject(request, tenant);
+    Opening opening = parseSubject(call, request, tenant);
     IncidentId id = records.id(tenant, 0);
     String job = ScanJobs.idOf(request.after());
     return respond(call, job,

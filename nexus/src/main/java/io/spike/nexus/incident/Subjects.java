@@ -2,6 +2,8 @@ package io.spike.nexus.incident;
 
 import io.spike.api.EscapedIds;
 import io.spike.api.OpenIncidentRequest;
+import io.spike.api.ResolveSubjectRequest;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
@@ -20,8 +22,13 @@ record Subjects(EventStore store, EntryNames names) {
   private static final String ALL_SECRETS = "/";
   private static final int MAX_LENGTH = 2048;
 
+  /** Finds the login or SPIFFE ID of a service account or a login role. */
+  interface Resolver {
+    ResolveSubjectResponse resolve(String subject) throws Exception;
+  }
+
   /** @param tenant the incident's tenant; empty if it covers all */
-  Opening parse(OpenIncidentRequest request, String tenant) throws Failure {
+  Opening parse(OpenIncidentRequest request, String tenant, Resolver resolver) throws Exception {
     String text = request.subject().strip();
     long since = AuditTrail.nanos(request.since());
     long until = AuditTrail.nanos(request.until());
@@ -40,6 +47,16 @@ record Subjects(EventStore store, EntryNames names) {
         : findPath(text, tenant);
     if (path.isPresent()) {
       return ofPath(path.get(), since, until);
+    }
+    if (ResolveSubjectRequest.hasKeyword(text)
+        && login
+            .filter(
+                each -> hasIssuer(each, tenant) || hasIssuer(new IssuerScopedName(tenant, each.issuer(), ""), tenant))
+            .isEmpty()) {
+      ResolveSubjectResponse resolved = resolver.resolve(text);
+      return parse(
+          new OpenIncidentRequest(resolved.actor() + resolved.login(), "", request.since(), request.until(), "", ""),
+          tenant, resolver);
     }
     String name = text.startsWith("*:") ? text.substring(2) : text;
     if (name.contains("*")) {

@@ -144,6 +144,14 @@ public final class AccountDirectory {
             .toList();
   }
 
+  /** The accounts that have used a subject, each with all its subjects in the order of their first use. */
+  Map<String, List<String>> accountsUsing(Issuer issuer, String subject) {
+    return !hasAccounts(issuer)
+        ? Map.of()
+        : accountsOf(issuer, subject).names.stream().distinct()
+            .collect(Collectors.toMap(account -> account, account -> subjectsOf(issuer, account).names));
+  }
+
   /** The other subjects of the accounts that have used this one. */
   public List<String> otherSubjects(Issuer issuer, String subject) {
     return !hasAccounts(issuer)

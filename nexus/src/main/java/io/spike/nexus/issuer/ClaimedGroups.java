@@ -23,8 +23,8 @@ public record ClaimedGroups(List<String> names, Instant issuedAt) {
     }
     // Providers omit the claim for a person without groups.
     List<?> claimed = value == null ? List.of() : value instanceof List<?> list ? list : List.of(value);
-    List<?> values = claimed.stream().filter(each -> role.groupsFilter().isEmpty() || !(each instanceof String name)
-        || role.groupsFilter().stream().anyMatch(pattern -> JwtClaims.matches(pattern, name))).toList();
+    List<?> values = claimed.stream().filter(each -> !(each instanceof String name) || passesFilter(role, name))
+        .toList();
     if (values.size() > MAX_GROUPS
         || !values.stream().allMatch(each -> each instanceof String name && IssuerNames.isValidClaimedName(name))) {
       throw new InvalidJwtException("claim '" + selector + "' must list at most " + MAX_GROUPS + " groups, each "
@@ -34,5 +34,9 @@ public record ClaimedGroups(List<String> names, Instant issuedAt) {
     return new ClaimedGroups(values.stream().map(String.class::cast).distinct().sorted().toList(),
         claims.issuedAt(now).orElseThrow(() -> new InvalidJwtException(
             "claim 'iat' is missing, and a role with groups needs it to find the newest JWT")));
+  }
+
+  static boolean passesFilter(IssuerRole role, String group) {
+    return role.groupsFilter().isEmpty() || JwtClaims.matchesAny(role.groupsFilter(), group);
   }
 }

@@ -45,6 +45,12 @@ final class GroupConditions {
     return conditionsByRole.containsKey(role);
   }
 
+  /** Whether this group satisfies one of the role's conditions. */
+  boolean admits(String role, String group) {
+    return conditionsByRole.getOrDefault(role, Map.of()).values().stream()
+        .anyMatch(patterns -> JwtClaims.matchesAny(patterns, group));
+  }
+
   boolean isEmpty() {
     return conditionsByRole.isEmpty();
   }

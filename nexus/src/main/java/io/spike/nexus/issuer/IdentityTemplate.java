@@ -158,6 +158,10 @@ final class IdentityTemplate {
     return rest.isEmpty() ? new String[0] : rest.substring(1).split("/", -1);
   }
 
+  static boolean isValidSegment(String text) {
+    return VALID_SEGMENT.matcher(text).matches();
+  }
+
   /** The segments before the first claim. */
   SpiffeId prefix() {
     return prefix;

@@ -50,6 +50,10 @@ final class IssuerRoleBinding {
     return role;
   }
 
+  IdentityTemplate template() {
+    return template;
+  }
+
   /** Whether the template's literal segments name a built-in role or a scope. */
   boolean isPrivileged() {
     return !privileges.roles.isEmpty() || privileges.scope.isPresent();

@@ -1,5 +1,6 @@
 package io.spike.nexus.issuer;
 
+import io.spike.api.Issuer;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
@@ -28,6 +29,7 @@ public final class KnownCallers {
   private final IssuerRegistry issuers;
   private final GroupDirectory directory;
   private final RoleDirectory roles;
+  private final AccountDirectory accounts;
   private final Roles trustRoots;
   private final InstantSource clock;
 
@@ -43,11 +45,13 @@ public final class KnownCallers {
   public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups,
       @Nullable Instant longAbsentSince) {}
 
-  public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, RoleDirectory roles, Roles trustRoots,
+  public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, RoleDirectory roles, AccountDirectory accounts,
+      Roles trustRoots,
       InstantSource clock) {
     this.issuers = issuers;
     this.directory = directory;
     this.roles = roles;
+    this.accounts = accounts;
     this.trustRoots = trustRoots;
     this.clock = clock;
   }
@@ -55,6 +59,22 @@ public final class KnownCallers {
   /** The ways to authenticate as of the entry at {@code upTo}. */
   public CredentialFinder credentialsAt(long upTo) {
     return new CredentialFinder(this, issuers, directory, roles, upTo);
+  }
+
+  /** A tenant's issuers as of the entry at {@code upTo}; none if it is sealed or erased. */
+  public List<IssuerView> issuersAt(String tenant, long upTo) {
+    return issuers.listReadable(tenant, upTo).stream()
+        .map(issuer -> new IssuerView(issuer, this, roles, accounts, upTo)).toList();
+  }
+
+  /** An issuer that is not stored. Throws {@link IllegalArgumentException} if one of its templates is malformed. */
+  public IssuerView viewOfDraft(Issuer draft) {
+    return new IssuerView(new TrustedIssuer(draft, List::of, trustRoots), this, roles, accounts, GroupDirectory.LATEST);
+  }
+
+  /** The holder of an SVID. */
+  public Principal holderOf(SpiffeId id) {
+    return Principal.of(trustRoots, id);
   }
 
   /** The caller with a record's actor and login, as of the entry at {@code upTo}. */

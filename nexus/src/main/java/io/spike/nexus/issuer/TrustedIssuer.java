@@ -232,4 +232,12 @@ public final class TrustedIssuer {
     return !definition.blockedSubjects().isEmpty() && enabledRoles.stream()
         .anyMatch(role -> role.canYield(id) && !role.binding.identifiesSubject(subjectClaim()));
   }
+
+  List<EnabledRole> enabledRoles() {
+    return enabledRoles;
+  }
+
+  GroupConditions groupConditions() {
+    return groupConditions;
+  }
 }

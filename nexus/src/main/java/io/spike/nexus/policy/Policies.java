@@ -28,6 +28,7 @@ import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
@@ -120,6 +121,26 @@ public final class Policies {
         policyNotFound(), _ -> true);
   }
 
+  /** The tenants, of those whose policies apply in this one, whose policies the caller can write. The first gets its grants. */
+  public static List<String> writableTenants(Call call, String tenant) {
+    return call.principal().has(Role.SUPERUSER) && call.principal().scope().isEmpty()
+        ? Stream.of(tenant, SYSTEM).distinct().toList()
+        : List.of(tenantOf(call));
+  }
+
+  /** Writes a policy in one of the {@link #writableTenants}. */
+  public LogPosition putIn(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
+    return tenant.equals(tenantOf(call)) ? put(call, draft, cas) : putAsOperator(call, tenant, draft, cas);
+  }
+
+  /** Deletes this version of a policy in one of the {@link #writableTenants}. One call can delete several. */
+  public LogPosition deleteIn(Call call, String tenant, ActivePolicy policy) throws Exception {
+    int number = tenant.equals(tenantOf(call)) ? tenants.requireNumber(tenant) : requireTenantForOperator(call, tenant);
+    return write(call, call.requestId() + "/" + policy.sequence(), number,
+        Mutation.of(policy.name(), new PolicyCommand.DeletePolicy(OptionalLong.of(policy.version()))), policyNotFound(),
+        _ -> true);
+  }
+
   private int requireTenantForOperator(Call call, String tenant) throws Exception {
     if (!call.principal().has(Role.SUPERUSER)) {
       throw call.permissions().explainedDenial("only a superuser may name the tenant of a policy that it changes");
@@ -156,7 +177,12 @@ public final class Policies {
   /** @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's */
   private LogPosition write(Call call, int tenant, Mutation mutation, Failure failureIfNotOwned,
       ChangeCheck check) throws Exception {
-    Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
+    return write(call, call.requestId(), tenant, mutation, failureIfNotOwned, check);
+  }
+
+  private LogPosition write(Call call, String requestId, int tenant, Mutation mutation, Failure failureIfNotOwned,
+      ChangeCheck check) throws Exception {
+    Outcome.Accepted written = writer.write(call, requestId, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
         throw Failure.badRequest("the tenant is closed to operators, so only its pilot can change its policies");
@@ -206,7 +232,7 @@ public final class Policies {
   }
 
   /** Without its keys, a tenant would seem to have no policies. */
-  static void requirePoliciesReadable(EventStore store, int tenant) throws Failure, TenantClosedException {
+  public static void requirePoliciesReadable(EventStore store, int tenant) throws Failure, TenantClosedException {
     Tenant stored = store.state().tenants().get(tenant);
     if (stored != null) {
       TenantClosedException.requireKeys(stored.state());

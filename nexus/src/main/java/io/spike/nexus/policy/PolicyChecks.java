@@ -5,7 +5,6 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
@@ -17,6 +16,7 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,13 +34,13 @@ public final class PolicyChecks {
   private final EventStore store;
   private final Tenants tenants;
   private final LogReader reader;
-  private final KnownCallers callers;
+  private final TrustedDomains domains;
 
-  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, KnownCallers callers) {
+  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, TrustedDomains domains) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
-    this.callers = callers;
+    this.domains = domains;
   }
 
   /**
@@ -64,6 +64,26 @@ public final class PolicyChecks {
     return reader.read(call, view -> lint(call, tenant, drafts, view.state()));
   }
 
+  /** The {@link PolicyRisks} of all tenants, for a superuser. A tenant's policies are named {@code TENANT/POLICY}. */
+  public Result<Findings> findAllRisks(Call call) throws Exception {
+    return reader.read(call, view -> {
+      RiskFindings risks = new RiskFindings(store, domains.names());
+      List<PolicyLint.Finding> findings = new ArrayList<>();
+      long unchecked = 0;
+      for (Tenant tenant : new TreeMap<>(view.state().tenants()).values()) {
+        long count = store.policies().count(tenant);
+        if (count > 0 && store.keys().isTenantLoaded(tenant.number())) {
+          String name = store.tenants().name(tenant.number()).orElseThrow();
+          view.policies(tenant.number()).forEach(
+              policy -> findings.addAll(risks.of(name, policy, (name.isEmpty() ? "" : name + "/") + policy.name())));
+        } else {
+          unchecked += count;
+        }
+      }
+      return new Findings(findings, unchecked);
+    });
+  }
+
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view)
       throws Failure, TenantClosedException {
     int number = tenants.requireNumber(tenant);
@@ -77,13 +97,17 @@ public final class PolicyChecks {
     }
     Collection<ActivePolicy> linted = proposed.isEmpty() ? active.all() : proposed.values();
     MatchesAnyResource matchesAnyResource = new MatchesAnyResource(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
-    List<PolicyLint.Finding> findings = new ArrayList<>(
-        PolicyLint.of(linted, active.with(proposed.values()), matchesAnyResource));
+    PolicySet all = active.with(proposed.values());
+    RiskFindings risks = new RiskFindings(store, domains.names());
+    List<PolicyLint.Finding> findings = new ArrayList<>();
     for (ActivePolicy policy : linted) {
+      List<PolicyLint.Finding> own = new ArrayList<>(PolicyLint.of(List.of(policy), all, matchesAnyResource));
+      risks.addTo(own, tenant, policy);
+      findings.addAll(own);
       // Another tenant's issuer is reported whether or not it exists: its tokens are confined to that tenant.
       IssuerScopedName.ofGrantee(policy.text().spiffeIdPattern())
           .filter(group -> !(tenant.isEmpty() || group.tenant().isEmpty() || group.tenant().equals(tenant))
-              || !callers.canHaveMembers(group))
+              || !domains.callers().canHaveMembers(group))
           .ifPresent(group -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.UNKNOWN_ISSUER,
               "no issuer '" + group.qualifiedIssuer() + "' provides groups here; give one of its roles a groups claim,"
                   + " and write a tenant's issuer as tenants/TENANT/ISSUER")));

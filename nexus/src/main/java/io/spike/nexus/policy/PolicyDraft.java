@@ -89,6 +89,11 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
         excludePatterns.stream().distinct().toList());
   }
 
+  /** A valid draft, compiled to evaluate it before it is stored. */
+  public ActivePolicy toActivePolicy(String tenant) {
+    return new ActivePolicy(name, 1, 0, 0, 0, toPolicyText(tenant));
+  }
+
   /** Throws if its author may not know of the exclusions that it would remove. */
   void requireMayReplace(Optional<ActivePolicy> existing) throws Failure {
     if (excludePatterns.isEmpty() && !removeExclusions

@@ -2,6 +2,7 @@ package io.spike.store.policy;
 
 import io.spike.store.tenant.TenantPath;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -183,6 +184,14 @@ public final class ActivePolicy {
    */
   public boolean matchesAnyCaller(IdShape ids, @Nullable String fullPath) {
     return !text.isForGroup() && spiffeId.matchesAny(ids, fullPath == null ? Map.of() : captures(fullPath));
+  }
+
+  /** Whether its SPIFFE ID pattern matches any ID with this prefix; true if that is undecidable. */
+  boolean matchesAnyCallerWithPrefix(String prefix) {
+    // A pattern without an anchor would match a text that has a second scheme in it, which no ID has.
+    return text.spiffeIdPattern().startsWith("spiffe://")
+        ? PathSearch.exists(List.of("^" + text.spiffeIdPattern(), Literals.startingWith(prefix)), List.of())
+        : spiffeId.matchesAnyWithPrefix(prefix);
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */

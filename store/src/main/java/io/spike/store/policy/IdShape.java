@@ -2,7 +2,10 @@ package io.spike.store.policy;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,5 +29,52 @@ public record IdShape(String prefix, List<Segment> segments) {
           Set<String> values = segments.get(i).values;
           return values == null || values.contains(rest[i + 1]);
         });
+  }
+
+  public static IdShape of(String id) {
+    return new IdShape(id, List.of());
+  }
+
+  /** Whether it has only one ID. */
+  public boolean isSingle() {
+    return segments.stream().map(Segment::values).allMatch(values -> values != null && values.size() == 1);
+  }
+
+  /** One of its IDs. It must have one. */
+  public String example() {
+    return prefix + segments.stream().map(Segment::values)
+        .map(values -> "/" + (values == null ? "x" : new TreeSet<>(values).first())).collect(Collectors.joining());
+  }
+
+  /** An RE2 pattern that matches exactly its IDs. It must have one. */
+  public String toPattern() {
+    StringBuilder pattern = new StringBuilder("^").append(Literals.quote(prefix));
+    for (Segment segment : segments) {
+      Set<String> values = segment.values();
+      String choices = values == null
+          ? "[^/]+"
+          : values.stream().sorted().map(Literals::quote).collect(Collectors.joining("|"));
+      pattern.append('/').append(values != null && values.size() > 1 ? "(" + choices + ")" : choices);
+    }
+    return pattern.append('$').toString();
+  }
+
+  /** Whether the two have an ID in common. */
+  public boolean overlaps(IdShape other) {
+    if (!prefix.startsWith(other.prefix) && !other.prefix.startsWith(prefix)) {
+      return false;
+    }
+    List<Segment> own = allSegments();
+    List<Segment> others = other.allSegments();
+    return own.size() == others.size() && IntStream.range(0, own.size()).allMatch(i -> {
+      Set<String> one = own.get(i).values();
+      Set<String> two = others.get(i).values();
+      return one == null || two == null || one.stream().anyMatch(two::contains);
+    });
+  }
+
+  private List<Segment> allSegments() {
+    return Stream.concat(Stream.of(prefix.split("/", -1)).map(text -> new Segment(Set.of(text))), segments.stream())
+        .toList();
   }
 }

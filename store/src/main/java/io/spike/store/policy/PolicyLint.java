@@ -32,7 +32,15 @@ public final class PolicyLint {
     /** No issuer provides the policy's group. Found from the issuers, not by this class. */
     UNKNOWN_ISSUER("unknown-issuer"),
     /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
-    OPERATOR_WRITTEN("operator-written");
+    OPERATOR_WRITTEN("operator-written"),
+    /** A star follows a literal character. Like the following rules, found by {@link PolicyRisks}. */
+    GLOB("glob"),
+    /** A wildcard continues a name. */
+    NO_BOUNDARY("no-boundary"),
+    /** A wildcard includes the permission to write policies. */
+    WRITES_POLICIES("writes-policies"),
+    /** No caller can have an ID that matches. */
+    UNTRUSTED_DOMAIN("untrusted-domain");
 
     private final String ruleId;
 
@@ -50,8 +58,14 @@ public final class PolicyLint {
    * One finding.
    *
    * @param text one sentence without a full stop
+   * @param advice an example of the mistake, and what to use instead; empty unless it is one of the {@link PolicyRisks}
    */
-  public record Finding(String policy, Rule rule, String text) {}
+  public record Finding(String policy, Rule rule, String text, String advice) {
+
+    public Finding(String policy, Rule rule, String text) {
+      this(policy, rule, text, "");
+    }
+  }
 
   /**
    * Checks some policies of one tenant.
@@ -135,7 +149,7 @@ public final class PolicyLint {
         ? Optional.empty()
         : Optional.of(field + (start ? "" : " can match in the middle of a string: start it with ^")
             + (start || end ? "" : ", and")
-            + (end ? "" : (start ? "" : " it") + " allows any suffix: end it with $ or .*"));
+            + (end ? "" : (start ? "" : " it") + " allows any suffix: end it with $, or a folder with /.*$"));
   }
 
   private static boolean isForOldCipherPaths(ActivePolicy policy) {
@@ -161,7 +175,7 @@ public final class PolicyLint {
     };
   }
 
-  private static boolean isDot(PatternTree tree) {
+  static boolean isDot(PatternTree tree) {
     return tree instanceof PatternTree.Atom(String atom) && (atom.equals(".") || atom.equals("(?i)."));
   }
 

@@ -37,12 +37,12 @@ class PolicyLintTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {"db/.*$;pathPattern can match in the middle of a string: start it with ^",
-      "^db/creds;pathPattern allows any suffix: end it with $ or .*",
-      "shop;pathPattern can match in the middle of a string: start it with ^, and it allows any suffix: end it with $ or .*",
+      "^db/creds;pathPattern allows any suffix: end it with $, or a folder with /.*$",
+      "shop;pathPattern can match in the middle of a string: start it with ^, and it allows any suffix: end it with $, or a folder with /.*$",
       "^a|b$;pathPattern has alternatives outside parentheses, so ^ and $ each anchor only one alternative",
-      "^a\\.*;pathPattern allows any suffix: end it with $ or .*",
+      "^a\\.*;pathPattern allows any suffix: end it with $, or a folder with /.*$",
       "^?a$;pathPattern can match in the middle of a string: start it with ^",
-      "^a\\$;pathPattern allows any suffix: end it with $ or .*"})
+      "^a\\$;pathPattern allows any suffix: end it with $, or a folder with /.*$"})
   void unanchoredPatternIsReported(String path, String text) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> true))

@@ -13,11 +13,12 @@ public final class Kinds {
   public static final ObjectKind MOUNT = new MountKind();
   public static final ObjectKind TRANSIT_KEY = new TransitKeyKind();
   public static final ObjectKind POLICY = new PolicyKind();
+  public static final ObjectKind GRANT = new GrantKind();
   public static final ObjectKind ISSUER = new IssuerKind();
   /** In the order of writing. */
   public static final List<ObjectKind> ALL = List.of(TENANT, new ScopeKind(), new AuditStorageKind(), AUDIT,
       new NonSecretKeysKind(),
-      MOUNT, TRANSIT_KEY, POLICY, new RotationKind(), ISSUER);
+      MOUNT, TRANSIT_KEY, POLICY, GRANT, new RotationKind(), ISSUER);
 
   private Kinds() {}
 

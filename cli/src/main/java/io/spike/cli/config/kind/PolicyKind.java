@@ -55,7 +55,7 @@ public final class PolicyKind implements ObjectKind {
     return values(tenantOf(desired), policy);
   }
 
-  private static Values values(String tenant, PutPolicyRequest policy) {
+  static Values values(String tenant, PutPolicyRequest policy) {
     return new Values(Map.of("tenant", tenant, "name", policy.name(), GRANTEE, policy.spiffeIdPattern(), PATH,
         policy.pathPattern(), EXCLUSIONS, policy.excludePatterns(), PERMISSIONS,
         policy.permissions().stream().distinct().toList()));
@@ -97,7 +97,7 @@ public final class PolicyKind implements ObjectKind {
     PutPolicyRequest policy = request(change);
     List<Step.Effect> findings = new ArrayList<>();
     cluster.check(change.tenant(), () -> cluster.client().lint(change.tenant(), List.of(policy)).findings()
-        .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.text()))));
+        .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.fullText()))));
     boolean mayWiden = change.changes(GRANTEE, PATH)
         || !change.before().texts(PERMISSIONS).containsAll(policy.permissions())
         || !removedExclusions(change).isEmpty();

@@ -30,7 +30,7 @@ public record ConfigObject(ObjectKind kind, Values values, String location) {
 
   /** Empty for a kind of which a tenant has only one object. */
   public String name() {
-    return values.text("name");
+    return kind.nameOf(values);
   }
 
   /** Unique in a cluster, such as {@code Policy 'web' in tenant acme}. */

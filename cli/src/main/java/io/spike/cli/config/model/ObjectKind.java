@@ -16,6 +16,10 @@ public interface ObjectKind {
     return new Values(type().normalize("", values.map()));
   }
 
+  default String nameOf(Values values) {
+    return values.text("name");
+  }
+
   default String tenantOf(Values values) {
     return values.text("tenant");
   }

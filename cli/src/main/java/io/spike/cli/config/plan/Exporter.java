@@ -1,5 +1,6 @@
 package io.spike.cli.config.plan;
 
+import io.spike.cli.config.kind.GrantKind;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;
@@ -37,7 +38,7 @@ public final class Exporter {
       warnings.accept("defaults that were set with 'vault write secret/config' are not exported");
     if (selection.kindsIn(cluster).contains(Kinds.POLICY) && !selection.tenantsIn(cluster).contains(""))
       warnOfSystemPolicies(cluster, selection, warnings);
-    return configuration;
+    return GrantKind.fromPolicies(cluster, configuration);
   }
 
   /** A Vault import of 0.3.0 or earlier wrote a tenant's access as system policies. */

@@ -1,5 +1,6 @@
 package io.spike.cli.config.plan;
 
+import io.spike.cli.config.kind.GrantKind;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;
@@ -57,8 +58,9 @@ public final class Planner {
         selected.stream().collect(Collectors.groupingBy(ConfigObject::tenant)));
     if (prune || !selection.tenants().isEmpty())
       selection.tenantsIn(cluster).forEach(tenant -> byTenant.putIfAbsent(tenant, List.of()));
+    List<ConfigObject> issuers = selected.stream().filter(object -> object.kind().equals(Kinds.ISSUER)).toList();
     byTenant.forEach((tenant, objects) -> planner.problems.attempt(Problems.describe(tenant),
-        () -> planner.planTenant(tenant, objects)));
+        () -> planner.planTenant(tenant, objects, issuers)));
     return planner.finish();
   }
 
@@ -84,13 +86,20 @@ public final class Planner {
     return new Plan(steps, kept, notices, problems);
   }
 
-  private void planTenant(String tenant, List<ConfigObject> objects) throws CommandException {
+  private void planTenant(String tenant, List<ConfigObject> objects, List<ConfigObject> issuers)
+      throws CommandException {
     cluster.requireReadable(tenant);
     if (!cluster.exists(tenant) && objects.stream().noneMatch(object -> object.kind().equals(Kinds.TENANT)))
       throw new CommandException(ExitCode.NOT_FOUND, "it does not exist; correct the name"
           + (objects.isEmpty() ? "" : " in " + objects.getFirst().location()) + ", or define it with 'kind: Tenant'.");
+    Configuration resolved = new Configuration();
+    for (ConfigObject object : objects) {
+      problems.attempt(object.location() + ": " + object.title(),
+          () -> resolved.add(
+              object.kind().equals(Kinds.GRANT) ? GrantKind.toPolicy(cluster, object, issuers, notices::add) : object));
+    }
     for (ObjectKind kind : Kinds.ALL) {
-      List<ConfigObject> ofKind = objects.stream().filter(object -> object.kind().equals(kind)).toList();
+      List<ConfigObject> ofKind = resolved.objects().stream().filter(object -> object.kind().equals(kind)).toList();
       // A pilot's files have the tenant's objects, but need not define the tenant.
       boolean isImplied = kind.equals(Kinds.TENANT) && !objects.isEmpty();
       if (!ofKind.isEmpty() || (prunedKinds.contains(kind) && !isImplied))

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a configuration to work on.
@@ -16,6 +17,12 @@ import java.util.stream.Collectors;
  * @param kinds none for all that the caller administers
  */
 public record Selection(Set<String> tenants, Set<ObjectKind> kinds) {
+
+  /** A grant is a policy, so pruning one kind without the other would remove what the files define. */
+  public Selection {
+    if (kinds.contains(Kinds.POLICY))
+      kinds = Stream.concat(kinds.stream(), Stream.of(Kinds.GRANT)).collect(Collectors.toSet());
+  }
 
   boolean includes(ConfigObject object) {
     return (kinds.isEmpty() || kinds.contains(object.kind()))

@@ -8,7 +8,6 @@ import io.spike.api.LintRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.PolicyEndpoints;
-import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessExplainer;
@@ -33,7 +32,7 @@ public final class PolicyCheckRoutes {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
         route(PolicyEndpoints.EXPLAIN,
-            (call, request) -> explainer.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
+            (call, request) -> explainer.explain(call, request.spiffeId(), request.path(),
                 Permission.ofWireName(request.action()).orElseThrow()))
             .authorizedOn(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
@@ -54,12 +53,7 @@ public final class PolicyCheckRoutes {
     if (Permission.ofWireName(request.action()).isEmpty()) {
       return "action must be one of " + PolicyDraft.PERMISSIONS;
     }
-    try {
-      SpiffeId.parse(request.spiffeId());
-      return null;
-    } catch (IllegalArgumentException e) {
-      return "spiffeid is not a SPIFFE ID: " + e.getMessage();
-    }
+    return null;
   }
 
   private static @Nullable String validationError(LintRequest request) {
@@ -73,10 +67,15 @@ public final class PolicyCheckRoutes {
   }
 
   private Result<LintAnswer> lint(Call call, LintRequest request) throws Exception {
-    Result<PolicyChecks.Findings> found = checks.lint(call, request.tenant(),
-        request.policies().stream().map(PolicyRoutes::draft).toList());
+    Result<PolicyChecks.Findings> found = request.tenant().equals(LintRequest.ALL_TENANTS)
+        && request.policies().isEmpty()
+            ? checks.findAllRisks(call)
+            : checks.lint(call, request.tenant(),
+                request.policies().stream().map(PolicyRoutes::draft).toList());
     List<LintAnswer.Finding> findings = found.value().findings().stream()
-        .map(finding -> new LintAnswer.Finding(finding.policy(), finding.rule().ruleId(), finding.text())).toList();
+        .map(finding -> new LintAnswer.Finding(finding.policy(), finding.rule().ruleId(), finding.text(),
+            finding.advice()))
+        .toList();
     return new Result<>(new LintAnswer(findings, found.value().uncheckedPolicies(), null), found.position());
   }
 }

@@ -91,7 +91,7 @@ final class AppRoleFields {
     for (String name : List.of("token_policies", "policies")) {
       if (!List.of("default").containsAll(list(request, name).orElse(List.of()))) {
         throw Failure.badRequest("a token has the permissions of the role's SPIFFE ID: omit " + name
-            + ", and grant access to the role's spiffe_id with 'spike policy create'");
+            + ", and grant access to the role with 'spike access grant'");
       }
     }
     if (!request.booleanField("bind_secret_id").orElse(true)) {

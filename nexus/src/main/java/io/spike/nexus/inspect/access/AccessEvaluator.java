@@ -63,7 +63,7 @@ public final class AccessEvaluator {
     }
 
     /** The role or policy that grants it, or the reason for the denial. */
-    String rule() {
+    public String rule() {
       return switch (decision) {
         case AuthorizationDecision.Allowed(String rule) -> rule;
         case AuthorizationDecision.Denied(String rule, boolean _) -> rule;
@@ -100,7 +100,7 @@ public final class AccessEvaluator {
   }
 
   /** As if {@code policy} were the only one and matched the request; with an empty one, as if there were none. */
-  AccessEvaluator assuming(Optional<ActivePolicy> policy) {
+  public AccessEvaluator assuming(Optional<ActivePolicy> policy) {
     return new AccessEvaluator(this, (_, _, _) -> policy);
   }
 
@@ -166,7 +166,7 @@ public final class AccessEvaluator {
   }
 
   /** The only workload that may make the request; empty if there is no such limit. */
-  String boundId(AccessRequest request) {
+  public String boundId(AccessRequest request) {
     return request.readsContent() ? restrictionsOf(request.path()).attributes().spiffeId() : "";
   }
 
@@ -190,7 +190,7 @@ public final class AccessEvaluator {
   }
 
   /** The policies that decide requests for a path, in the order in which they are consulted. */
-  List<PolicySet> policySetsFor(String path) {
+  public List<PolicySet> policySetsFor(String path) {
     int tenant = tenantOf(path);
     return StoredPolicies.applicableSets(tenant, tenants.isClosed(tenant), this::policySet);
   }

@@ -9,6 +9,7 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessEvaluator.Verdict;
 import io.spike.nexus.inspect.query.AuditTrail;
@@ -16,14 +17,22 @@ import io.spike.nexus.issuer.CredentialFinder;
 import io.spike.nexus.issuer.CredentialFinder.Option;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.nexus.subject.RecordedLogins;
+import io.spike.nexus.subject.SubjectIdentities;
+import io.spike.nexus.subject.SubjectIdentity;
+import io.spike.nexus.subject.SubjectName;
+import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.EventStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.Permission;
+import io.spike.store.tenant.TenantPath;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains whether an identity is allowed an action, and why. Thread-safe. */
 public final class AccessExplainer {
@@ -46,13 +55,18 @@ public final class AccessExplainer {
   }
 
   /** {@code path} must be in the caller's scope. */
-  public Result<ExplainAnswer> explain(Call call, SpiffeId id, String path, Permission action) throws Exception {
+  public Result<ExplainAnswer> explain(Call call, String subject, String path, Permission action) throws Exception {
     call.permissions().requireWithinScope(path);
     List<AccessRequest> requests = AccessRequest.exercising(action, path);
     Permission permission = requests.getFirst().permission();
     return trail.runAsOf(call, (indexReader, view) -> {
       AccessEvaluator evaluator = rules.evaluator(call, view);
-      List<Option> options = rules.identities(call, view, indexReader).optionsOf(id);
+      VisibleIssuers issuers = rules.issuers(call, view);
+      SubjectName name = issuers.parse(subject);
+      List<Option> options = name instanceof SubjectName.Id(SpiffeId id)
+          ? rules.identities(call, view, indexReader).optionsOf(id)
+          : optionsOf(new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name,
+              List.of(TenantPath.tenantOfPrefix(path))));
       List<Outcome> outcomes = options.stream()
           .map(option -> new Outcome(option, option.rejection().isEmpty()
               ? evaluator.decide(option.principal(), requests)
@@ -68,9 +82,8 @@ public final class AccessExplainer {
           && !denied.isPermanent() && !Authorizer.isDueToToken(denied.rule());
       return new ExplainAnswer(best.verdict.succeeds(),
           best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()
-              && isGrantedToGroup(view, path, permission)
-                  ? ", except to groups that no login has shown this identity to be in"
-                  : ""),
+              ? describeOtherGroups(call, view, path, permission)
+              : ""),
           best.verdict.policy().filter(_ -> best.verdict.succeeds()).map(policy -> version(policy, epoch)).orElse(null),
           lacksPolicy ? nearMisses(call, view, best.credential.principal(), path, permission) : List.of(), null,
           outcomes.size() == 1
@@ -92,9 +105,29 @@ public final class AccessExplainer {
   }
 
   /** A group without a name matches no policy, so group policies lead its near misses and are never cut off. */
-  private static boolean isGrantedToGroup(ReadView view, String path, Permission permission) {
-    return view.explain(GroupGrantee.of("", ""), path, permission).nearMisses().stream()
-        .anyMatch(near -> near.mismatch() == Explanation.Mismatch.GROUP);
+  private String describeOtherGroups(Call call, ReadView view, String path, Permission permission) {
+    List<ActivePolicy> policies = view.explain(GroupGrantee.of("", ""), path, permission).nearMisses().stream()
+        .filter(near -> near.mismatch() == Explanation.Mismatch.GROUP).map(Explanation.NearMiss::policy).toList();
+    String groups = policies.stream()
+        .filter(policy -> call.principal().mayAudit(TenantPath.tenantOfPrefix(path)) && maySee(call, policy))
+        .map(policy -> policy.text().spiffeIdPattern()).distinct().collect(Collectors.joining(", "));
+    return policies.isEmpty()
+        ? ""
+        : ", except to groups that no login has shown this identity to be in" + (groups.isEmpty() ? "" : ": " + groups);
+  }
+
+  /** A group or role is judged by what any of its callers would get. */
+  private static List<Option> optionsOf(List<SubjectIdentity> identities) throws Failure {
+    List<Option> options = identities.stream()
+        .filter(identity -> identity.doubt().isEmpty() && identity.relation() != SubjectIdentity.Relation.KNOWN_MEMBER)
+        .map(identity -> new Option(identity.principal(), Objects.requireNonNull(identity.role()).issuer().toString(),
+            true, List.of(), identity.rejection()))
+        .toList();
+    if (options.isEmpty()) {
+      throw Failure.badRequest(
+          "no issuer is known to give this subject an ID; check its spelling, or see what it may have with 'spike access list'");
+    }
+    return options;
   }
 
   private List<ExplainAnswer.Near> nearMisses(Call call, ReadView view, Principal principal, String path,

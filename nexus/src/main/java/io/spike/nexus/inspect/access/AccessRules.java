@@ -5,6 +5,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.EventStore;
 import io.spike.store.index.IndexReader;
 
@@ -20,7 +21,11 @@ public record AccessRules(EventStore store, Authorizer authorizer, KnownCallers 
     return new AccessEvaluator(store, authorizer, bindings, view, null);
   }
 
-  KnownIdentities identities(Call call, ReadView view, IndexReader indexReader) {
+  public VisibleIssuers issuers(Call call, ReadView view) {
+    return new VisibleIssuers(callers, call.principal(), view.position().sequence());
+  }
+
+  public KnownIdentities identities(Call call, ReadView view, IndexReader indexReader) {
     return new KnownIdentities(store, authorizer, callers.credentialsAt(view.position().sequence()), indexReader, call);
   }
 

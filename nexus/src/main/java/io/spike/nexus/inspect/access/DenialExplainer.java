@@ -1,11 +1,13 @@
 package io.spike.nexus.inspect.access;
 
 import io.spike.api.AuditGap;
+import io.spike.api.GrantAccessRequest;
 import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -24,6 +26,7 @@ import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,6 +89,7 @@ public final class DenialExplainer {
     List<WhyAnswer.Near> nearMisses = new ArrayList<>();
     WhyAnswer.@Nullable Lost lostPermission = null;
     boolean allowedNow = false;
+    Optional<GrantAccessRequest> grant = Optional.empty();
     Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
         .flatMap(new AuditCoverage(store)::gapIfUnavailable);
     if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
@@ -104,12 +108,17 @@ public final class DenialExplainer {
           view.state().sequence());
       allowedNow = now.canAuthenticate() && AccessRequest.of(access)
           .filter(request -> rules.evaluator(call, view).decide(now.principal(), request).succeeds()).isPresent();
+      grant = AccessRequest.of(access)
+          .filter(request -> now.canAuthenticate() && !id.equals(Credential.ANONYMOUS.id())
+              && call.principal().mayAudit(TenantPath.tenantOfPrefix(request.path())))
+          .flatMap(request -> new GrantAdvisor(rules.evaluator(call, view), rules.issuers(call, view))
+              .find(now.principal(), request));
     }
     return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
         access.path(),
         access.policy(), access.count(), nearMisses, lostPermission, allowedNow, null,
         unavailableTenantGap.stream().toList(),
-        access.login());
+        access.login(), grant.orElse(null));
   }
 
   private boolean maySee(Call call, long sequence) {

@@ -31,7 +31,7 @@ public final class KnownIdentities {
   private final @Nullable String visibleTenant;
 
   /** @param principals one for each of its decisive credentials that can still authenticate */
-  record Identity(String id, Instant lastSeen, List<Principal> principals) {}
+  public record Identity(String id, Instant lastSeen, List<Principal> principals) {}
 
   KnownIdentities(EventStore store, Authorizer authorizer, CredentialFinder credentials, IndexReader indexReader,
       Call call) {
@@ -43,7 +43,7 @@ public final class KnownIdentities {
   }
 
   /** Sorted by ID. */
-  List<Identity> all() {
+  public List<Identity> all() {
     List<Identity> identities = new ArrayList<>();
     newestRecords("")
         .collect(Collectors.groupingBy(record -> record.access().actor(), TreeMap::new, Collectors.toList()))

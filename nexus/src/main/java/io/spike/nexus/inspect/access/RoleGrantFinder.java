@@ -1,7 +1,6 @@
 package io.spike.nexus.inspect.access;
 
 import io.spike.api.RoleGrant;
-import io.spike.identity.Role;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
@@ -74,10 +73,7 @@ final class RoleGrantFinder {
 
   /** A pilot's policy can match any role, so the details would let it list the system issuers' roles. */
   RoleGrant describe(LoginRole role, String group, String rule) {
-    boolean mayReadIssuer = caller.scope()
-        .map(scope -> !scope.isNested() && scope.tenant().equals(role.issuer().tenant()))
-        .orElseGet(() -> caller.has(Role.SUPERUSER) || caller.has(Role.AUDITOR));
-    if (!mayReadIssuer) {
+    if (!caller.mayAudit(role.issuer().tenant())) {
       return new RoleGrant(role.qualifiedIssuer(), "", "", Map.of(), group, rule);
     }
     Map<String, List<String>> claims = new TreeMap<>(role.issuer().boundClaims());

@@ -1,0 +1,43 @@
+package io.spike.api;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One way to access, through a policy or a built-in role.
+ *
+ * @param kind {@code grant} if revoking {@code subject} on {@code path} removes it, {@code policy} for any other policy, or {@code built-in}
+ * @param subject whom it names: a subject, a SPIFFE ID pattern, or a description
+ * @param level a level, or a list of permissions
+ * @param path a path as in {@link GrantAccessRequest}, a pattern, or empty if the caller may not see it
+ * @param tenant the tenant that stores the policy; empty for the system tenant
+ * @param policy the policy's name; empty for a built-in role, or if the caller may not see the policy
+ * @param state {@code possible} if it depends on something that SPIKE does not know, such as the groups of someone who has not logged in
+ * @param note what it depends on, or how it applies to the requested subject
+ * @param lastUsed when its holders last read or wrote there; null if that is not recorded, or the caller may not audit
+ * @param holders for a group or a pattern, up to 100 matching login roles and known identities
+ */
+@Json
+public record AccessEntry(@JsonField(oneOf = {
+    "grant", "policy", "built-in"}) String kind, String subject, String level,
+    String path, @OmitEmpty String tenant, @OmitEmpty String policy,
+    @JsonField(oneOf = {"active", "possible", "inactive"}) String state, @OmitEmpty String note,
+    @OmitEmpty @Nullable Instant lastUsed, @OmitEmpty List<AccessHolder> holders) {
+
+  public static final String GRANT = "grant";
+  public static final String POLICY = "policy";
+  public static final String BUILT_IN = "built-in";
+  public static final String ACTIVE = "active";
+  public static final String POSSIBLE = "possible";
+  public static final String INACTIVE = "inactive";
+
+  /**
+   * Someone to whom an entry applies.
+   *
+   * @param subject a login, a SPIFFE ID or a login role
+   * @param lastUsed when it last read or wrote there; null if that is not recorded
+   */
+  @Json
+  public record AccessHolder(String subject, @OmitEmpty @Nullable Instant lastUsed) {}
+}

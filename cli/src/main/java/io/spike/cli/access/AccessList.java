@@ -1,0 +1,69 @@
+package io.spike.cli.access;
+
+import io.spike.api.ListAccessRequest;
+import io.spike.api.ListAccessResponse;
+import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import java.util.List;
+
+/** {@code spike access list}: who has access to a path, or what a subject has access to. */
+final class AccessList extends ClusterVerb {
+
+  private static final String PATH = "--path";
+
+  AccessList() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Format.addTo(Command.named("list", "[subject] [path]",
+        "Show who has access to a path, or what a subject has access to.",
+        "Includes grants, other policies, groups, login roles and administrators. With both arguments, it also shows what the",
+        "subject has read there. Exits with 9 if entries may be missing.\n\n" + AccessCommands.NAMES_HELP + """
+
+
+            Examples:
+              spike access list tenants/shop/stripe
+              spike access list ann@example.org""")
+        .with(Flag.value("PATH", "the path, if it could be taken for a subject", PATH)));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> arguments = parsed.arguments(0, parsed.has(PATH) ? 1 : 2);
+    if (arguments.contains(""))
+      throw CommandException.usage("an argument is empty; give a subject, a path or both.");
+    String first = arguments.isEmpty() ? "" : arguments.getFirst();
+    ListAccessRequest request = arguments.size() == 2 || parsed.has(PATH) || isSubject(first)
+        ? new ListAccessRequest(first, arguments.size() == 2 ? arguments.getLast() : parsed.value(PATH, ""))
+        : new ListAccessRequest("", first);
+    Renderer renderer = new Renderer(console.out(), Format.of(parsed));
+    return client -> {
+      ListAccessResponse response = client.call(PolicyEndpoints.LIST_ACCESS, request);
+      renderer.print(AccessPrinter.json(response), () -> {
+        AccessPrinter.printEntries(console.out(), response);
+        if (response.access().equals(ListAccessResponse.NO))
+          console.out().println("The subject " + request.subject() + " has no access"
+              + (request.path().isEmpty() ? "." : " to " + request.path() + "."));
+        if (!request.subject().isEmpty() && !request.path().isEmpty())
+          AccessPrinter.printReads(console.out(), response);
+      });
+      AccessPrinter.printGaps(console, response);
+      return response.gaps().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
+    };
+  }
+
+  private static boolean isSubject(String text) {
+    return !text.endsWith("/") && !text.matches("(tenants/[^/]+/)?transit:.*")
+        && (text.contains(":") || (text.contains("@") && !text.contains("/")));
+  }
+}

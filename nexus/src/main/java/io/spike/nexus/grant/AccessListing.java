@@ -1,0 +1,273 @@
+package io.spike.nexus.grant;
+
+import io.spike.api.AccessEntry;
+import io.spike.api.AccessEntry.AccessHolder;
+import io.spike.api.Issuer;
+import io.spike.api.ListAccessResponse;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.inspect.access.AccessEvaluator;
+import io.spike.nexus.inspect.access.AccessRequest;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.issuer.RoleView;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.policy.GrantPolicy;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.nexus.subject.Grantee;
+import io.spike.nexus.subject.GranteeResolver;
+import io.spike.nexus.subject.RecordedLogins;
+import io.spike.nexus.subject.SubjectIdentities;
+import io.spike.nexus.subject.SubjectIdentity;
+import io.spike.nexus.subject.SubjectName;
+import io.spike.nexus.subject.VisibleIssuers;
+import io.spike.store.index.IndexReader;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Literals;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.Tenant;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the ways to access one target. For one read. */
+final class AccessListing {
+
+  private static final int MAX_HOLDERS = 100;
+
+  private final AccessRules rules;
+  private final Targets targets;
+  private final Call call;
+  private final ReadView view;
+  private final IndexReader indexReader;
+  private final GrantTarget target;
+  private final TargetUses uses;
+  private final AccessEvaluator evaluator;
+  private final VisibleIssuers issuers;
+  private final IdentityMatcher matcher;
+  private final PolicyDescriber describer;
+  private final Set<AccessEntry> entries = new LinkedHashSet<>();
+  private final Set<String> gaps = new LinkedHashSet<>();
+
+  /** @param part the target or, if that spans tenants, its part in the policy's tenant */
+  private record Reaching(String tenant, ActivePolicy policy, GrantTarget part) {}
+
+  AccessListing(AccessRules rules, Targets targets, IndexReader indexReader, GrantTarget target, TargetUses uses) {
+    this.rules = rules;
+    this.targets = targets;
+    this.call = targets.call();
+    this.view = targets.view();
+    this.indexReader = indexReader;
+    this.target = target;
+    this.uses = uses;
+    this.evaluator = rules.evaluator(view);
+    this.issuers = rules.issuers(call, view);
+    this.matcher = new IdentityMatcher(evaluator, issuers);
+    this.describer = new PolicyDescriber(call, issuers);
+  }
+
+  ListAccessResponse ofEveryone(List<String> auditGaps) {
+    List<Principal> known = knownCallers();
+    for (Reaching each : policiesIn(tenants())) {
+      if (describer.isVisible(each.tenant, each.policy)) {
+        Optional<Grantee> login = describer.findOnlyLogin(each.policy);
+        Match match = login
+            .flatMap(grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
+                each.policy, each.part))
+            .orElse(Match.ACTIVE);
+        entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, known),
+            login.isPresent() ? List.of() : holdersOf(each, known)));
+      } else {
+        gaps.add("policies of other administrators also apply; a superuser or the tenant's pilot can list them");
+      }
+    }
+    boolean isLockedOut = rules.authorizer().isClosedToOperators(Targets.probe(target).path());
+    addAdministrators("superusers", "/",
+        isLockedOut ? new Match(AccessEntry.INACTIVE, "the tenant is closed to operators") : Match.ACTIVE, false,
+        known);
+    if (!target.tenant().isEmpty() || spansTenants()) {
+      addAdministrators("pilots",
+          spansTenants() ? "their tenant or folder" : GrantTarget.root(target.tenant()).toString(), Match.ACTIVE, true,
+          known);
+    }
+    return response(List.of(), auditGaps);
+  }
+
+  ListAccessResponse ofSubject(String text, List<String> auditGaps) throws Failure {
+    SubjectName subject = issuers.parse(text);
+    List<String> tenants = tenants();
+    List<SubjectIdentity> identities = new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(subject,
+        tenants);
+    if (identities.isEmpty()) {
+      gaps.add("no issuer admits this subject, so its SPIFFE ID is not known; check its spelling, or name the ID");
+    }
+    List<Principal> known = knownCallers().stream()
+        .filter(caller -> identities.stream().anyMatch(identity -> identity.has(caller.toString()))).toList();
+    List<Reaching> policies = policiesIn(tenants);
+    for (Reaching each : policies) {
+      matcher.byPolicy(identities, each.policy, each.part)
+          .or(() -> GrantPolicy.of(each.policy)
+              .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
+              .map(_ -> Match.possible(
+                  "it was granted to this name in another letter case, or under an ID that the name does not have now")))
+          .ifPresent(match -> entries
+              .add(describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
+    }
+    for (SubjectIdentity identity : identities) {
+      Optional<Scope> scope = identity.principal().scope();
+      matcher.byBuiltInRole(identity, target).ifPresent(match -> entries
+          .add(builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
+              List.of())));
+    }
+    // A list of everything has these policies already.
+    if (!spansTenants()) {
+      addIndirectAccess(identities, policies);
+    }
+    return response(uses.readsOf(subject, identities), auditGaps);
+  }
+
+  /** Whoever writes policies, or creates the secret IDs of an AppRole role that has access, needs no grant of its own. */
+  private void addIndirectAccess(List<SubjectIdentity> identities, List<Reaching> policies) {
+    if (!targets.isClosed(target)) {
+      addIfAllowed(identities, AccessRequest.of(Operation.POLICY_PUT, ReservedPaths.ACL),
+          "it lets the subject write policies, and so give itself access");
+    }
+    for (RoleView role : issuers.rolesReaching(target.tenant())) {
+      Issuer issuer = role.issuer().definition();
+      List<SubjectIdentity> ofRole = issuer.isAppRole() ? List.of(SubjectIdentities.ofRole(role)) : List.of();
+      if (policies.stream().anyMatch(
+          each -> matcher.byPolicy(ofRole, each.policy, each.part).filter(match -> !match.isInactive()).isPresent())) {
+        addIfAllowed(identities,
+            AccessRequest.of(Operation.SECRET_ID_CREATE,
+                IssuerNames.secretIdsResource(issuer.tenant(), issuer.name(), role.name())),
+            "it lets the subject create secret IDs for " + issuers.describe(role) + ", which has access");
+      }
+    }
+  }
+
+  private void addIfAllowed(List<SubjectIdentity> identities, AccessRequest request, String note) {
+    evaluator.policySetsFor(request.path()).forEach(set -> set.all().stream()
+        .filter(policy -> matcher.mayAllow(identities, policy, request))
+        .forEach(
+            policy -> entries.add(describer.describe(set.tenant(), policy, Match.possible(note), null, List.of()))));
+  }
+
+  private boolean spansTenants() {
+    return target.equals(GrantTarget.root(""));
+  }
+
+  /** Those of the target whose policies can be read. */
+  private List<String> tenants() {
+    if (!spansTenants()) {
+      return List.of(target.tenant());
+    }
+    Set<String> names = new TreeSet<>();
+    view.state().tenants().forEach((number, tenant) -> {
+      if (rules.store().keys().isTenantLoaded(number)) {
+        rules.store().tenants().name(number).ifPresent(names::add);
+      } else if (tenant.state() != Tenant.State.ERASED) {
+        gaps.add("the policies and issuers of sealed tenants are not included; see 'spike tenant list'");
+      }
+    });
+    return List.copyOf(names);
+  }
+
+  private List<Reaching> policiesIn(List<String> tenants) {
+    List<Reaching> found = new ArrayList<>();
+    for (String tenant : tenants) {
+      GrantTarget part = spansTenants() ? GrantTarget.root(tenant) : target;
+      evaluator.policySetsFor(Targets.probe(part).path()).stream()
+          .filter(set -> !spansTenants() || set.tenant().equals(tenant))
+          .forEach(set -> set.all().stream().filter(part::isReachedBy)
+              .forEach(policy -> found.add(new Reaching(set.tenant(), policy, part))));
+    }
+    return found;
+  }
+
+  private List<Principal> knownCallers() {
+    return call.principal().mayAudit(target.tenant())
+        ? rules.identities(call, view, indexReader).all().stream().flatMap(identity -> identity.principals().stream())
+            .toList()
+        : List.of();
+  }
+
+  private static Stream<Principal> matching(Reaching reaching, List<Principal> callers) {
+    return callers.stream().filter(caller -> caller.isAuthorizedByPolicies()
+        && caller.grantees().stream().anyMatch(reaching.policy::matchesCaller));
+  }
+
+  private @Nullable Instant lastUse(Reaching reaching, List<Principal> callers) {
+    if (reaching.policy.text().grantsTransit() && call.principal().mayAudit(reaching.tenant)) {
+      long nanos = indexReader.lastGrantTime(view.tenantNumber(reaching.tenant).orElseThrow(),
+          reaching.policy.toString());
+      return nanos == 0 ? null : Clocks.instant(nanos);
+    }
+    return Stream
+        .concat(Literals.findExact(reaching.policy.text().spiffeIdPattern()).stream(),
+            matching(reaching, callers).map(Principal::toString))
+        .flatMap(id -> uses.lastUse(id, reaching.policy).stream()).max(Instant::compareTo).orElse(null);
+  }
+
+  private List<AccessHolder> holdersOf(Reaching reaching, List<Principal> known) {
+    Predicate<SubjectIdentity> hasAccess = identity -> matcher
+        .byPolicy(List.of(identity), reaching.policy, reaching.part)
+        .filter(match -> match.state().equals(AccessEntry.ACTIVE)).isPresent();
+    return holders(reaching.part.tenant(), matching(reaching, known), hasAccess,
+        id -> uses.lastUse(id, reaching.policy));
+  }
+
+  private void addAdministrators(String name, String path, Match match, boolean isScoped, List<Principal> known) {
+    entries.add(builtIn(name, path, match, holders(target.tenant(), known.stream(),
+        identity -> identity.principal().scope().isPresent() == isScoped
+            && matcher.byBuiltInRole(identity, target).filter(each -> !each.isInactive()).isPresent(),
+        uses::lastUse)));
+  }
+
+  /** The login roles, then the known identities, that have access. */
+  private List<AccessHolder> holders(String tenant, Stream<Principal> known, Predicate<SubjectIdentity> hasAccess,
+      Function<String, Optional<Instant>> lastUse) {
+    if (!call.principal().mayAudit(target.tenant())) {
+      return List.of();
+    }
+    GranteeResolver names = new GranteeResolver(issuers, tenant);
+    Map<String, AccessHolder> holders = new LinkedHashMap<>();
+    Stream.concat(
+        issuers.rolesReaching(tenant).stream().filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
+            .map(role -> new AccessHolder(issuers.describe(role), null)),
+        known.filter(caller -> hasAccess.test(SubjectIdentity.of(caller, false)))
+            .map(caller -> new AccessHolder(names.nameOf(caller.toString(), caller.login()),
+                lastUse.apply(caller.toString()).orElse(null))))
+        .limit(MAX_HOLDERS + 1).forEach(holder -> holders.put(holder.subject(), holder));
+    return Stream.concat(holders.values().stream().limit(MAX_HOLDERS),
+        Stream.of(new AccessHolder("and others", null)).filter(_ -> holders.size() > MAX_HOLDERS)).toList();
+  }
+
+  private static AccessEntry builtIn(String name, String path, Match match, List<AccessHolder> holders) {
+    return new AccessEntry(AccessEntry.BUILT_IN, name, "all", path, "", "", match.state(), match.note(),
+        holders.stream().flatMap(holder -> Stream.ofNullable(holder.lastUsed())).max(Instant::compareTo).orElse(null),
+        holders);
+  }
+
+  private ListAccessResponse response(List<ListAccessResponse.PastRead> reads, List<String> auditGaps) {
+    Set<String> states = entries.stream().map(AccessEntry::state).collect(Collectors.toSet());
+    String access = states.contains(AccessEntry.ACTIVE)
+        ? ListAccessResponse.YES
+        : states.contains(AccessEntry.POSSIBLE) || !gaps.isEmpty() ? ListAccessResponse.UNKNOWN : ListAccessResponse.NO;
+    return new ListAccessResponse(access, List.copyOf(entries), List.copyOf(gaps), reads, auditGaps, null);
+  }
+}

@@ -1,0 +1,87 @@
+package io.spike.nexus.grant;
+
+import io.spike.api.ListAccessRequest;
+import io.spike.api.ListAccessResponse;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.policy.ReservedPaths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** Lists who has access to what. Thread-safe. */
+public final class AccessLists {
+
+  private final AuditTrail trail;
+  private final AccessRules rules;
+  private final Callable<List<String>> flushJournals;
+
+  /** @param flushJournals makes all nodes commit their pending audit records, and returns those that could not */
+  public AccessLists(AuditTrail trail, AccessRules rules, Callable<List<String>> flushJournals) {
+    this.trail = trail;
+    this.rules = rules;
+    this.flushJournals = flushJournals;
+  }
+
+  public Result<ListAccessResponse> list(Call call, ListAccessRequest request) throws Exception {
+    // A login or a read that came just before a revocation must count.
+    List<String> silentNodes = request.subject().isEmpty() ? List.of() : flushJournals.call();
+    return trail.run(call, (indexReader, view) -> {
+      boolean mayAudit = call.principal().mayAudit(call.principal().tenant());
+      if (!mayAudit
+          && !call.permissions().allowsIgnoringTenantState(Operation.POLICY_LIST, ReservedPaths.ACL, view.state())) {
+        throw call.permissions().explainedDenial("this also needs the permission to list policies");
+      }
+      Targets targets = new Targets(rules.store(), call, view);
+      GrantTarget target = parseTarget(targets, request.path());
+      List<String> auditGaps = new ArrayList<>();
+      List<String> secrets = List.of();
+      if (!mayAudit) {
+        auditGaps.add("only superusers, and the pilots and auditors of a whole tenant, can see past use");
+      } else if (target.kind() == GrantTarget.Kind.TRANSIT_KEY) {
+        auditGaps.add("the uses of a transit key are listed by: spike audit who-read " + target.actionPath("decrypt"));
+      } else {
+        secrets = targets.secretsAt(target, Targets.MAX_SECRETS + 1);
+        if (secrets.size() > Targets.MAX_SECRETS) {
+          auditGaps.add("only the first " + Targets.MAX_SECRETS
+              + " secrets were searched for uses; name a smaller folder, or run 'spike audit blast-radius'");
+        }
+      }
+      TargetUses uses = new TargetUses(indexReader, secrets);
+      if (mayAudit) {
+        AuditFilter filter = AuditFilter.SUCCESSFUL
+            .inTenant(trail.visibleTenant(call, target.equals(GrantTarget.root("")) ? null : target.tenant()));
+        trail.gapsInUses(filter, indexReader).forEach(gap -> auditGaps.add(gap.message()));
+        if (!silentNodes.isEmpty()) {
+          auditGaps.add("a node did not deliver its newest audit records; run this again when all nodes are up");
+        }
+      }
+      AccessListing listing = new AccessListing(rules, targets, indexReader, target, uses);
+      return request.subject().isEmpty()
+          ? listing.ofEveryone(auditGaps)
+          : listing.ofSubject(request.subject(), auditGaps);
+    });
+  }
+
+  private static GrantTarget parseTarget(Targets targets, String path) throws Exception {
+    boolean isEverything = Set.of("", "/", "tenants/").contains(path);
+    Optional<Scope> scope = targets.call().principal().scope();
+    if (isEverything && scope.isEmpty()) {
+      return GrantTarget.root("");
+    }
+    GrantTarget target = targets.parse(isEverything ? scope.orElseThrow().pathPrefix() : path);
+    targets.requireTenant(target);
+    if (!isEverything) {
+      targets.requireUnambiguous(target);
+    }
+    return target;
+  }
+}

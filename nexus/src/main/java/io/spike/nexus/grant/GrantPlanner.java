@@ -1,0 +1,166 @@
+package io.spike.nexus.grant;
+
+import io.spike.api.AccessLevel;
+import io.spike.api.ErrorCode;
+import io.spike.api.GrantAccessRequest;
+import io.spike.api.GrantAccessResponse;
+import io.spike.api.PutPolicyRequest;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.inspect.access.AccessEvaluator;
+import io.spike.nexus.inspect.access.AccessRequest;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.policy.GrantPolicy;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.nexus.policy.Policies;
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.policy.TrustedDomains;
+import io.spike.nexus.subject.Grantee;
+import io.spike.nexus.subject.GranteeResolver;
+import io.spike.nexus.subject.SubjectName;
+import io.spike.nexus.subject.VisibleIssuers;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Turns a grant into a policy, and finds what it would do. Writes nothing. For one read. */
+final class GrantPlanner {
+
+  private final Call call;
+  private final ReadView view;
+  private final Targets targets;
+  private final VisibleIssuers issuers;
+  private final AccessEvaluator evaluator;
+  private final TrustedDomains domains;
+
+  /** @param replacedVersion 0 for a new policy */
+  record Plan(GrantTarget target, PolicyDraft draft, long replacedVersion, GrantAccessResponse response) {}
+
+  GrantPlanner(Targets targets, VisibleIssuers issuers, AccessEvaluator evaluator, TrustedDomains domains) {
+    this.call = targets.call();
+    this.view = targets.view();
+    this.targets = targets;
+    this.issuers = issuers;
+    this.evaluator = evaluator;
+    this.domains = domains;
+  }
+
+  Plan plan(GrantAccessRequest request) throws Exception {
+    GrantTarget target = targets.parse(request.path());
+    AccessLevel level = AccessLevel.find(request.level()).filter(target.levels()::contains)
+        .orElseThrow(() -> Failure.badRequest(
+            "the level for this path must be one of "
+                + target.levels().stream().map(AccessLevel::wire).collect(Collectors.joining(", "))
+                + "; a transit key is written transit:KEY"));
+    SubjectName subject = issuers.parse(request.subject());
+    Grantee grantee = new GranteeResolver(issuers, target.tenant()).resolve(subject);
+    String tenant = Policies.writableTenants(call, target.tenant()).getFirst();
+    Optional<GrantPolicy> existing = findExisting(target, tenant, grantee);
+    if (existing.isEmpty()) {
+      targets.requireUnambiguous(target);
+    }
+    PolicyDraft draft = target.toDraft(
+        existing.map(grant -> grant.policy().name()).orElseGet(() -> GrantPolicy.nameOf(grantee.subject(), target)),
+        grantee.pattern(), level);
+    if (draft.validationError() != null) {
+      throw Failure.badRequest("this grant does not fit into a policy: " + draft.validationError()
+          + "; name a shorter path or a single identity");
+    }
+    boolean isChange = existing.filter(grant -> grant.level() == level && grant.grantee().equals(grantee.pattern()))
+        .isEmpty();
+    ActivePolicy policy = draft.toActivePolicy(tenant);
+    return new Plan(target, draft, existing.map(grant -> grant.policy().version()).orElse(0L),
+        new GrantAccessResponse(grantee.subject(), tenant,
+            new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(), draft.permissions(),
+                OptionalLong.empty(), draft.excludePatterns()),
+            isChange, existing.map(grant -> grant.level().wire()).orElse(""), describeReach(target),
+            notes(target, tenant, grantee), findObstacle(target, subject, grantee, policy), null));
+  }
+
+  /** The subject may have been spelled differently then, or have had another ID. */
+  private Optional<GrantPolicy> findExisting(GrantTarget target, String tenant, Grantee grantee) throws Failure {
+    List<GrantPolicy> found = targets.grantsOn(target, tenant).stream()
+        .filter(grant -> grant.grantee().equals(grantee.pattern()) || grant.subject().equals(grantee.subject()))
+        .toList();
+    if (found.size() > 1) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "the subject has several grants on this path; revoke them, and grant again");
+    }
+    String name = GrantPolicy.nameOf(grantee.subject(), target);
+    if (found.isEmpty() && view.tenantNumber(tenant).flatMap(number -> view.policy(number, name)).isPresent()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "the policy '" + name + "' has other rules than a grant; review and delete it, and grant again");
+    }
+    return found.stream().findFirst();
+  }
+
+  /** Empty if the grant can have an effect. */
+  private String findObstacle(GrantTarget target, SubjectName subject, Grantee grantee, ActivePolicy policy) {
+    if (targets.isClosed(target) && call.principal().scope().isEmpty()) {
+      return "the tenant is closed to operators, so only its pilot can grant access to it";
+    }
+    if (grantee.isBlocked()) {
+      return grantee.subject() + " is blocked; run 'spike auth unblock' first";
+    }
+    if (subject instanceof SubjectName.Id(SpiffeId id) && !domains.names().contains(id.trustDomain())
+        && issuers.rolesReaching(target.tenant()).stream().noneMatch(role -> role.ids().contains(id.toString()))) {
+      return "this cluster accepts no identity of the trust domain " + id.trustDomain() + "; yours is "
+          + call.principal().credential().id().trustDomain();
+    }
+    if (!grantee.example().isAuthorizedByPolicies()) {
+      return "the subject has a built-in role, which no grant widens or narrows; grant to an ordinary identity";
+    }
+    // A break-glass grant would let the evaluator pass a login that loses its access within hours.
+    if (targets.isClosed(target) && grantee.example().isFromSystemIssuer()) {
+      return "a closed tenant admits no logins of system issuers; grant to a login at the tenant's own issuer";
+    }
+    AccessEvaluator.Verdict verdict = evaluator.assuming(Optional.of(policy)).decide(grantee.example(),
+        Targets.probe(target));
+    if (!verdict.isGranted()) {
+      return "the grant would have no effect: " + verdict.rule();
+    }
+    String boundId = target.kind() == GrantTarget.Kind.SECRET
+        ? evaluator.boundId(AccessRequest.read(target.toString()))
+        : "";
+    return boundId.isEmpty() || policy.text().permits(Permission.PUT)
+        || grantee.ids().stream().anyMatch(ids -> ids.contains(boundId))
+            ? ""
+            : "this is a workload secret, which only " + boundId + " can read; grant to that ID";
+  }
+
+  private String describeReach(GrantTarget target) {
+    int count = targets.secretsAt(target, Targets.MAX_SECRETS + 1).size();
+    return switch (target.kind()) {
+      case SECRET -> "the secret " + target;
+      case TRANSIT_KEY -> "the key " + target;
+      case FOLDER -> (count > Targets.MAX_SECRETS ? "over " + Targets.MAX_SECRETS : Integer.toString(count))
+          + (count == 1 ? " secret in " : " secrets in ") + target + ", and any that are added";
+    };
+  }
+
+  private List<String> notes(GrantTarget target, String tenant, Grantee grantee) {
+    List<String> notes = new ArrayList<>();
+    if (!targets.exists(target)) {
+      notes.add("nothing is stored at " + target + " yet; check its spelling"
+          + (target.kind() == GrantTarget.Kind.SECRET ? ", and end a folder with a slash" : ""));
+    }
+    if (!grantee.caveat().isEmpty()) {
+      notes.add(grantee.caveat());
+    }
+    if (!target.tenant().isEmpty() && !targets.isClosed(target)) {
+      boolean endsWithClosing = tenant.isEmpty() || grantee.example().isFromSystemIssuer();
+      boolean isByOperator = !tenant.isEmpty() && call.principal().scope().isEmpty();
+      if (endsWithClosing || isByOperator) {
+        notes.add("closing tenant " + target.tenant() + " to operators would " + (endsWithClosing ? "end" : "keep")
+            + " this access"
+            + (isByOperator ? "; while an operator's grant exists, only the tenant's pilot can close it" : ""));
+      }
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,114 @@
+package io.spike.nexus.grant;
+
+import io.spike.api.GrantAccessRequest;
+import io.spike.api.GrantAccessResponse;
+import io.spike.api.Issuer;
+import io.spike.api.PreviewGrantRequest;
+import io.spike.api.RevokeAccessRequest;
+import io.spike.api.RevokeAccessResponse;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.policy.GrantPolicy;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.nexus.policy.Policies;
+import io.spike.nexus.policy.TrustedDomains;
+import io.spike.nexus.subject.Grantee;
+import io.spike.nexus.subject.GranteeResolver;
+import io.spike.nexus.subject.SubjectName;
+import io.spike.nexus.subject.VisibleIssuers;
+import io.spike.store.log.LogPosition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Grants and revokes access, by writing and deleting policies with the caller's own authority. Thread-safe. */
+public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains) {
+
+  private record Stored(String tenant, GrantPolicy grant) {}
+
+  private record Revocation(List<Stored> grants, boolean everGranted) {}
+
+  public Result<GrantAccessResponse> grant(Call call, GrantAccessRequest request) throws Exception {
+    Result<GrantPlanner.Plan> planned = readLatest(call, targets -> {
+      GrantPlanner.Plan plan = plan(targets, request, List.of());
+      // A pilot's first write can create its tenant, whose name it cannot misspell.
+      if (call.principal().scope().isEmpty()) {
+        targets.requireTenant(plan.target());
+      }
+      return plan;
+    });
+    GrantPlanner.Plan plan = planned.value();
+    GrantAccessResponse response = plan.response();
+    if (!response.obstacle().isEmpty()) {
+      throw Failure.badRequest(response.obstacle());
+    }
+    return new Result<>(response, response.changed()
+        ? policies.putIn(call, response.tenant(), plan.draft(), OptionalLong.of(plan.replacedVersion()))
+        : planned.position());
+  }
+
+  public Result<GrantAccessResponse> preview(Call call, PreviewGrantRequest request) throws Exception {
+    return readLatest(call, targets -> plan(targets, request.grant(), request.issuers()).response());
+  }
+
+  private GrantPlanner.Plan plan(Targets targets, GrantAccessRequest request, List<Issuer> drafts) throws Exception {
+    VisibleIssuers issuers = rules.issuers(targets.call(), targets.view());
+    for (Issuer draft : drafts) {
+      issuers.assume(draft);
+    }
+    return new GrantPlanner(targets, issuers, rules.evaluator(targets.view()), domains).plan(request);
+  }
+
+  public Result<RevokeAccessResponse> revoke(Call call, RevokeAccessRequest request) throws Exception {
+    Result<Revocation> found = readLatest(call, targets -> findGrants(targets, request));
+    LogPosition position = found.position();
+    List<String> removed = new ArrayList<>();
+    for (Stored stored : found.value().grants()) {
+      position = policies.deleteIn(call, stored.tenant(), stored.grant().policy());
+      removed.add(stored.grant().policy().name());
+    }
+    return new Result<>(new RevokeAccessResponse(removed, found.value().everGranted(), null), position);
+  }
+
+  /** Also finds grants by their names, because the subject's issuer or role may have changed or be gone. */
+  private Revocation findGrants(Targets targets, RevokeAccessRequest request) throws Exception {
+    GrantTarget target = targets.parse(request.path());
+    VisibleIssuers issuers = rules.issuers(targets.call(), targets.view());
+    SubjectName subject = issuers.parse(request.subject());
+    Optional<Grantee> grantee = new GranteeResolver(issuers, target.tenant()).find(request.subject());
+    List<String> tenants = Policies.writableTenants(targets.call(), target.tenant());
+    List<Stored> found = tenants.stream().flatMap(tenant -> targets.grantsOn(target, tenant).stream()
+        .filter(grant -> subject.isSpelledBy(grant.subject(), String::equals)
+            || grantee.filter(each -> each.pattern().equals(grant.grantee()) || each.subject().equals(grant.subject()))
+                .isPresent())
+        .map(grant -> new Stored(tenant, grant))).toList();
+    List<String> names = found.stream().map(stored -> stored.grant().subject())
+        .filter(name -> subject.isSpelledBy(name, String::equals)).distinct().toList();
+    if (names.size() > 1) {
+      throw Failure.badRequest(
+          "this name has grants at several issuers; revoke each one that you mean: " + String.join(", ", names));
+    }
+    if (!found.isEmpty()) {
+      return new Revocation(found, true);
+    }
+    targets.requireTenant(target);
+    targets.requireUnambiguous(target);
+    String name = GrantPolicy.nameOf(grantee.map(Grantee::subject).orElse(request.subject()), target);
+    return new Revocation(found, tenants.stream().flatMap(tenant -> targets.view().tenantNumber(tenant).stream())
+        .anyMatch(tenant -> rules.store().policies().history(tenant, name, 0, 1).isPresent()));
+  }
+
+  private interface Reading<T> {
+    T read(Targets targets) throws Exception;
+  }
+
+  /** A caller's weaker read consistency must not make a needed write look unnecessary. */
+  private <T> Result<T> readLatest(Call call, Reading<T> reading) throws Exception {
+    reader.catchUp(call.deadline());
+    return reader.read(call, view -> reading.read(new Targets(rules.store(), call, view)));
+  }
+}

@@ -1,0 +1,35 @@
+package io.spike.nexus.inspect.access;
+
+import io.spike.api.AccessLevel;
+import io.spike.api.GrantAccessRequest;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.subject.GranteeResolver;
+import io.spike.nexus.subject.VisibleIssuers;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Literals;
+import java.util.Optional;
+
+/** Finds the narrowest grant that would allow a denied request. For one report; not thread-safe. */
+record GrantAdvisor(AccessEvaluator evaluator, VisibleIssuers issuers) {
+
+  /** Empty if the caller lacks something else than a policy, or no grant can name the path. */
+  Optional<GrantAccessRequest> find(Principal caller, AccessRequest request) {
+    return GrantTarget.ofRequestPath(request.path()).filter(_ -> !evaluator.isGranted(caller, request))
+        .flatMap(target -> target.levels().stream().filter(level -> allows(target, level, caller, request)).findFirst()
+            .map(level -> new GrantAccessRequest(
+                new GranteeResolver(issuers, target.tenant()).nameOf(caller.toString(), caller.login()),
+                target.toString(), level.wire())));
+  }
+
+  private boolean allows(GrantTarget target, AccessLevel level, Principal caller, AccessRequest request) {
+    PolicyDraft draft = target.toDraft("grant", Literals.exactly(caller.toString()), level);
+    if (draft.validationError() != null) {
+      return false;
+    }
+    ActivePolicy policy = draft.toActivePolicy(target.tenant());
+    return policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission())
+        && evaluator.assuming(Optional.of(policy)).isGranted(caller, request);
+  }
+}

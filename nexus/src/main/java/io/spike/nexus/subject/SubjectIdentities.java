@@ -1,0 +1,158 @@
+package io.spike.nexus.subject;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.issuer.IssuerView;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.issuer.RoleView;
+import io.spike.nexus.subject.SubjectIdentity.Relation;
+import io.spike.store.policy.IdShape;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Finds every way in which a subject may authenticate. {@link GranteeResolver} must never include anyone else, whereas this
+ * class must never leave the subject out, so it keeps what is doubtful and marks it. For one request; not thread-safe.
+ */
+public final class SubjectIdentities {
+
+  private final VisibleIssuers issuers;
+  private final RecordedLogins recorded;
+
+  public SubjectIdentities(VisibleIssuers issuers, RecordedLogins recorded) {
+    this.issuers = issuers;
+    this.recorded = recorded;
+  }
+
+  /**
+   * Empty if no issuer has the subject.
+   *
+   * @param tenants whose issuers to search for a name without an issuer, besides the system issuers
+   */
+  public List<SubjectIdentity> of(SubjectName subject, Collection<String> tenants) {
+    Stream<SubjectIdentity> found = switch (subject) {
+      case SubjectName.Id(SpiffeId id) -> ofId(id);
+      case SubjectName.AtAnyIssuer(String name) ->
+        issuers.reaching(tenants).stream().flatMap(issuer -> atIssuer(issuer, name));
+      case SubjectName.Login(IssuerScopedName name) ->
+        issuers.find(name).stream().flatMap(issuer -> ofLogin(issuer, name.name()));
+      case SubjectName.Group(IssuerScopedName name) ->
+        issuers.find(name).stream().flatMap(issuer -> ofGroup(issuer, name));
+      case SubjectName.LoginRole(IssuerScopedName name) ->
+        issuers.find(name).flatMap(issuer -> issuer.role(name.name())).map(SubjectIdentities::ofRole).stream();
+    };
+    return found.toList();
+  }
+
+  /** Everyone who logs in with a role. */
+  public static SubjectIdentity ofRole(RoleView role) {
+    return through(role, Relation.OWN, role.ids(), "", "");
+  }
+
+  private Stream<SubjectIdentity> ofId(SpiffeId id) {
+    Principal holder = issuers.holderOf(id);
+    IdShape only = IdShape.of(id.toString());
+    return Stream.concat(Stream.of(SubjectIdentity.of(holder, false)),
+        issuers.rolesReaching(holder.tenant()).stream().filter(role -> role.ids().contains(id.toString()))
+            .map(role -> through(role, Relation.OWN, only, "", "")));
+  }
+
+  private Stream<SubjectIdentity> atIssuer(IssuerView issuer, String name) {
+    if (LoginClaims.hasNamesLike(issuer, name) || !recorded.spellingsOf(issuer, name).isEmpty()) {
+      return ofLogin(issuer, name);
+    }
+    return LoginClaims.mayHaveNamesLike(issuer, name)
+        ? ofClaims(LoginClaims.ofEmail(issuer, name), "")
+        : Stream.empty();
+  }
+
+  private Stream<SubjectIdentity> ofLogin(IssuerView issuer, String name) {
+    if (issuer.definition().isAppRole()) {
+      return issuer.role(name).map(SubjectIdentities::ofRole).stream();
+    }
+    LoginClaims typed = LoginClaims.of(issuer, name);
+    Map<String, List<String>> accounts = typed.accounts();
+    Map<LoginClaims, String> doubts = new LinkedHashMap<>();
+    accounts.keySet().forEach(account -> doubts.put(typed.withAccount(account),
+        accounts.size() == 1 ? "" : "several accounts have used this name"));
+    accounts.forEach((account, names) -> names.forEach(other -> doubts
+        .putIfAbsent(LoginClaims.ofSubject(issuer, other).withAccount(account),
+            "the account has also logged in under another name")));
+    if (accounts.isEmpty()) {
+      doubts.put(typed, "");
+    }
+    List<String> spellings = recorded.spellingsOf(issuer, name);
+    if (spellings.isEmpty() && LoginClaims.isAddress(name) && !LoginClaims.hasNamesLike(issuer, name)
+        && LoginClaims.mayHaveNamesLike(issuer, name)) {
+      doubts.put(LoginClaims.ofEmail(issuer, name), "");
+    }
+    for (String spelling : spellings) {
+      LoginClaims other = LoginClaims.ofSubject(issuer, spelling);
+      if (!spelling.equals(typed.subject())) {
+        doubts.putIfAbsent(accounts.keySet().stream().map(other::withAccount).findFirst().orElse(other),
+            "a login with a similar name has used this ID");
+      }
+    }
+    return doubts.entrySet().stream().flatMap(each -> ofClaims(each.getKey(), each.getValue()));
+  }
+
+  private Stream<SubjectIdentity> ofClaims(LoginClaims claims, String doubt) {
+    return claims.issuer().roles().stream()
+        .filter(role -> claims.issuer().hasGroupFor(role, claims.subject()).orElse(true))
+        .flatMap(role -> role.idsFor(claims.values())
+            .map(ids -> through(role, claims.ownId(role).isPresent() ? Relation.OWN : Relation.SHARED,
+                ids, claims.subject(), doubt.isEmpty() ? doubtAbout(claims, role, ids) : doubt))
+            .stream());
+  }
+
+  private String doubtAbout(LoginClaims claims, RoleView role, IdShape ids) {
+    if (!role.isPrivileged() && claims.ownId(role).isPresent()) {
+      return "";
+    }
+    if (role.bindsMoreThan(claims.values().keySet()) && claims.issuer().hasGroupFor(role, claims.subject()).isEmpty()) {
+      return "no login has shown whether the subject can use " + issuers.describe(role);
+    }
+    return ids.isSingle() || role.isPrivileged()
+        ? ""
+        : "the subject's ID in " + issuers.describe(role) + " is not known";
+  }
+
+  private Stream<SubjectIdentity> ofGroup(IssuerView issuer, IssuerScopedName group) {
+    List<SubjectIdentity> found = new ArrayList<>();
+    for (RoleView role : issuer.roles()) {
+      boolean isProvided = role.providesGroup(group.name());
+      if (isProvided || role.bindsGroup(group.name())) {
+        found.add(new SubjectIdentity(Relation.ANY_MEMBER,
+            issuer.principal(role.ids().example(), isProvided ? List.of(group.toGrantee()) : List.of()),
+            role.ids(), role, false, "", ""));
+      }
+      if (isProvided) {
+        recorded.at(issuer).stream().filter(login -> role.ids().contains(login.id()))
+            .map(login -> issuer.caller(login.id(), login.subject()).principal())
+            .filter(member -> member.grantees().contains(group.toGrantee()))
+            .forEach(member -> found.add(new SubjectIdentity(Relation.KNOWN_MEMBER, member,
+                IdShape.of(member.toString()), role, false, "", "")));
+      }
+    }
+    return found.stream();
+  }
+
+  /** @param subject empty if it is unknown */
+  private static SubjectIdentity through(RoleView role, Relation relation, IdShape ids, String subject, String doubt) {
+    IssuerView issuer = role.issuer();
+    String rejection = issuer.isBlocked(issuer.definition().isAppRole() ? role.name() : subject)
+        ? SubjectIdentity.BLOCKED
+        : "";
+    if (!role.hasGroups() || !ids.isSingle()) {
+      return new SubjectIdentity(relation, issuer.principal(ids.example(), List.of()), ids, role, role.hasGroups(),
+          doubt, rejection);
+    }
+    KnownCallers.RecordedCaller caller = issuer.caller(ids.example(), subject);
+    return new SubjectIdentity(relation, caller.principal(), ids, role, !caller.hasConfirmedGroups(), doubt, rejection);
+  }
+}
