@@ -82,10 +82,10 @@ public final class Spike {
 
   private static int help(String[] arguments, Console console) throws CommandException {
     Command command = CommandTree.whole();
-    for (String word : List.of(arguments).subList(1, arguments.length)) {
-      Command next = command.subcommand(word);
+    for (int i = 1; i < arguments.length; i++) {
+      Command next = command.subcommand(arguments[i]);
       if (next == null)
-        throw Parser.unknownCommand(word, command);
+        throw Parser.unknownCommand(List.of(arguments).subList(i, arguments.length), command);
       command = next;
     }
     return printUsage(command, console);

@@ -1,5 +1,6 @@
 package io.spike.cli.env;
 
+import io.spike.api.ShellWord;
 import io.spike.api.Utf8;
 import io.spike.api.Validation;
 import io.spike.api.wire.BadMessageException;
@@ -56,7 +57,8 @@ public final class JsonFile {
       return json.bytes();
     } catch (BadMessageException e) {
       throw CommandException
-          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": expected a JSON object of keys and values.");
+          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": expected a JSON object of keys and values."
+              + (name.contains(".env") ? " For a .env file, use --env-file " + ShellWord.of(name) + "." : ""));
     } finally {
       Arrays.fill(text, (byte) 0);
     }

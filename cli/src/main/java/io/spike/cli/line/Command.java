@@ -94,6 +94,10 @@ public final class Command {
     return parent == null ? name : parent.path() + " " + name;
   }
 
+  Command root() {
+    return parent == null ? this : parent.root();
+  }
+
   /** Whether {@code spike help} covers this command; false for separate programs. */
   boolean isSpikeCommand() {
     return parent == null ? name.equals("spike") : parent.isSpikeCommand();

@@ -1,9 +1,11 @@
 package io.spike.cli.line;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads a command line: {@code --flag value}, {@code --flag=value}, {@code -f value}, {@code -fvalue}, flags and arguments
@@ -24,9 +26,11 @@ public final class Parser {
     return new Parser(root).parse(words);
   }
 
-  /** The error for an unknown command. */
-  public static CommandException unknownCommand(String word, Command group) {
-    List<String> suggestions = Suggestions.forWord(word, group);
+  /** The error for an unknown command, which is the first of {@code words}. */
+  public static CommandException unknownCommand(List<String> words, Command group) {
+    String word = words.getFirst();
+    List<String> suggestions = VaultHabits.findCommand(group, words).map(List::of)
+        .orElseGet(() -> Suggestions.forWord(word, group));
     return CommandException.usage("unknown command \"" + word + "\" for \"" + group.path() + "\"; "
         + (suggestions.isEmpty() ? helpHint(group) : "did you mean '" + String.join("' or '", suggestions) + "'?"));
   }
@@ -37,7 +41,7 @@ public final class Parser {
     for (int i = 0; i < words.length; i++) {
       String word = words[i];
       if (flagsEnded || !word.startsWith("-") || word.equals("-")) {
-        parseArgument(word);
+        parseArgument(Arrays.asList(words).subList(i, words.length));
       } else if (word.equals("--")) {
         flagsEnded = true;
         beforeDashes = arguments.size();
@@ -50,11 +54,12 @@ public final class Parser {
     return new ParsedArguments(command, values, arguments, flagsEnded ? arguments.size() - beforeDashes : 0);
   }
 
-  private void parseArgument(String word) throws CommandException {
+  private void parseArgument(List<String> remaining) throws CommandException {
+    String word = remaining.getFirst();
     if (!command.subcommands().isEmpty()) {
       Command next = command.subcommand(word);
       if (next == null)
-        throw unknownCommand(word, command);
+        throw unknownCommand(remaining, command);
       for (Flag flag : values.keySet()) {
         if (!next.flags().contains(flag))
           throw CommandException.usage("flag '" + flag.name() + "' has no effect on '" + next.path() + "'; remove it.");
@@ -72,6 +77,8 @@ public final class Parser {
     int nameEnd = word.startsWith("--") ? word.indexOf('=') : Math.min(2, word.length());
     String name = nameEnd < 0 ? word : word.substring(0, nameEnd);
     Flag flag = command.flag(name);
+    if (flag == null || (name.length() == 2 && word.length() > 2 && VaultHabits.canBeLongFlag(flag)))
+      rejectVaultFlag(word.split("=", 2)[0]);
     if (flag == null)
       throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + helpHint(command));
     boolean attached = nameEnd >= 0 && nameEnd < word.length();
@@ -90,6 +97,12 @@ public final class Parser {
           "flag '" + flag.name() + "' of '" + command.path() + "' has an empty value; is a shell variable unset?");
     add(flag, value);
     return !attached;
+  }
+
+  private void rejectVaultFlag(String name) throws CommandException {
+    Optional<String> advice = VaultHabits.findFlagAdvice(command, name);
+    if (advice.isPresent())
+      throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + advice.get());
   }
 
   private void add(Flag flag, String value) throws CommandException {
