@@ -33,6 +33,8 @@ public final class Routes {
   public static final String SECRETS_DELETE = "/v1/secrets/delete";
   /** {@code POST}, extension: like delete, but restores versions. */
   public static final String SECRETS_UNDELETE = "/v1/secrets/undelete";
+  /** Plans how to undo changes to the secrets in a folder. */
+  public static final String SECRETS_UNDO_PLAN = "/v1/secrets/undo-plan";
   /** {@code POST}, extension: like delete, but permanently removes the values. */
   public static final String SECRETS_DESTROY = "/v1/secrets/destroy";
   /** {@code POST}, extension: lists and searches secret paths, with pagination. */

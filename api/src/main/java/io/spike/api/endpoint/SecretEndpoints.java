@@ -27,6 +27,8 @@ import io.spike.api.SearchSecretsResponse;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretVersionsRequest;
+import io.spike.api.UndoPlanRequest;
+import io.spike.api.UndoPlanResponse;
 import io.spike.api.WatchLine;
 import io.spike.api.WatchRequest;
 import io.spike.api.WriteJsonRequest;
@@ -124,6 +126,14 @@ public final class SecretEndpoints {
   public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> UNDELETE_VERSIONS = Endpoint
       .write(Routes.SECRETS_UNDELETE, RemoveVersionsRequest.class, RemoveVersionsAnswer.class, "secret undelete")
       .withErrorsAs(RemoveVersionsAnswer.class);
+
+  /**
+   * Plan how to undo deletions or writes in a folder with the caller's permissions, one page at a time. Changes nothing.
+   * Covers the secrets whose metadata the caller may read. A page can be empty even if more pages follow. Deletes whose
+   * request IDs are {@code deletion-ID-SUFFIX}, with the same ID of 12 hexadecimal digits, count as one deletion.
+   */
+  public static final Endpoint<UndoPlanRequest, UndoPlanResponse> PLAN_UNDO = Endpoint
+      .read(Routes.SECRETS_UNDO_PLAN, UndoPlanRequest.class, UndoPlanResponse.class, "secret names");
 
   /** Permanently remove the values of versions and return the new current version. */
   public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> DESTROY_VERSIONS = Endpoint

@@ -12,16 +12,19 @@ import io.spike.nexus.api.spike.SecretNameRoutes;
 import io.spike.nexus.api.spike.SecretRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TypedSecretRoutes;
+import io.spike.nexus.api.spike.UndoRoutes;
 import io.spike.nexus.api.spike.WatchRoutes;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.CallerCapabilities;
+import io.spike.nexus.secret.ManagedKeyWarnings;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.RotationRecords;
 import io.spike.nexus.secret.RotationReports;
 import io.spike.nexus.secret.RotationService;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.UndoService;
 import io.spike.nexus.watch.Watches;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +37,7 @@ public final class SecretFeature {
   private final SecretService secrets;
   private final RotationRecords rotations;
   private final Watches watches;
+  private final UndoService undo;
   private final MountAliases aliases;
   private final LogReader reader;
   private final boolean lite;
@@ -47,6 +51,8 @@ public final class SecretFeature {
     rotations = new RotationRecords(node.store(), secrets, node.writer());
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
+    undo = new UndoService(node.store(), node.reader(), metadata, secrets.names(),
+        new ManagedKeyWarnings(node.store(), metadata, ValuesJson::differingNames));
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
     reader = node.reader();
     lite = node.config().isLite();
@@ -65,6 +71,7 @@ public final class SecretFeature {
       routes.addAll(TypedSecretRoutes.of(secrets));
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));
+      routes.addAll(UndoRoutes.of(undo));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;

@@ -1,42 +1,34 @@
 package io.spike.nexus.move;
 
 import io.spike.api.AsOf;
-import io.spike.api.PendingPaths;
 import io.spike.api.Position;
-import io.spike.api.SecretAttributes;
-import io.spike.api.SecretType;
 import io.spike.api.TenantRestoreAnswer.Becomes;
 import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.secret.ManagedKeyWarnings;
 import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.RotationGuard;
+import io.spike.nexus.secret.RestorePlanner;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.entry.Header;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.secret.SecretEvent;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -172,50 +164,35 @@ public final class TenantRestore {
     Optional<Change> restoreSecret(String requestedPath, String fullPath) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
-      Secret stored = Objects.requireNonNull(state.stored());
-      Optional<Secret.Version> currentVersion = stored.live(0).filter(version -> state.describe(version).isReadable());
-      Optional<Secret.Version> targetVersion = target.version(tenant, path, 0)
-          .filter(version -> targetMetadata.secretWithoutVersions(tenant, path).describe(version).isReadable());
-      if (currentVersion.map(Secret.Version::number).equals(targetVersion.map(Secret.Version::number))) {
+      RestorePlanner.Difference difference = new RestorePlanner(store, metadata, requestedPath, warnings::add)
+          .plan(tenant, fullPath, state, target, targetMetadata.secretWithoutVersions(tenant, path), true).orElse(null);
+      if (difference == null) {
         return Optional.empty();
       }
-      if (PendingPaths.isEnclosedBy(requestedPath, fullPath)) {
-        warnings.add(fullPath + ": left out, because the rotation controller keeps pending values in that folder");
-        return Optional.empty();
+      if (!difference.isRestorable()) {
+        return Optional.of(new Change(fullPath, number(difference.current()), number(difference.target()),
+            difference.becomes(), 0, difference.reason()));
       }
-      if (new RotationGuard(metadata).isPendingInUse(tenant, path, state)) {
-        return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
-            "it is the pending value of a rotation in progress"));
-      }
-      Optional<Change> change = replace(fullPath, state, currentVersion, targetVersion);
-      change.filter(each -> each.becomes() == Becomes.WRITE || each.becomes() == Becomes.DELETE)
-          .map(_ -> managedKeyWarnings.ofReplacement(call, fullPath, state, currentVersion, targetVersion))
+      Optional<Change> change = Optional.of(replace(fullPath, state, difference.current(), difference.target()));
+      change.filter(each -> each.becomes() != Becomes.CONFLICT)
+          .map(_ -> managedKeyWarnings.ofReplacement(call, fullPath, state, difference.current(), difference.target()))
           .filter(warning -> !warning.isEmpty()).ifPresent(warning -> warnings.add(fullPath + ": " + warning));
       return change;
     }
 
-    private Optional<Change> replace(String fullPath, SecretState state, Optional<Secret.Version> currentVersion,
+    private Change replace(String fullPath, SecretState state, Optional<Secret.Version> currentVersion,
         Optional<Secret.Version> targetVersion) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       Secret stored = Objects.requireNonNull(state.stored());
       if (targetVersion.isEmpty()) {
-        return Optional.of(apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored)));
+        return apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored));
       }
       Optional<byte[]> value = store.secrets().value(targetVersion.get());
       try {
-        if (value.isEmpty()) {
-          return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.LOST, 0,
-              removalReason(stored, targetVersion.get())));
-        }
-        if (hasValue(currentVersion, value.get())) {
-          return Optional.empty();
-        }
-        SecretAttributes targetAttributes = targetMetadata.secretWithoutVersions(tenant, path).attributes();
-        return targetAttributes.type() == SecretType.WORKLOAD && !targetAttributes.hasConsumerOf(state.attributes())
-            ? Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
-                "its values were for a workload that it is no longer bound to"))
-            : Optional.of(apply(fullPath, stored, currentVersion, targetVersion, Mutation.withReason(reason, path,
-                state.writeCommand(OptionalLong.of(stored.current()), stored.maxVersions()), value.get())));
+        return value.isEmpty()
+            ? conflict(fullPath, currentVersion, targetVersion)
+            : apply(fullPath, stored, currentVersion, targetVersion, Mutation.withReason(reason, path,
+                state.writeCommand(OptionalLong.of(stored.current()), stored.maxVersions()), value.get()));
       } finally {
         value.ifPresent(Crypto::wipe);
       }
@@ -226,15 +203,6 @@ public final class TenantRestore {
       List<Long> live = stored.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
       return Mutation.withReason(reason, path,
           new SecretCommand.IfCurrent(stored.current(), new SecretCommand.DeleteVersions(live)));
-    }
-
-    private boolean hasValue(Optional<Secret.Version> currentVersion, byte[] expected) {
-      Optional<byte[]> value = currentVersion.flatMap(store.secrets()::value);
-      try {
-        return value.filter(current -> MessageDigest.isEqual(current, expected)).isPresent();
-      } finally {
-        value.ifPresent(Crypto::wipe);
-      }
     }
 
     private Change apply(String fullPath, Secret stored, Optional<Secret.Version> currentVersion,
@@ -269,22 +237,6 @@ public final class TenantRestore {
 
     private static long number(Optional<Secret.Version> version) {
       return version.map(Secret.Version::number).orElse(0L);
-    }
-
-    /** Looks for the entry after the restore point that removed the value. */
-    private String removalReason(Secret stored, Secret.Version version) {
-      for (long at = stored.lastSequence(); at > target.sequence();) {
-        var entry = store.log().requireEntry(at);
-        Header header = entry.header();
-        if (entry.event() instanceof SecretEvent.ValuesRemoved removed
-            && (removed.versions().contains(version.number()) || removed.entries().contains(version.sequence()))) {
-          return (removed instanceof SecretEvent.SecretPruned
-              ? "its values were pruned 30 days after they became unreadable, at "
-              : "its values were destroyed at ") + Clocks.instant(header.logTime()).truncatedTo(ChronoUnit.SECONDS);
-        }
-        at = header.previousSequence();
-      }
-      return "its values no longer exist";
     }
   }
 }

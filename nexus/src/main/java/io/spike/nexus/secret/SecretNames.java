@@ -339,7 +339,18 @@ public final class SecretNames {
 
   /** The failure for a missing secret; names an existing one that the caller probably meant. */
   public Failure secretNotFound(Call call, TenantPath tenantPath) {
-    return Failure.secretNotFound(findSimilarPaths(call, tenantPath).stream().findFirst());
+    Optional<String> similar = findSimilarPaths(call, tenantPath).stream().findFirst();
+    return similar.isEmpty() && isVisibleFolder(call, tenantPath.fullPath())
+        ? Failure.notFound("there is no such secret; the path is a folder: list it with 'spike secret list'")
+        : Failure.secretNotFound(similar);
+  }
+
+  /** Examines only the first few paths, so that a miss stays cheap. */
+  private boolean isVisibleFolder(Call call, String path) {
+    String prefix = path.endsWith(SLASH) ? path : path + SLASH;
+    LogState state = store.state();
+    return store.history().asOf(state.sequence()).firstPaths(prefix, prefix, MAX_SIMILAR_PATHS).stream()
+        .anyMatch(child -> VisibleNames.isVisible(call, child, state) && isLive(child));
   }
 
   /** Up to a few full paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */

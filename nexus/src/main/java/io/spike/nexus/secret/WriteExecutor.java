@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.DeletionId;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -197,8 +198,11 @@ final class WriteExecutor {
     revisions.addAll(request.call().principal().credential().validity().revisions());
     List<Mutation> mutations = new ArrayList<>(plan.mutations());
     Mutation first = mutations.getFirst();
+    String reason = request.write() instanceof VersionChange change && change.action() == VersionChange.Action.DELETE
+        ? DeletionId.fromRequestId(request.call().requestId()).map(DeletionId::reason).orElse("")
+        : "";
     mutations.set(0,
-        new Mutation.Planned(first.path(), first.command(), first.content(), request.digest(), revisions, "",
+        new Mutation.Planned(first.path(), first.command(), first.content(), request.digest(), revisions, reason,
             rotationSteps.classify(request, request.context().apply(secret), plan)));
     return mutations;
   }
