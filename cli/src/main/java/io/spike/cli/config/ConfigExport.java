@@ -1,8 +1,11 @@
 package io.spike.cli.config;
 
+import io.spike.api.AsOf;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
 import io.spike.cli.config.file.ConfigWriter;
+import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.Configuration;
 import io.spike.cli.config.plan.Exporter;
@@ -14,12 +17,14 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /** The {@code spike config export} command. */
 final class ConfigExport extends ClusterVerb {
 
   private static final String OUTPUT = "--output";
   private static final String FORMAT = "--format";
+  private static final String AS_OF = "--as-of";
 
   ConfigExport() {
     super(/* write= */ false);
@@ -33,6 +38,7 @@ final class ConfigExport extends ClusterVerb {
 
             Example:
               spike config export --tenant acme -o config/acme.yaml"""))
+        .with(Flag.value("MOMENT", "with --kind Policy, export the policies as of a log position, a time or a time ago (2h)", AS_OF))
         .with(Flag.value("FILE", "write to this file instead of standard output", "-o", OUTPUT))
         .with(Flag.value("FORMAT", "yaml or json; the default is yaml, or json for a file named *.json", FORMAT));
   }
@@ -45,8 +51,13 @@ final class ConfigExport extends ClusterVerb {
     String format = parsed.value(FORMAT, file.endsWith(".json") ? "json" : "yaml");
     if (!format.matches("yaml|json"))
       throw CommandException.usage(FORMAT + " must be yaml or json.");
+    AsOf asOf = parsed.has(AS_OF) ? ReadArguments.parseAsOf(parsed, AS_OF) : null;
+    if (asOf != null && (!selection.kinds().equals(Set.of(Kinds.POLICY)) || selection.tenants().isEmpty()))
+      throw CommandException.usage(AS_OF + " requires --kind Policy, and --tenant or --system. For an issuer, use "
+          + "'spike auth issuer get --as-of'; 'spike audit diff' lists other changes.");
     return client -> {
-      Configuration configuration = Exporter.export(Cluster.open(client, new PlaceholderSecrets()), selection,
+      Cluster cluster = Cluster.open(client, new PlaceholderSecrets());
+      Configuration configuration = Exporter.export(asOf == null ? cluster : cluster.withAsOf(asOf), selection,
           console::notice);
       if (configuration.objects().isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND,

@@ -191,6 +191,11 @@ final class ImportReport {
     return complete && allOmissions().isEmpty() && steps.isEmpty();
   }
 
+  /** Whether it has written versions, or pruned anything. */
+  synchronized boolean mayHaveChangedSecrets() {
+    return !dryRun && (versions.imported > 0 || !changes.isEmpty());
+  }
+
   synchronized boolean isComplete() {
     return complete;
   }

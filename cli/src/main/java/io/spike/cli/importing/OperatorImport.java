@@ -10,6 +10,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.cli.secret.UndoAdvice;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Role;
@@ -70,10 +71,13 @@ public final class OperatorImport extends ClusterVerb {
     return client -> {
       try (SpikeClient source = sourceConsole.connector().connect(sourceConsole,
           sourceOptions(from, client.options()))) {
+        UndoAdvice undo = new UndoAdvice(UndoAdvice.catchUp(client), parsed, console);
         try {
           new SpikeSourceImporter(source, client, parsed.has(DRY_RUN), report, console).run();
         } finally {
           report.print(console.out(), format);
+          if (report.mayHaveChangedSecrets())
+            undo.print(List.of(""));
         }
       }
       return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;

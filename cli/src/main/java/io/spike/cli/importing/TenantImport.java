@@ -11,6 +11,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.cli.secret.UndoAdvice;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,9 +73,11 @@ public final class TenantImport extends ClusterVerb {
       throw CommandException.usage(PrunePlan.CONFIRM_DESTROY + " requires " + PRUNE + ".");
     return client -> {
       ImportReport report = new ImportReport(dryRun);
+      Set<String> folders = new HashSet<>();
       Set<Object> reported = new HashSet<>();
       HistoryFile historyFile = HistoryFile.open(historyFileName, console);
       Consumer<TenantImportAnswer> onChunk = chunkResult -> {
+        folders.add("tenants/" + chunkResult.tenant() + "/");
         addToReport(chunkResult, report, reported, console);
         if (!chunkResult.compared() && reported.add(NOT_COMPARED)) {
           if (parsed.has(PRUNE))
@@ -84,6 +87,7 @@ public final class TenantImport extends ClusterVerb {
         }
         historyFile.addPage(chunkResult.history());
       };
+      UndoAdvice undo = new UndoAdvice(UndoAdvice.catchUp(client), parsed, console);
       try (historyFile) {
         Path file = console.directory().resolve(exportFileName);
         if (prunes) {
@@ -116,6 +120,8 @@ public final class TenantImport extends ClusterVerb {
         throw CommandException.usage("the file '" + exportFileName + "' cannot be imported: " + e.getMessage() + ".");
       } finally {
         report.print(console.out(), format);
+        if (report.mayHaveChangedSecrets())
+          undo.print(folders);
       }
       return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;
     };

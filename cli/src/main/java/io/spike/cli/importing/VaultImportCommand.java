@@ -19,6 +19,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.cli.secret.UndoAdvice;
 import io.spike.client.SpikeException;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
@@ -117,6 +118,7 @@ final class VaultImportCommand {
     ImportReport report = new ImportReport(dryRun);
     VerifyReport differences = new VerifyReport(report);
     return target -> {
+      UndoAdvice undo = new UndoAdvice(UndoAdvice.catchUp(target), parsed, console);
       try (RawHttpClient targetHttp = RawHttpClient.open(console, parsed)) {
         VaultTransport transport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
             VaultTransport.FIRST_BACKOFF);
@@ -143,6 +145,10 @@ final class VaultImportCommand {
           differences.print(console.out(), format);
         else
           report.print(console.out(), format);
+        if (!verifies && report.mayHaveChangedSecrets()) {
+          UndoAdvice.catchUp(target);
+          undo.print(List.of(tenant.isEmpty() ? "" : "tenants/" + tenant + "/"));
+        }
       }
       return differences.isEqual() ? ExitCode.OK : ExitCode.CONFLICT;
     };

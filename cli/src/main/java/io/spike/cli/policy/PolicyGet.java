@@ -5,6 +5,7 @@ import io.spike.api.PolicyDetails;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.PolicyCodecs;
 import io.spike.api.wire.RawJson;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
@@ -17,6 +18,7 @@ import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.CallOptions;
+import io.spike.client.SpikeException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,7 +48,14 @@ public final class PolicyGet extends ClusterVerb {
     long version = VersionArgument.of(parsed);
     return client -> {
       PolicyArguments.requireTenant(parsed, client);
-      print(console.out(), format, client.policy(name, version));
+      try {
+        print(console.out(), format, client.policy(name, version));
+      } catch (SpikeException e) {
+        if (e.kind() != SpikeException.Kind.NOT_FOUND || client.options().asOf() == null)
+          throw e;
+        throw CallErrors.of(e, false).withDetail("For the policies of a tenant, a superuser runs: "
+            + "spike config export --tenant NAME --kind Policy --as-of " + client.options().asOf());
+      }
       return ExitCode.OK;
     };
   }

@@ -47,6 +47,17 @@ final class ExposureWarnings {
 
   /** Call it before these secrets are deleted. One report covers them all. */
   static List<String> ofDeletedSecrets(SpikeClient client, Set<String> paths) {
+    return checkAll(client, paths, REVOKE_ADVICE);
+  }
+
+  /** Call it after these secrets were restored. */
+  static List<String> ofRestoredSecrets(SpikeClient client, Set<String> paths) {
+    return mayCheck(client)
+        ? checkAll(client, paths, "; rotate them")
+        : List.of("the restored values were not checked for exposure; an auditor can run 'spike audit rotation-debt'");
+  }
+
+  private static List<String> checkAll(SpikeClient client, Set<String> paths, String advice) {
     try {
       Set<String> gaps = new TreeSet<>();
       List<String> warnings = new ArrayList<>();
@@ -54,7 +65,7 @@ final class ExposureWarnings {
           .filter(use -> paths.contains(use.path()))
           .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,
               Collectors.mapping(SecretUse::actor, Collectors.toSet())))
-          .forEach((path, actors) -> warnings.add(exposed("the values of " + path, actors.size()) + REVOKE_ADVICE));
+          .forEach((path, actors) -> warnings.add(exposed("the values of " + path, actors.size()) + advice));
       if (!gaps.isEmpty())
         warnings.add(incomplete(gaps, "'spike audit rotation-debt'"));
       return warnings;

@@ -1,8 +1,10 @@
 package io.spike.cli.secret;
 
+import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretDetails;
+import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -42,10 +44,16 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     if (!Confirmation.confirm(parsed, console,
         "Delete all versions of " + FolderOperations.formatSecretCount(paths.size()) + " under " + prefix + "?"))
       return ExitCode.OK;
+    DeletionId deletion = DeletionId.random();
+    // Printed first, because someone who notices the mistake interrupts the command.
+    if (!paths.isEmpty())
+      UndoAdvice.print(parsed, console,
+          "undelete -r " + ShellWord.of(prefix) + " " + FolderUndelete.DELETION + " " + deletion.value());
     for (int done = 0; done < paths.size(); done++) {
       String path = paths.get(done);
       try {
-        String warning = client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
+        String warning = FolderOperations.forDelete(client, deletion)
+.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
             .warning();
         if (!warning.isEmpty() && !warned.contains(path))
           console.notice(path + ": " + warning);

@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.PendingPaths;
@@ -77,6 +78,11 @@ public final class FolderOperations {
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException.usage(GlobalOptions.REQUEST_ID
           + " cannot be used with a command that makes several writes; it is safe to run again without one.");
+  }
+
+  /** A client for one request, which deletes a secret as a member of {@code deletion}. */
+  public static SpikeClient forDelete(SpikeClient client, DeletionId deletion) {
+    return client.with(client.options().withRequestId(deletion.newRequestId()));
   }
 
   /** The error for a failed write, with {@code outcomeMessage} saying what it leaves behind. */

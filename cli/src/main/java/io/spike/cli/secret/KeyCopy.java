@@ -65,19 +65,25 @@ record KeyCopy(ParsedArguments parsed, Console console) {
           + SecretCopy.OVERWRITE + " to replace them; all other keys are kept.", conflicts);
     ManagedKeys.confirm(parsed, console, plans.stream().flatMap(plan -> plan.managedKeyWarning().stream()).toList());
     boolean isDryRun = parsed.has(FolderOperations.DRY_RUN);
+    UndoAdvice undo = new UndoAdvice(client, parsed, console);
+    List<String> written = new ArrayList<>();
     for (int done = 0; done < plans.size(); done++) {
       KeyCopyPlan plan = plans.get(done);
       String warning;
       try {
         warning = isDryRun || plan.changed().isEmpty() ? "" : plan.write(client);
       } catch (CommandException e) {
+        undo.print(written);
         throw plans.size() > 1 ? FolderOperations.stoppedAtError(e, plan.source(), done, plans.size()) : e;
       }
       console.out().println(describe(plan, isDryRun));
       console.flush();
       if (!warning.isEmpty())
         console.notice(plan.destination() + ": " + warning);
+      if (!isDryRun && !plan.changed().isEmpty())
+        written.add(plan.destination());
     }
+    undo.print(written);
   }
 
   private static String describe(KeyCopyPlan plan, boolean isDryRun) {

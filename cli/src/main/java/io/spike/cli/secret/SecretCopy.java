@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ShellWord;
 import io.spike.api.Validation;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code spike secret copy} and {@code move}. Every destination is checked before the first write. */
 public final class SecretCopy extends ClusterVerb {
@@ -162,14 +164,18 @@ public final class SecretCopy extends ClusterVerb {
         .flatMap(plan -> ManagedKeys.warning(plan.destination(), ManagedKeys.of(plan.destinationMetadata())).stream())
         .toList());
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
+    UndoAdvice undo = new UndoAdvice(client, parsed, console);
+    DeletionId deletion = DeletionId.random();
     for (int done = 0; done < plans.size(); done++) {
       SecretCopyPlan plan = plans.get(done);
       try {
         if (!dryRun)
           plan.copy(client, warning -> console.notice(plan.destination() + ": " + warning));
         if (!dryRun && isMove)
-          plan.deleteSource(client);
+          plan.deleteSource(FolderOperations.forDelete(client, deletion));
       } catch (CommandException e) {
+        if (done > 0)
+          undo.print(changedPaths(plans));
         throw parsed.has(FolderOperations.RECURSIVE)
             ? FolderOperations.stoppedAtError(e, plan.source(), done, plans.size())
             : e;
@@ -180,7 +186,14 @@ public final class SecretCopy extends ClusterVerb {
     }
     if (isMove && plans.stream().anyMatch(plan -> plan.sourceMetadata().currentVersion() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
+    if (!dryRun && (isMove || parsed.has(FolderOperations.RECURSIVE) || !conflicts.isEmpty()))
+      undo.print(changedPaths(plans));
     return ExitCode.OK;
+  }
+
+  private List<String> changedPaths(List<SecretCopyPlan> plans) {
+    return Stream.concat(plans.stream().filter(plan -> !plan.identical()).map(SecretCopyPlan::destination),
+        plans.stream().filter(_ -> isMove).map(SecretCopyPlan::source)).toList();
   }
 
   private String describe(SecretCopyPlan plan, boolean dryRun) {

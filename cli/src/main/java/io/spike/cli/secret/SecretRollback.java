@@ -22,17 +22,27 @@ public final class SecretRollback extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return SecretArguments.addCas(Confirmation.addTo(Command
-        .named("rollback", "<path>", "Write the values of an earlier version as a new version.",
+    return FolderRollback.addTo(SecretArguments.addCas(Confirmation.addTo(Command
+        .named("rollback", "<path>", "Write the values of an earlier version as a new version, or roll back a folder.",
             "Keeps JSON types and deletes no version. Exits with 5 if the secret changes in the meantime.",
             "Undelete a deleted version before you roll back to it.",
             "Warns a superuser or the tenant's pilot if an identity without access knows the values.",
-            "\nExample:\n  spike secret rollback app/db -v 2"))
-        .with(Flag.value("N", "version to restore; required", "-v", VERSION)));
+            "\nWith -r, also undeletes deleted secrets and soft-deletes new ones. Metadata is not rolled back.",
+            "Lists what it skips or what needs a pilot, and then exits with 5. It is safe to run again.",
+            "\nExamples:\n  spike secret rollback app/db -v 2\n  spike secret rollback -r app --as-of 2h"))
+        .with(Flag.value("N", "version to restore; required without -r", "-v", VERSION))));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return parsed.has(FolderOperations.RECURSIVE);
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    FolderRollback.rejectMisplacedFlags(parsed);
+    if (parsed.has(FolderOperations.RECURSIVE))
+      return FolderRollback.prepare(parsed, console);
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     long version = SecretArguments.version(parsed, VERSION);
     if (version == 0)

@@ -62,9 +62,12 @@ public final class SecretVersions extends ClusterVerb {
           .with(
               Flag.toggle("delete all versions of every secret in the folder <path>", "-r", FolderOperations.RECURSIVE))
           .with(Flag.toggle("with -r, list the secrets and delete nothing", FolderOperations.DRY_RUN));
-      case UNDELETE -> Command.named("undelete", "<path>", "Restore deleted versions of a secret.",
-          "Without -v, restores the newest deleted version if the secret has no live version." + "\n\nExample:"
-              + "\n  spike secret undelete app/db -v 2");
+      case UNDELETE -> FolderUndelete.addTo(Command.named("undelete", "<path>",
+          "Restore deleted versions of a secret, or a deleted folder.",
+          "Without -v, restores the newest deleted version if the secret has no live version.",
+          "With -r, what was deleted earlier stays deleted, and secrets that were written since are kept.",
+          "Lists what it skips or what needs a pilot, and then exits with 5. It is safe to run again.",
+          "\nExamples:\n  spike secret undelete app/db -v 2\n  spike secret undelete -r app"));
       case DESTROY -> Command.named("destroy", "<path>", "Permanently destroy versions of a secret.",
           "Requires -v or --all. The values are removed from every node; the log still shows that they existed."
               + "\n\nExample:" + "\n  spike secret destroy app/db -v 1");
@@ -86,11 +89,13 @@ public final class SecretVersions extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN);
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN, FolderUndelete.DELETION, FolderUndelete.SINCE);
     if (parsed.has(FolderOperations.RECURSIVE)) {
       parsed.rejectTogether(FolderOperations.RECURSIVE, "--versions", "--cas");
       FolderOperations.rejectRequestId(parsed);
-      return new FolderDelete(FolderOperations.prefix(path), parsed, console);
+      return change == Change.UNDELETE
+? FolderUndelete.of(FolderOperations.prefix(path), parsed, console)
+: new FolderDelete(FolderOperations.prefix(path), parsed, console);
     }
     boolean all = parsed.has(ALL);
     if (all && SecretArguments.hasVersions(parsed))
@@ -174,7 +179,7 @@ public final class SecretVersions extends ClusterVerb {
           || request.versions().stream().anyMatch(v -> v != 0))
         throw e;
       throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only a secret "
-          + "that has no live version; 'spike secret metadata get' lists the versions.");
+          + "that has no live version; 'spike secret metadata get' lists the versions. For a folder, use -r.");
     }
   }
 

@@ -112,6 +112,8 @@ public final class SecretWrite extends ClusterVerb {
         WriteSecretAnswer response = client.write(request);
         console.out().println("OK");
         printWarnings(response, console);
+        if (parsed.has(ENV_FILE) && response.version() > 1)
+          UndoAdvice.printForLastWrite(client, path, parsed, console);
       }
       return ExitCode.OK;
     });
@@ -123,7 +125,10 @@ public final class SecretWrite extends ClusterVerb {
     return client -> {
       ForgottenPath.confirm(path, parsed, console, client);
       ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
-      return write.run(client);
+      Optional<String> warning = console.terminal() && !isPatch ? MisspelledTenant.warning(client, path) : Optional.empty();
+      int exitCode = write.run(client);
+      warning.ifPresent(console::notice);
+      return exitCode;
     };
   }
 

@@ -3,10 +3,12 @@ package io.spike.cli.tenant;
 import io.spike.api.AsOf;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
+import io.spike.api.ShellWord;
 import io.spike.api.TenantRestoreAnswer;
 import io.spike.api.TenantRestoreAnswer.Becomes;
 import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.api.TenantRestoreRequest;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -18,6 +20,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +33,7 @@ public final class TenantRestore extends ClusterVerb {
 
   private static final String AS_OF = "--as-of";
   private static final String DRY_RUN = "--dry-run";
+  private static final String SECRET = "--secret";
 
   public TenantRestore() {
     super(/* write= */ true);
@@ -45,6 +49,7 @@ public final class TenantRestore extends ClusterVerb {
             + "changed. Lists any secrets that cannot be rolled back and then exits with 5." + "\n\nExample:"
             + "\n  spike tenant restore acme --as-of 2h --dry-run")
         .with(Flag.value("MOMENT", "a log position (1.42), a timestamp, a date or a time ago (2h); required", AS_OF))
+        .with(Flag.toggle("treat a name without a slash as the path of a secret, not as a tenant", SECRET))
         .with(Flag.toggle("show the differences without changing anything; exit with 10 if any can be rolled back",
             DRY_RUN)));
   }
@@ -52,13 +57,13 @@ public final class TenantRestore extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
-    String path = name.indexOf('/') < 0 ? "tenants/" + name + "/" : name;
+    String path = name.indexOf('/') < 0 && !parsed.has(SECRET) ? "tenants/" + name + "/" : name;
     if (!parsed.has(AS_OF))
       throw CommandException.usage(AS_OF + " is required; give a log position (1.42), a timestamp, a date or a time "
           + "ago (2h).");
     AsOf asOf = ReadArguments.parseAsOf(parsed, AS_OF);
     return client -> {
-      Plan plan = differences(client, path, asOf.toString());
+      Plan plan = preview(client, name, path, asOf.toString());
       plan.warnings.forEach(console::notice);
       if (plan.changes.isEmpty()) {
         console.out().println("Nothing to roll back: all " + (plan.warnings.isEmpty() ? "" : "other ")
@@ -90,6 +95,20 @@ public final class TenantRestore extends ClusterVerb {
    */
   private record Plan(String path, String targetPosition, String plannedAtPosition, List<Change> changes,
       List<String> warnings) {}
+
+  private static Plan preview(SpikeClient client, String name, String path, String to) throws CommandException {
+    try {
+      return differences(client, path, to);
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND && !name.equals(path))
+        throw CallErrors.of(e, false).withDetail("There is no tenant '" + name + "'. For a folder, write '" + name
+            + "/'; for a secret, add " + SECRET + ".");
+      if (e.kind() == SpikeException.Kind.DENIED && !e.invalidToken() && !CallErrors.hasDenialReason(e))
+        throw CallErrors.of(e, false).withDetail("To roll back a folder with your own permissions, run: "
+            + "spike secret rollback -r " + ShellWord.of(path) + " --as-of " + to);
+      throw e;
+    }
+  }
 
   /** The differences for the secret at this path or, if there is none, for the folder. */
   private static Plan differences(SpikeClient client, String path, String to) throws CommandException {

@@ -1,5 +1,6 @@
 package io.spike.cli.tree;
 
+import io.spike.api.DeletionId;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -12,6 +13,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.cli.secret.ManagedKeys;
+import io.spike.cli.secret.UndoAdvice;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,7 +76,7 @@ public final class TreeApply extends ClusterVerb {
       ManagedKeys.confirm(parsed, console,
           plan.stream().flatMap(change -> ManagedKeys.warning(change.path(), change.managedKeys()).stream()).toList());
       if (!parsed.has(DRY_RUN))
-        return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, console) : ExitCode.OK;
+        return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, parsed, console) : ExitCode.OK;
       plan.forEach(change -> console.out().println(change.describe(true)));
       return plan.stream().anyMatch(PlannedSecretChange::isDrift) ? ExitCode.CHANGES : ExitCode.OK;
     };
@@ -128,8 +130,10 @@ public final class TreeApply extends ClusterVerb {
     return warning.isEmpty() || Confirmation.warnAndConfirm(parsed, console, warning.get());
   }
 
-  private static int apply(SpikeClient client, List<PlannedSecretChange> plan, Console console)
+  private static int apply(SpikeClient client, List<PlannedSecretChange> plan, ParsedArguments parsed, Console console)
       throws CommandException {
+    UndoAdvice undo = new UndoAdvice(client, parsed, console);
+    DeletionId deletion = DeletionId.random();
     List<PlannedSecretChange> done = new ArrayList<>();
     Consumer<PlannedSecretChange> report = change -> {
       done.add(change);
@@ -142,12 +146,14 @@ public final class TreeApply extends ClusterVerb {
           change -> change.apply(client, console),
           report);
       ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(),
-          change -> change.apply(client, console),
+          change -> change.apply(FolderOperations.forDelete(client, deletion), console),
           report);
     } catch (CommandException e) {
       throw e.withDetail("Stopped after " + done.stream().filter(PlannedSecretChange::isDrift).count() + " of "
           + plan.stream().filter(PlannedSecretChange::isDrift).count()
           + " changes. Run the command again to continue.");
+    } finally {
+      undo.print(done.stream().filter(PlannedSecretChange::isDrift).map(PlannedSecretChange::path).toList());
     }
     return ExitCode.OK;
   }

@@ -42,7 +42,7 @@ final class ApiForwarder {
       SecretEndpoints.SECRET_DETAILS, SecretEndpoints.READ_JSON, SecretEndpoints.WRITE_JSON,
       SecretEndpoints.WRITE_SECRET, SecretEndpoints.READ_METADATA, SecretEndpoints.READ_TYPED,
       SecretEndpoints.WRITE_TYPED, SecretEndpoints.WRITE_METADATA, SecretEndpoints.DELETE_VERSIONS,
-      SecretEndpoints.UNDELETE_VERSIONS, RotationEndpoints.ROTATE_SECRET, RotationEndpoints.ROTATION_HOLDERS,
+      SecretEndpoints.UNDELETE_VERSIONS, SecretEndpoints.PLAN_UNDO, RotationEndpoints.ROTATE_SECRET, RotationEndpoints.ROTATION_HOLDERS,
       RotationEndpoints.LIST_ROTATIONS, RotationEndpoints.SET_ROTATION, RotationEndpoints.ROTATION_COPIES,
       RotationEndpoints.REVOCATION_IMPACT,
       AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,

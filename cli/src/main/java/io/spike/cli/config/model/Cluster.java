@@ -1,5 +1,6 @@
 package io.spike.cli.config.model;
 
+import io.spike.api.AsOf;
 import io.spike.api.TenantDetails;
 import io.spike.api.WhoAmIAnswer;
 import io.spike.cli.line.CommandException;
@@ -43,6 +44,11 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
 
   public Cluster withClosing(Set<String> names) {
     return new Cluster(client, caller, tenants, names, secrets);
+  }
+
+  /** Reads objects as of an earlier moment. The caller and the tenants stay the current ones. */
+  public Cluster withAsOf(AsOf moment) {
+    return new Cluster(client.with(client.options().withAsOf(moment)), caller, tenants, closing, secrets);
   }
 
   public boolean isPilot() {

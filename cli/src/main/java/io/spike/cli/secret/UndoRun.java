@@ -1,0 +1,130 @@
+package io.spike.cli.secret;
+
+import io.spike.api.DeletionId;
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.ShellWord;
+import io.spike.api.UndoStep;
+import io.spike.api.UndoStep.Status;
+import io.spike.cli.command.Confirmation;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Table;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Previews an {@link UndoPlan}, prompts, and carries it out.
+ *
+ * @param overwriteAdvice how to undo a change to a secret that was changed again
+ */
+record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, String overwriteAdvice) {
+
+  static Command addDryRun(Command command) {
+    return command.with(Flag.toggle("with -r, show the preview and change nothing; exit with 10 if anything can be undone",
+        FolderOperations.DRY_RUN));
+  }
+
+  int run(UndoPlan plan) throws CommandException {
+    UndoPlan open = plan.filter(step -> step.status() != Status.DONE);
+    preview(open);
+    List<UndoStep> ready = open.steps(Status.READY);
+    int undone = 0;
+    if (!ready.isEmpty()) {
+      if (parsed.has(FolderOperations.DRY_RUN))
+        return ExitCode.CHANGES;
+      if (!Confirmation.confirm(parsed, console,
+          "Undo the changes to " + FolderOperations.formatSecretCount(ready.size()) + "?"))
+        return ExitCode.OK;
+      undone = applyAll(ready);
+      console.out().println("Undid the changes to " + undone + " of "
+          + FolderOperations.formatSecretCount(open.steps().size()) + ".");
+      ExposureWarnings.ofRestoredSecrets(client, ready.stream().map(UndoStep::path).collect(Collectors.toSet()))
+          .forEach(console::notice);
+    }
+    return undone == open.steps().size() && plan.unchecked().isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
+  }
+
+  private void preview(UndoPlan plan) {
+    Table table = new Table("SECRET", "CHANGED", "BY", "UNDO");
+    plan.steps().forEach(step -> table.row(step.path(), step.time().toString(), step.actor(), describe(step)));
+    if (!plan.steps().isEmpty())
+      table.print(console.out());
+    else if (plan.unchecked().isEmpty())
+      console.out().println("Nothing to undo.");
+    List<UndoStep> forPilot = plan.steps(Status.NEEDS_PILOT);
+    if (!forPilot.isEmpty())
+      console.out().println("The tenant's pilot or a superuser can run:");
+    forPilot.forEach(step -> console.out().println("  spike tenant restore " + ShellWord.of(step.path())
+        + (step.path().contains("/") ? "" : " --secret") + " --as-of " + step.before()));
+    if (!plan.steps(Status.CHANGED_AGAIN).isEmpty())
+      console.notice("secrets that were changed again are kept; " + overwriteAdvice);
+    plan.steps(Status.READY).stream().filter(step -> !step.message().isEmpty())
+        .forEach(step -> console.notice(step.path() + ": " + step.message()));
+    plan.warnings().forEach(console::notice);
+    plan.unchecked().forEach(path -> console.notice(path + ": not checked, because you cannot read its metadata"));
+  }
+
+  private static String describe(UndoStep step) {
+    if (step.status() != Status.READY)
+      return (step.status() == Status.NEEDS_PILOT ? "needs a pilot: " : "skip: ") + step.message();
+    return Stream
+        .of(describe("undelete", step.undelete()), step.write() == 0 ? "" : "write the values of version " + step.write(),
+            describe("delete", step.delete()))
+        .filter(text -> !text.isEmpty()).collect(Collectors.joining(", then "));
+  }
+
+  private static String describe(String action, List<Long> versions) {
+    return versions.isEmpty()
+        ? ""
+        : action + (versions.size() == 1 ? " version " : " versions ")
+            + versions.stream().map(String::valueOf).collect(Collectors.joining(", "));
+  }
+
+  /** Returns how many steps were applied. */
+  private int applyAll(List<UndoStep> steps) throws CommandException {
+    DeletionId deletion = DeletionId.random();
+    int done = 0;
+    // Delete last, so that a moved secret is never missing under both names.
+    for (UndoStep step : steps.stream().sorted(Comparator.comparing(each -> !each.delete().isEmpty())).toList()) {
+      try {
+        apply(step, deletion);
+        done++;
+      } catch (SpikeException e) {
+        // A rejection of one secret must not keep every run from reaching the others.
+        if (e.outcomeUnknown() || !Set.of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND,
+            SpikeException.Kind.INVALID).contains(e.kind()))
+          throw FolderOperations.stoppedAtError(SecretsByPath.errorForPath(e, step.path()), step.path(), done, steps.size());
+        console.notice("skipping " + step.path() + ": "
+            + (e.kind() == SpikeException.Kind.INVALID ? e.getMessage() : "it has changed since the preview"));
+      }
+    }
+    return done;
+  }
+
+  private void apply(UndoStep step, DeletionId deletion) {
+    long current = step.current();
+    if (!step.undelete().isEmpty()) {
+      client.undelete(new RemoveVersionsRequest(step.path(), step.undelete(), false, OptionalLong.of(current)));
+      // The response's version could already be another client's write.
+      current = Math.max(current, step.undelete().getLast());
+    }
+    if (step.write() != 0) {
+      try (TypedSecret earlier = new TypedSecret(step.path(), client.readJson(step.path(), step.write()))) {
+        earlier.writeTo(client, step.path(), current);
+      }
+    }
+    if (!step.delete().isEmpty())
+      FolderOperations.forDelete(client, deletion)
+          .delete(new RemoveVersionsRequest(step.path(), step.delete(), false, OptionalLong.of(current)));
+  }
+}
