@@ -13,6 +13,7 @@ import {
   panel,
   put,
   settled,
+  spike,
   startProxy,
   variable,
   visit,
@@ -494,6 +495,41 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await inspect(bob, "sign-in-buttons");
   assert.deepEqual(problems, []);
   await bob.close();
+});
+
+test("an editor undoes the deletion of a folder or a secret in one dialog", async () => {
+  for (const name of ["db", "mail/smtp", "retired", "rewritten"]) await put(`${FOLDER}team/${name}`, '{"v":"1"}');
+  await call("acl/policy", {
+    name: "team",
+    spiffeidPattern: "^spiffe://spike\\.ist/tenant/daily/people/bea$",
+    pathPattern: `^${FOLDER}team/.*$`,
+    permissions: ["read", "list", "put", "delete", "undelete"],
+  });
+  await call("secrets/delete", { path: `${FOLDER}team/retired` });
+  spike("secret", "delete", "-r", `${FOLDER}team`, "--yes");
+  await put(`${FOLDER}team/rewritten`, '{"v":"2"}');
+  const { page, problems } = await signIn("bea");
+  const dialog = page.getByRole("dialog");
+
+  await button(page, "Undo a deletion").click();
+  await awaitRow(page, /rewritten Skip: changed again/);
+  await inspect(page, "undo-deletion");
+  await button(dialog, "Undelete 2 secrets").click();
+  await dialog.waitFor({ state: "detached" });
+  assert.equal(await stored("team/mail/smtp"), '{"v":"1"}');
+  assert.equal(await stored("team/rewritten"), '{"v":"2"}');
+  await assert.rejects(stored("team/retired"));
+
+  await button(page, "Undo a deletion").click();
+  await awaitRow(page, /db Already restored/);
+  await dialog.getByLabel("Deletion", { exact: true }).selectOption({ index: 1 });
+  await button(dialog, "Undelete 1 secret").click();
+  await dialog.waitFor({ state: "detached" });
+  assert.equal(await stored("team/retired"), '{"v":"1"}');
+
+  await call("acl/policy?action=delete", { id: "team" });
+  assert.deepEqual(problems, []);
+  await page.context().close();
 });
 
 test("an editor survives the end of its session", async () => {

@@ -44,6 +44,7 @@ export const api = {
   writeValues: post<"WriteSecretRequest", "WriteSecretAnswer">("/v1/secrets/write"),
   deleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/delete"),
   undeleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
+  undoPlan: post<"UndoPlanRequest", "UndoPlanResponse">("/v1/secrets/undo-plan"),
   setRotation: post<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
   copies: post<"ReadMetadataRequest", "RotationCopiesResponse">("/v1/secrets/rotation?action=copies"),
   impact: post<"ReadMetadataRequest", "RevocationImpactResponse">("/v1/secrets/rotation?action=impact"),

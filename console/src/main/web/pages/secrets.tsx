@@ -14,6 +14,7 @@ import { hasPassed, invalidity } from "../lib/validity";
 import { CompareButton } from "./compare";
 import { OpenIncidents } from "./incidents";
 import { toGaps, WordMatches } from "./secret-search";
+import { UndoDeletion } from "./undo-deletion";
 
 export function SecretsPage({ route }: { route: Route }) {
   const { isAuditor, hasRole, folder, seesAudit, may } = useCaller();
@@ -37,6 +38,7 @@ export function SecretsPage({ route }: { route: Route }) {
             {!asOf && params.prefix.endsWith("/") && params.prefix !== "tenants/" && (
               <CompareButton source={params.prefix} />
             )}
+            {!asOf && <UndoDeletion key={params.prefix} prefix={params.prefix} />}
             {!asOf && mayCreate && (
               <a class="button" href={href("new-secret", { prefix: params.prefix })}>
                 New secret

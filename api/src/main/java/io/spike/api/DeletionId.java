@@ -24,7 +24,9 @@ public record DeletionId(String value) {
 
   /** Reads {@link #reason}. */
   public static Optional<DeletionId> fromReason(String reason) {
-    return reason.startsWith(REASON) ? Optional.of(new DeletionId(reason.substring(REASON.length()))) : Optional.empty();
+    return reason.startsWith(REASON)
+        ? Optional.of(new DeletionId(reason.substring(REASON.length())))
+        : Optional.empty();
   }
 
   public String newRequestId() {

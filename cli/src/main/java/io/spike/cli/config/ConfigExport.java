@@ -38,7 +38,8 @@ final class ConfigExport extends ClusterVerb {
 
             Example:
               spike config export --tenant acme -o config/acme.yaml"""))
-        .with(Flag.value("MOMENT", "with --kind Policy, export the policies as of a log position, a time or a time ago (2h)", AS_OF))
+        .with(Flag.value("MOMENT",
+            "with --kind Policy, export the policies as of a log position, a time or a time ago (2h)", AS_OF))
         .with(Flag.value("FILE", "write to this file instead of standard output", "-o", OUTPUT))
         .with(Flag.value("FORMAT", "yaml or json; the default is yaml, or json for a file named *.json", FORMAT));
   }

@@ -76,7 +76,8 @@ final class VaultHabits {
     if (!command.relativePath().startsWith("secret "))
       return Optional.empty();
     return switch (name) {
-      case "mount" -> Optional.of("paths have no secret/ prefix, and 'spike mount list' shows the folders of other mounts.");
+      case "mount" ->
+        Optional.of("paths have no secret/ prefix, and 'spike mount list' shows the folders of other mounts.");
       case "namespace", "ns" -> Optional.of("a namespace is a tenant, so start the path with tenants/NAME/.");
       default -> Optional.empty();
     };

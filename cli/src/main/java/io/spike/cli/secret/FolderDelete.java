@@ -53,7 +53,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
       String path = paths.get(done);
       try {
         String warning = FolderOperations.forDelete(client, deletion)
-.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
+            .delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
             .warning();
         if (!warning.isEmpty() && !warned.contains(path))
           console.notice(path + ": " + warning);

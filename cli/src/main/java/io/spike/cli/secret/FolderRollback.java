@@ -24,16 +24,20 @@ final class FolderRollback {
 
   static Command addTo(Command command) {
     return UndoRun.addDryRun(command
-        .with(Flag.toggle("roll back the secrets in one or more folders, after a preview", "-r", FolderOperations.RECURSIVE))
-        .with(Flag.value("MOMENT", "with -r, undo changes after a log position (1.42), a time or a time ago (2h); required", AS_OF))
-        .with(Flag.value("MOMENT", "with -r, undo changes up to this point (default: each secret's first change)", UNTIL))
+        .with(Flag.toggle("roll back the secrets in one or more folders, after a preview", "-r",
+            FolderOperations.RECURSIVE))
+        .with(Flag.value("MOMENT",
+            "with -r, undo changes after a log position (1.42), a time or a time ago (2h); required", AS_OF))
+        .with(
+            Flag.value("MOMENT", "with -r, undo changes up to this point (default: each secret's first change)", UNTIL))
         .with(Flag.value("SPIFFE-ID", "with -r, undo only the changes of this identity", ACTOR))
         .with(Flag.toggle("with -r, also roll back secrets that were changed again later", OVERWRITE))
         .with(Flag.toggle("with -r, cover all secrets that you may see, in place of a folder", ALL)));
   }
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
-    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, AS_OF, UNTIL, ACTOR, OVERWRITE, ALL, FolderOperations.DRY_RUN);
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, AS_OF, UNTIL, ACTOR, OVERWRITE, ALL,
+        FolderOperations.DRY_RUN);
     parsed.rejectTogether(FolderOperations.RECURSIVE, "--version", "--cas");
   }
 

@@ -26,9 +26,11 @@ record FolderUndelete(UndoPlanRequest request, ParsedArguments parsed, Console c
 
   static Command addTo(Command command) {
     return UndoRun.addDryRun(command
-        .with(Flag.toggle("undo the latest deletion in the folder <path>, after a preview", "-r", FolderOperations.RECURSIVE))
+        .with(Flag.toggle("undo the latest deletion in the folder <path>, after a preview", "-r",
+            FolderOperations.RECURSIVE))
         .with(Flag.value("ID", "with -r, undo this deletion; 'delete -r' prints its ID", DELETION))
-        .with(Flag.value("MOMENT", "with -r, undo each secret's latest deletion after a log position, a time or a time ago (2h)", SINCE)));
+        .with(Flag.value("MOMENT",
+            "with -r, undo each secret's latest deletion after a log position, a time or a time ago (2h)", SINCE)));
   }
 
   static FolderUndelete of(String prefix, ParsedArguments parsed, Console console) throws CommandException {
@@ -46,7 +48,8 @@ record FolderUndelete(UndoPlanRequest request, ParsedArguments parsed, Console c
   }
 
   private UndoPlan selectDeletion(UndoPlan plan) throws CommandException {
-    List<UndoStep> newestFirst = plan.steps().stream().sorted(Comparator.comparing(UndoStep::before).reversed()).toList();
+    List<UndoStep> newestFirst = plan.steps().stream().sorted(Comparator.comparing(UndoStep::before).reversed())
+        .toList();
     String id = parsed.value(DELETION, newestFirst.isEmpty() ? "" : newestFirst.getFirst().deletion());
     UndoPlan selected = plan.filter(step -> step.deletion().equals(id));
     if (!parsed.has(DELETION))

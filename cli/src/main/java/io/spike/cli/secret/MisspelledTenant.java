@@ -19,7 +19,8 @@ final class MisspelledTenant {
     try {
       ListNamesAnswer page = client.names(new ListNamesRequest("tenants/" + segments[1] + "/", false, "", true, "", 1));
       return page.names().isEmpty() && page.next().isEmpty()
-          ? Optional.of("tenant '" + segments[1] + "' is new, or has no other secret that you may list; check its spelling")
+          ? Optional
+              .of("tenant '" + segments[1] + "' is new, or has no other secret that you may list; check its spelling")
           : Optional.empty();
     } catch (SpikeException _) {
       // If the cause lasts, the write reports it.

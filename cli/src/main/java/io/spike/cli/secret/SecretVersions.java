@@ -89,13 +89,14 @@ public final class SecretVersions extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN, FolderUndelete.DELETION, FolderUndelete.SINCE);
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN, FolderUndelete.DELETION,
+        FolderUndelete.SINCE);
     if (parsed.has(FolderOperations.RECURSIVE)) {
       parsed.rejectTogether(FolderOperations.RECURSIVE, "--versions", "--cas");
       FolderOperations.rejectRequestId(parsed);
       return change == Change.UNDELETE
-? FolderUndelete.of(FolderOperations.prefix(path), parsed, console)
-: new FolderDelete(FolderOperations.prefix(path), parsed, console);
+          ? FolderUndelete.of(FolderOperations.prefix(path), parsed, console)
+          : new FolderDelete(FolderOperations.prefix(path), parsed, console);
     }
     boolean all = parsed.has(ALL);
     if (all && SecretArguments.hasVersions(parsed))

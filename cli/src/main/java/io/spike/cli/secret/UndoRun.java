@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, String overwriteAdvice) {
 
   static Command addDryRun(Command command) {
-    return command.with(Flag.toggle("with -r, show the preview and change nothing; exit with 10 if anything can be undone",
-        FolderOperations.DRY_RUN));
+    return command
+        .with(Flag.toggle("with -r, show the preview and change nothing; exit with 10 if anything can be undone",
+            FolderOperations.DRY_RUN));
   }
 
   int run(UndoPlan plan) throws CommandException {
@@ -78,7 +79,8 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
     if (step.status() != Status.READY)
       return (step.status() == Status.NEEDS_PILOT ? "needs a pilot: " : "skip: ") + step.message();
     return Stream
-        .of(describe("undelete", step.undelete()), step.write() == 0 ? "" : "write the values of version " + step.write(),
+        .of(describe("undelete", step.undelete()),
+            step.write() == 0 ? "" : "write the values of version " + step.write(),
             describe("delete", step.delete()))
         .filter(text -> !text.isEmpty()).collect(Collectors.joining(", then "));
   }
@@ -103,7 +105,8 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
         // A rejection of one secret must not keep every run from reaching the others.
         if (e.outcomeUnknown() || !Set.of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND,
             SpikeException.Kind.INVALID).contains(e.kind()))
-          throw FolderOperations.stoppedAtError(SecretsByPath.errorForPath(e, step.path()), step.path(), done, steps.size());
+          throw FolderOperations.stoppedAtError(SecretsByPath.errorForPath(e, step.path()), step.path(), done,
+              steps.size());
         console.notice("skipping " + step.path() + ": "
             + (e.kind() == SpikeException.Kind.INVALID ? e.getMessage() : "it has changed since the preview"));
       }

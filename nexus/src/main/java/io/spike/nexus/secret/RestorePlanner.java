@@ -65,7 +65,8 @@ public final class RestorePlanner {
       return Optional.empty();
     }
     if (guard.isPendingInUse(tenant, path, state)) {
-      return Optional.of(new Difference(current, target, Becomes.CONFLICT, "it is the pending value of a rotation in progress"));
+      return Optional
+          .of(new Difference(current, target, Becomes.CONFLICT, "it is the pending value of a rotation in progress"));
     }
     if (target.isEmpty()) {
       return Optional.of(new Difference(current, target, Becomes.DELETE, ""));
@@ -81,7 +82,8 @@ public final class RestorePlanner {
     }
     SecretAttributes attributes = earlier.attributes();
     return Optional.of(attributes.type() == SecretType.WORKLOAD && !attributes.hasConsumerOf(state.attributes())
-        ? new Difference(current, target, Becomes.CONFLICT, "its values were for a workload that it is no longer bound to")
+        ? new Difference(current, target, Becomes.CONFLICT,
+            "its values were for a workload that it is no longer bound to")
         : new Difference(current, target, Becomes.WRITE, ""));
   }
 

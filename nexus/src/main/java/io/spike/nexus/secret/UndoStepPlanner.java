@@ -128,8 +128,9 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
     return secret.version(VersionSelection.CURRENT, number)
         .map(version -> version.isReadable() || allows(Operation.SECRET_UNDELETE, path))
         .orElseGet(() -> secret.currentVersion()
-            .flatMap(current -> metadata.secretAt(tenant, TenantPath.parse(path).path(), current.stored().sequence() - 1)
-                .version(VersionSelection.CURRENT, number))
+            .flatMap(
+                current -> metadata.secretAt(tenant, TenantPath.parse(path).path(), current.stored().sequence() - 1)
+                    .version(VersionSelection.CURRENT, number))
             .filter(SecretState.Version::isReadable).isPresent());
   }
 
