@@ -6,6 +6,7 @@ import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import io.spike.identity.SpiffeId;
 
 /** The subject of an audit command, in any spelling of {@code spike access}. An empty one selects all records. */
@@ -32,13 +33,26 @@ record AuditSubject(String text) {
     return text.matches("[^:/]+@[^:/]+");
   }
 
-  /** The filter for a query that also has a login pattern, which may be empty. An ID and a login need no request. */
+  /** The filter for a query that also has a login pattern, which may be empty. */
   ResolveSubjectResponse resolve(SpikeClient client, String login) throws CommandException {
     ResolveSubjectResponse own = isAddress(text) || (ResolveSubjectRequest.hasKeyword(text) && !text.contains("*"))
         ? client.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest(text))
-        : isLogin(text) ? new ResolveSubjectResponse("", text, null) : new ResolveSubjectResponse(text, "", null);
+        : isLogin(text) ? resolveLogin(client) : new ResolveSubjectResponse(text, "", null);
     if (!own.login().isEmpty() && !login.isEmpty())
       throw CommandException.usage(text + " is a login already; omit --login.");
     return new ResolveSubjectResponse(own.actor(), own.login() + login, null);
+  }
+
+  /** An issuer can record a person under another name than the address. */
+  private ResolveSubjectResponse resolveLogin(SpikeClient client) {
+    try {
+      if (text.contains("@") && !text.contains("*"))
+        return client.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest(text));
+    } catch (SpikeException e) {
+      // Nodes up to 0.3.0 do not have this route.
+      if (e.kind() != SpikeException.Kind.INVALID && e.kind() != SpikeException.Kind.NOT_FOUND)
+        throw e;
+    }
+    return new ResolveSubjectResponse("", text, null);
   }
 }

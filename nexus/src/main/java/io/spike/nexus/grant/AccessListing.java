@@ -30,6 +30,7 @@ import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Literals;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.Tenant;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class AccessListing {
 
   private static final int MAX_HOLDERS = 100;
+  private static final Duration RESPONSE_MARGIN = Duration.ofSeconds(1);
 
   private final AccessRules rules;
   private final Targets targets;
@@ -84,6 +86,9 @@ final class AccessListing {
   ListAccessResponse ofEveryone(List<String> auditGaps) {
     List<Principal> known = knownCallers();
     for (Reaching each : policiesIn(tenants())) {
+      if (!hasTime()) {
+        break;
+      }
       if (describer.isVisible(each.tenant, each.policy)) {
         Optional<Grantee> login = describer.findOnlyLogin(each.policy);
         Match match = login
@@ -108,11 +113,14 @@ final class AccessListing {
     return response(List.of(), auditGaps);
   }
 
-  ListAccessResponse ofSubject(String text, List<String> auditGaps) throws Failure {
+  ListAccessResponse ofSubject(String text, List<String> auditGaps, boolean hasAllLogins) throws Failure {
     SubjectName subject = issuers.parse(text);
     List<String> tenants = tenants();
     List<SubjectIdentity> identities = new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(subject,
         tenants);
+    if (subject instanceof SubjectName.Group && !hasAllLogins) {
+      gaps.add("members whose first login was at a node that does not respond are not known");
+    }
     if (identities.isEmpty()) {
       gaps.add("no issuer admits this subject, so its SPIFFE ID is not known; check its spelling, or name the ID");
     }
@@ -120,6 +128,9 @@ final class AccessListing {
         .filter(caller -> identities.stream().anyMatch(identity -> identity.has(caller.toString()))).toList();
     List<Reaching> policies = policiesIn(tenants);
     for (Reaching each : policies) {
+      if (!hasTime()) {
+        break;
+      }
       matcher.byPolicy(identities, each.policy, each.part)
           .or(() -> GrantPolicy.of(each.policy)
               .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
@@ -150,7 +161,7 @@ final class AccessListing {
     for (RoleView role : issuers.rolesReaching(target.tenant())) {
       Issuer issuer = role.issuer().definition();
       List<SubjectIdentity> ofRole = issuer.isAppRole() ? List.of(SubjectIdentities.ofRole(role)) : List.of();
-      if (policies.stream().anyMatch(
+      if (!ofRole.isEmpty() && hasTime() && policies.stream().anyMatch(
           each -> matcher.byPolicy(ofRole, each.policy, each.part).filter(match -> !match.isInactive()).isPresent())) {
         addIfAllowed(identities,
             AccessRequest.of(Operation.SECRET_ID_CREATE,
@@ -165,6 +176,15 @@ final class AccessListing {
         .filter(policy -> matcher.mayAllow(identities, policy, request))
         .forEach(
             policy -> entries.add(describer.describe(set.tenant(), policy, Match.possible(note), null, List.of()))));
+  }
+
+  /** The work grows with the product of policies, roles and identities. Running out of time is a gap. */
+  private boolean hasTime() {
+    boolean hasTime = Instant.now().plus(RESPONSE_MARGIN).isBefore(call.deadline());
+    if (!hasTime) {
+      gaps.add("there was not enough time to check all policies and roles; name a smaller folder");
+    }
+    return hasTime;
   }
 
   private boolean spansTenants() {
@@ -247,7 +267,7 @@ final class AccessListing {
     GranteeResolver names = new GranteeResolver(issuers, tenant);
     Map<String, AccessHolder> holders = new LinkedHashMap<>();
     Stream.concat(
-        issuers.rolesReaching(tenant).stream().filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
+        issuers.rolesReaching(tenant).stream().takeWhile(_ -> hasTime()).filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
             .map(role -> new AccessHolder(issuers.describe(role), null)),
         known.filter(caller -> hasAccess.test(SubjectIdentity.of(caller, false)))
             .map(caller -> new AccessHolder(names.nameOf(caller.toString(), caller.login()),

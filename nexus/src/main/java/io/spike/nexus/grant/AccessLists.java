@@ -67,7 +67,7 @@ public final class AccessLists {
       AccessListing listing = new AccessListing(rules, targets, indexReader, target, uses);
       return request.subject().isEmpty()
           ? listing.ofEveryone(auditGaps)
-          : listing.ofSubject(request.subject(), auditGaps);
+          : listing.ofSubject(request.subject(), auditGaps, silentNodes.isEmpty());
     });
   }
 

@@ -22,8 +22,10 @@ import io.spike.nexus.subject.SubjectName;
 import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicySet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -79,13 +81,17 @@ final class GrantPlanner {
             new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(), draft.permissions(),
                 OptionalLong.empty(), draft.excludePatterns()),
             isChange, existing.map(grant -> grant.level().wire()).orElse(""), describeReach(target),
-            notes(target, tenant, grantee), findObstacle(target, subject, grantee, policy), null));
+            notes(target, tenant, grantee, existing), findAmbiguity(request.subject(), subject, grantee).orElseGet(() -> findObstacle(target, subject, grantee, policy)), null));
   }
 
-  /** The subject may have been spelled differently then, or have had another ID. */
+  /**
+   * The subject may have been spelled differently then, or have had another ID. A grant whose own subject has lost the ID does not
+   * count, because revoking that subject would remove it.
+   */
   private Optional<GrantPolicy> findExisting(GrantTarget target, String tenant, Grantee grantee) throws Failure {
     List<GrantPolicy> found = targets.grantsOn(target, tenant).stream()
-        .filter(grant -> grant.grantee().equals(grantee.pattern()) || grant.subject().equals(grantee.subject()))
+        .filter(grant -> grant.subject().equals(grantee.subject()) || (grant.grantee().equals(grantee.pattern())
+            && (grant.subject().isEmpty() || new PolicyDescriber(call, issuers).verifiedGrantee(grant).isPresent())))
         .toList();
     if (found.size() > 1) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
@@ -97,6 +103,13 @@ final class GrantPlanner {
           "the policy '" + name + "' has other rules than a grant; review and delete it, and grant again");
     }
     return found.stream().findFirst();
+  }
+
+  /** A pilot logs in at its own issuer under the name that policies and records use for the system's. */
+  private Optional<String> findAmbiguity(String typed, SubjectName subject, Grantee grantee) {
+    return issuers.findNamesake(subject, issuers.callerTenant()).filter(_ -> !SubjectName.insistsOnSystemIssuer(typed))
+        .map(_ -> Objects.requireNonNull(grantee.example().credential().login()).issuer())
+        .map(issuer -> "two issuers have this name; write tenants/" + issuers.callerTenant() + "/" + issuer + " for your tenant's, or /" + issuer + " for the system's");
   }
 
   /** Empty if the grant can have an effect. */
@@ -143,8 +156,13 @@ final class GrantPlanner {
     };
   }
 
-  private List<String> notes(GrantTarget target, String tenant, Grantee grantee) {
+  private List<String> notes(GrantTarget target, String tenant, Grantee grantee, Optional<GrantPolicy> replaced) {
     List<String> notes = new ArrayList<>();
+    for (PolicySet set : evaluator.policySetsFor(Targets.probe(target).path())) {
+      targets.grantsOn(target, set.tenant()).stream().filter(other -> other.grantee().equals(grantee.pattern()) && !replaced.equals(Optional.of(other)))
+          .forEach(other -> notes.add("the subject is also " + other.level().wire() + " through "
+              + (new PolicyDescriber(call, issuers).isVisible(set.tenant(), other.policy()) ? "the policy " + other.policy().name() : "another administrator's grant")));
+    }
     if (!targets.exists(target)) {
       notes.add("nothing is stored at " + target + " yet; check its spelling"
           + (target.kind() == GrantTarget.Kind.SECRET ? ", and end a folder with a slash" : ""));

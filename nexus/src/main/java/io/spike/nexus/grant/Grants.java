@@ -28,6 +28,8 @@ import java.util.OptionalLong;
 /** Grants and revokes access, by writing and deleting policies with the caller's own authority. Thread-safe. */
 public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains) {
 
+  private static final int MAX_DRAFTS = 500;
+
   private record Stored(String tenant, GrantPolicy grant) {}
 
   private record Revocation(List<Stored> grants, boolean everGranted) {}
@@ -57,6 +59,9 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
 
   private GrantPlanner.Plan plan(Targets targets, GrantAccessRequest request, List<Issuer> drafts) throws Exception {
     VisibleIssuers issuers = rules.issuers(targets.call(), targets.view());
+    if (drafts.size() > MAX_DRAFTS) {
+      throw Failure.badRequest("a preview takes at most " + MAX_DRAFTS + " issuers; apply the issuers first");
+    }
     for (Issuer draft : drafts) {
       issuers.assume(draft);
     }

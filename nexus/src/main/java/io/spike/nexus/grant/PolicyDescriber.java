@@ -56,7 +56,8 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
         .filter(grantee -> !grantee.example().login().isEmpty() && Literals.findExact(grantee.pattern()).isPresent());
   }
 
-  private Optional<Grantee> verifiedGrantee(GrantPolicy grant) {
+  /** Empty unless the subject in the grant's name still resolves to its pattern. */
+  Optional<Grantee> verifiedGrantee(GrantPolicy grant) {
     return new GranteeResolver(issuers, grant.target().tenant()).find(grant.subject())
         .filter(grantee -> grantee.pattern().equals(grant.grantee()));
   }

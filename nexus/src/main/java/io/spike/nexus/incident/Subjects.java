@@ -12,6 +12,7 @@ import io.spike.nexus.issuer.IssuerNames;
 import io.spike.store.EventStore;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.secret.Secret;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,18 @@ record Subjects(EventStore store, EntryNames names) {
       throw Failure.notFound("no secret" + (tenant.isEmpty() ? "" : " of tenant " + tenant)
           + " is at or under this path; check its spelling, or write a login as ISSUER:SUBJECT");
     }
-    return new Opening(SubjectType.LOGIN, qualify(login.get(), tenant).toString(), 0, 0, since, until);
+    return new Opening(SubjectType.LOGIN, recordedLogin(qualify(login.get(), tenant).toString(), resolver), 0, 0, since, until);
+  }
+
+  /** An issuer can record a person under another name than the address. */
+  private static String recordedLogin(String login, Resolver resolver) throws Exception {
+    try {
+      String recorded = login.contains("@") ? resolver.resolve(login).login() : login;
+      return IndexedRecord.subjectOf(recorded).equals(IndexedRecord.subjectOf(login)) ? login : recorded;
+    } catch (Failure _) {
+      // A lagging audit index must not delay a block. The scan reports a login that no record names.
+      return login;
+    }
   }
 
   private static String parseId(String text) throws Failure {

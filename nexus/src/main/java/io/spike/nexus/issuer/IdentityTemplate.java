@@ -27,6 +27,7 @@ final class IdentityTemplate {
 
   private static final String SCHEME = "spiffe://";
   private static final int MAX_LENGTH = 512;
+  private static final int MAX_PATH_LENGTH = 2 * MAX_LENGTH;
   private static final Pattern TEMPLATE_SEGMENT = Pattern
       .compile("/(?:\\{([^{}|]+)(?:\\|([a-z|]+))?}|([^/{}]+))(?=/|$)");
   private static final Pattern VALID_SEGMENT = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,255}");
@@ -158,6 +159,11 @@ final class IdentityTemplate {
     return rest.isEmpty() ? new String[0] : rest.substring(1).split("/", -1);
   }
 
+  /** Whether a login can get an ID of this length. */
+  static boolean isShortEnough(String id) {
+    return id.length() - id.indexOf('/', SCHEME.length()) <= MAX_PATH_LENGTH;
+  }
+
   static boolean isValidSegment(String text) {
     return VALID_SEGMENT.matcher(text).matches();
   }
@@ -204,7 +210,7 @@ final class IdentityTemplate {
       }
       path.append('/').append(value);
     }
-    if (path.length() > 2 * MAX_LENGTH) {
+    if (path.length() > MAX_PATH_LENGTH) {
       throw new InvalidJwtException("the claims yield a SPIFFE ID that is too long");
     }
     return new SpiffeId(prefix.trustDomain(), path.toString());

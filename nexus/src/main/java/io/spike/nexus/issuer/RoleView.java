@@ -39,7 +39,7 @@ public final class RoleView {
         .toList();
     return segments.contains(new IdShape.Segment(Set.of()))
         ? Optional.empty()
-        : Optional.of(new IdShape(shape.prefix(), segments));
+        : Optional.of(new IdShape(shape.prefix(), segments)).filter(ids -> IdentityTemplate.isShortEnough(ids.example()));
   }
 
   public IssuerView issuer() {
@@ -91,6 +91,11 @@ public final class RoleView {
     return binding.template().distinguishes(claim) || boundClaims().anyMatch(
         bound -> bound.getKey().equals(claim) && bound.getValue().size() == 1
             && !bound.getValue().getFirst().contains("*"));
+  }
+
+  /** Whether its ID for this value, in this letter case, goes to no other value of the claim. */
+  public boolean separates(String claim, String value) {
+    return binding.template().distinguishes(claim) || boundClaims().anyMatch(Map.entry(claim, List.of(value))::equals);
   }
 
   /** Whether its ID or its conditions depend on this claim. */

@@ -127,6 +127,9 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
       return "issuer " + issuer + " names its logins by the claim '" + issuer.subjectClaim()
           + "', so this grant works only if that claim is the address";
     }
+    if (LoginClaims.isAddress(name) && claims.subject().isEmpty()) {
+      return "issuer " + issuer + " builds the ID from the claim 'email', and records its logins under another claim; check that this is the person's email address";
+    }
     if (!issuer.namesPeople() || claims.subject().isEmpty() || !issuers.mayRead(issuer)) {
       return "";
     }
@@ -179,6 +182,10 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
     RoleView role = issuer.role(name)
         .orElseThrow(() -> Failure.badRequest("issuer " + issuer + " has no role '" + name + "' that accepts logins"
             + (issuers.mayRead(issuer) ? candidates("; it has ", issuer.roles().stream().map(RoleView::name)) : "")));
+    // The pattern would show the values that the role binds, which can name other tenants.
+    if (!role.ids().isSingle() && !issuers.mayRead(issuer)) {
+      throw Failure.badRequest("only those who may read issuer " + issuer + " can grant to all identities of this role; name one of them");
+    }
     requireUnshared(role.ids(), role::equals);
     return new Grantee(VisibleIssuers.spell(role), role.ids().toPattern(), List.of(role.ids()),
         issuer.principal(role.ids().example(), List.of()),

@@ -6,6 +6,7 @@ import io.spike.nexus.log.ReadView;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,11 @@ public final class RecordedLogins {
   /** The recorded subjects that equal a name in any letter case. */
   List<String> spellingsOf(IssuerView issuer, String name) {
     return at(issuer).stream().map(Login::subject).filter(name::equalsIgnoreCase).distinct().toList();
+  }
+
+  boolean hasUsedSvid(String id, Collection<String> tenants) {
+    return tenants.stream().flatMap(tenant -> view.tenantNumber(tenant).stream()).flatMap(number -> indexReader.newestRecordPerCredential(number, id).stream())
+        .anyMatch(record -> record.showsCredential() && record.access().login().isEmpty());
   }
 
   private Map<String, List<Login>> read(String tenant) {

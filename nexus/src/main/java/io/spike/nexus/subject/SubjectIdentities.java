@@ -35,7 +35,22 @@ public final class SubjectIdentities {
    * @param tenants whose issuers to search for a name without an issuer, besides the system issuers
    */
   public List<SubjectIdentity> of(SubjectName subject, Collection<String> tenants) {
-    Stream<SubjectIdentity> found = switch (subject) {
+    List<SubjectIdentity> found = new ArrayList<>(ofName(subject, tenants).toList());
+    found.addAll(found.stream().filter(identity -> mayHaveSvid(subject, identity, tenants))
+        .map(identity -> SubjectIdentity.of(issuers.holderOf(identity.principal().credential().id()), false).doubted("the subject may also have an SVID with its ID")).toList());
+    tenants.stream().flatMap(tenant -> issuers.findNamesake(subject, tenant).stream()).flatMap(namesake -> ofName(namesake, tenants))
+        .forEach(identity -> found.add(identity.doubted("the tenant has an issuer of the same name")));
+    return found;
+  }
+
+  /** No block and no closed tenant stops an SVID. Pods often have one, and people seldom. */
+  private boolean mayHaveSvid(SubjectName subject, SubjectIdentity identity, Collection<String> tenants) {
+    return identity.relation() == Relation.OWN && identity.ids().isSingle() && !(subject instanceof SubjectName.Id)
+        && ((subject instanceof SubjectName.AtAnyIssuer(String name) && LoginClaims.isServiceAccount(name)) || recorded.hasUsedSvid(identity.ids().example(), tenants));
+  }
+
+  private Stream<SubjectIdentity> ofName(SubjectName subject, Collection<String> tenants) {
+    return switch (subject) {
       case SubjectName.Id(SpiffeId id) -> ofId(id);
       case SubjectName.AtAnyIssuer(String name) ->
         issuers.reaching(tenants).stream().flatMap(issuer -> atIssuer(issuer, name));
@@ -46,7 +61,6 @@ public final class SubjectIdentities {
       case SubjectName.LoginRole(IssuerScopedName name) ->
         issuers.find(name).flatMap(issuer -> issuer.role(name.name())).map(SubjectIdentities::ofRole).stream();
     };
-    return found.toList();
   }
 
   /** Everyone who logs in with a role. */
@@ -131,12 +145,13 @@ public final class SubjectIdentities {
             issuer.principal(role.ids().example(), isProvided ? List.of(group.toGrantee()) : List.of()),
             role.ids(), role, false, "", ""));
       }
-      if (isProvided) {
-        recorded.at(issuer).stream().filter(login -> role.ids().contains(login.id()))
-            .map(login -> issuer.caller(login.id(), login.subject()).principal())
-            .filter(member -> member.grantees().contains(group.toGrantee()))
-            .forEach(member -> found.add(new SubjectIdentity(Relation.KNOWN_MEMBER, member,
-                IdShape.of(member.toString()), role, false, "", "")));
+    }
+    for (RecordedLogins.Login login : recorded.at(issuer)) {
+      Principal member = issuer.caller(login.id(), login.subject()).principal();
+      if (member.grantees().contains(group.toGrantee())) {
+        LoginClaims claims = LoginClaims.ofSubject(issuer, login.subject());
+        found.add(SubjectIdentity.of(member, false).asKnownMember());
+        ofClaims(claims.accounts().keySet().stream().map(claims::withAccount).findFirst().orElse(claims), "").forEach(identity -> found.add(identity.asKnownMember()));
       }
     }
     return found.stream();

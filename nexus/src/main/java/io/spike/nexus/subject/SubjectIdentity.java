@@ -52,4 +52,13 @@ public record SubjectIdentity(Relation relation, Principal principal, IdShape id
             && role.providesGroup(group.name()))
         .isPresent();
   }
+
+  SubjectIdentity doubted(String reason) {
+    return new SubjectIdentity(relation, principal, ids, role, hasUnknownGroups, reason, rejection);
+  }
+
+  /** A member counts with the groups of its last login, however old, or no answer about a group could be certain. */
+  SubjectIdentity asKnownMember() {
+    return new SubjectIdentity(Relation.KNOWN_MEMBER, principal, ids, role, false, doubt, rejection);
+  }
 }

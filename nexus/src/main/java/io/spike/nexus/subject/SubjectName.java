@@ -7,6 +7,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.IssuerNames;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** A subject as someone has typed it. */
 public sealed interface SubjectName {
@@ -59,6 +60,21 @@ public sealed interface SubjectName {
     };
   }
 
+  /** Whether a slash before the issuer says that it is the system's, and not a tenant's of the same name. */
+  static boolean insistsOnSystemIssuer(String typed) {
+    return typed.strip().matches("(group:|role:)?/.*");
+  }
+
+  /** The same subject with another qualified name; a subject without an issuer stays as it is. */
+  default SubjectName mapName(UnaryOperator<IssuerScopedName> mapping) {
+    return switch (this) {
+      case Login(IssuerScopedName name) -> new Login(mapping.apply(name));
+      case Group(IssuerScopedName name) -> new Group(mapping.apply(name));
+      case LoginRole(IssuerScopedName name) -> new LoginRole(mapping.apply(name));
+      case Id _, AtAnyIssuer _ -> this;
+    };
+  }
+
   private static SubjectName serviceAccount(String subject) throws Failure {
     if (!LoginClaims.isServiceAccount(subject)) {
       throw Failure.badRequest(
@@ -68,7 +84,7 @@ public sealed interface SubjectName {
   }
 
   private static IssuerScopedName scoped(String text, String error) throws Failure {
-    return IssuerScopedName.parse(text)
+    return IssuerScopedName.parse(text.startsWith("/") ? text.substring(1) : text)
         .filter(name -> IssuerNames.isValidIssuerName(name.issuer()) && IssuerNames.isValidClaimedName(name.name())
             && name.name().equals(name.name().strip()))
         .orElseThrow(() -> Failure.badRequest(error));

@@ -49,18 +49,17 @@ public final class VisibleIssuers {
 
   /** In a pilot's request, an issuer without a tenant is its own if there is no system issuer of that name. */
   public SubjectName parse(String text) throws Failure {
-    return switch (SubjectName.parse(text, name -> find("", name).isPresent())) {
-      case SubjectName.Login(IssuerScopedName name) -> new SubjectName.Login(qualify(name));
-      case SubjectName.Group(IssuerScopedName name) -> new SubjectName.Group(qualify(name));
-      case SubjectName.LoginRole(IssuerScopedName name) -> new SubjectName.LoginRole(qualify(name));
-      case SubjectName other -> other;
-    };
+    SubjectName subject = SubjectName.parse(text, name -> find("", name).isPresent());
+    return subject.mapName(name -> find(name).isPresent() || SubjectName.insistsOnSystemIssuer(text) ? name : preferring(callerTenant(), name));
   }
 
-  private IssuerScopedName qualify(IssuerScopedName name) {
-    return name.tenant().isEmpty() && find(name).isEmpty() && find(callerTenant(), name.issuer()).isPresent()
-        ? new IssuerScopedName(callerTenant(), name.issuer(), name.name())
-        : name;
+  /** The same subject at a tenant's issuer, if that is named like the subject's system issuer. */
+  public Optional<SubjectName> findNamesake(SubjectName subject, String tenant) {
+    return Optional.of(subject.mapName(name -> preferring(tenant, name))).filter(other -> !other.equals(subject));
+  }
+
+  private IssuerScopedName preferring(String tenant, IssuerScopedName name) {
+    return name.tenant().isEmpty() && find(tenant, name.issuer()).isPresent() ? new IssuerScopedName(tenant, name.issuer(), name.name()) : name;
   }
 
   /** Empty unless the caller is the pilot or auditor of a tenant or folder. */

@@ -1,8 +1,8 @@
 package io.spike.store.policy;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,10 +40,10 @@ public record IdShape(String prefix, List<Segment> segments) {
     return segments.stream().map(Segment::values).allMatch(values -> values != null && values.size() == 1);
   }
 
-  /** One of its IDs. It must have one. */
+  /** Its shortest ID. It must have one. */
   public String example() {
     return prefix + segments.stream().map(Segment::values)
-        .map(values -> "/" + (values == null ? "x" : new TreeSet<>(values).first())).collect(Collectors.joining());
+        .map(values -> "/" + (values == null ? "x" : values.stream().sorted().min(Comparator.comparingInt(String::length)).orElseThrow())).collect(Collectors.joining());
   }
 
   /** An RE2 pattern that matches exactly its IDs. It must have one. */

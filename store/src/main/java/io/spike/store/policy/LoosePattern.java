@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * A mistake in one pattern that makes it match other names than its author meant.
  *
  * @param stem a name that the author probably meant, without a slash at its end
- * @param isLiteral whether the pattern spells out all of the stem
+ * @param isLiteral whether the pattern spells out all of the stem, and nothing in it that is narrower
  * @param unintended a name that it also matches; empty if the mistake makes it match too little
  */
 record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String unintended) {
@@ -49,8 +49,9 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
     for (int i = 0; i < parts.size(); i++) {
       if (parts.get(i) instanceof PatternTree.Repeated(PatternTree element, int min, int max) && min == 0
           && max == PatternTree.UNBOUNDED && literal(element).isPresent()) {
-        return Optional.of(describe(PolicyLint.Rule.GLOB, parts,
-            Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix));
+                LoosePattern glob = describe(PolicyLint.Rule.GLOB, parts, Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix);
+        boolean isFolder = element.isLiteral('/') && parts.stream().skip(i + 1L).allMatch(part -> part instanceof PatternTree.Anchor || isAnyText(part));
+        return Optional.of(new LoosePattern(glob.rule, glob.stem, glob.isLiteral && isFolder, glob.unintended));
       }
     }
     boolean hasEnd = !parts.isEmpty() && parts.getLast().isAnchored(true);

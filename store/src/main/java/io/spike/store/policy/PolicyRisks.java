@@ -76,7 +76,7 @@ public final class PolicyRisks {
 
   private static String example(String root, LoosePattern loose, String child) {
     return loose.unintended().isEmpty()
-        ? "it does not stand for any text, as in " + root + loose.stem() + child
+        ? loose.isLiteral() ? "it does not match " + root + loose.stem() + child : "write [^/]* for any text within a segment"
         : "it also matches " + root + loose.unintended();
   }
 }

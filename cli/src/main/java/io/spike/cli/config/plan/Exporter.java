@@ -9,6 +9,7 @@ import io.spike.cli.config.model.ObjectKind;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,7 +39,12 @@ public final class Exporter {
       warnings.accept("defaults that were set with 'vault write secret/config' are not exported");
     if (selection.kindsIn(cluster).contains(Kinds.POLICY) && !selection.tenantsIn(cluster).contains(""))
       warnOfSystemPolicies(cluster, selection, warnings);
-    return GrantKind.fromPolicies(cluster, configuration);
+    try {
+      return GrantKind.fromPolicies(cluster, configuration);
+    } catch (SpikeException e) {
+      warnings.accept("grants are exported as the policies that store them: " + e.getMessage());
+      return configuration;
+    }
   }
 
   /** A Vault import of 0.3.0 or earlier wrote a tenant's access as system policies. */

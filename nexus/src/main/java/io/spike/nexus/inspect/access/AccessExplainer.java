@@ -63,10 +63,11 @@ public final class AccessExplainer {
       AccessEvaluator evaluator = rules.evaluator(call, view);
       VisibleIssuers issuers = rules.issuers(call, view);
       SubjectName name = issuers.parse(subject);
+      List<SubjectIdentity> identities = name instanceof SubjectName.Id ? List.of()
+          : new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name, List.of(TenantPath.tenantOfPrefix(path)));
       List<Option> options = name instanceof SubjectName.Id(SpiffeId id)
           ? rules.identities(call, view, indexReader).optionsOf(id)
-          : optionsOf(new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name,
-              List.of(TenantPath.tenantOfPrefix(path))));
+          : optionsOf(identities);
       List<Outcome> outcomes = options.stream()
           .map(option -> new Outcome(option, option.rejection().isEmpty()
               ? evaluator.decide(option.principal(), requests)
@@ -82,8 +83,7 @@ public final class AccessExplainer {
           && !denied.isPermanent() && !Authorizer.isDueToToken(denied.rule());
       return new ExplainAnswer(best.verdict.succeeds(),
           best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()
-              ? describeOtherGroups(call, view, path, permission)
-              : ""),
+              ? describeOtherGroups(call, view, path, permission) : "") + (best.verdict.isGranted() ? "" : describeDoubt(identities, evaluator, requests)),
           best.verdict.policy().filter(_ -> best.verdict.succeeds()).map(policy -> version(policy, epoch)).orElse(null),
           lacksPolicy ? nearMisses(call, view, best.credential.principal(), path, permission) : List.of(), null,
           outcomes.size() == 1
@@ -116,8 +116,17 @@ public final class AccessExplainer {
         : ", except to groups that no login has shown this identity to be in" + (groups.isEmpty() ? "" : ": " + groups);
   }
 
-  /** A group or role is judged by what any of its callers would get. */
+  private static String describeDoubt(List<SubjectIdentity> identities, AccessEvaluator evaluator, List<AccessRequest> requests) {
+    return identities.stream().filter(identity -> !identity.doubt().isEmpty() && identity.rejection().isEmpty()
+        && (!identity.ids().isSingle() || evaluator.decide(identity.principal(), requests).isGranted()))
+        .map(identity -> "; it may be allowed in another way, because " + identity.doubt()).findFirst().orElse("");
+  }
+
+  /** A group is judged by what a member without other access would get. */
   private static List<Option> optionsOf(List<SubjectIdentity> identities) throws Failure {
+    if (identities.stream().anyMatch(identity -> identity.relation() == SubjectIdentity.Relation.OWN && !identity.ids().isSingle())) {
+      throw Failure.badRequest("this role yields several identities, whose access can differ; name one of them, or run 'spike access list'");
+    }
     List<Option> options = identities.stream()
         .filter(identity -> identity.doubt().isEmpty() && identity.relation() != SubjectIdentity.Relation.KNOWN_MEMBER)
         .map(identity -> new Option(identity.principal(), Objects.requireNonNull(identity.role()).issuer().toString(),
