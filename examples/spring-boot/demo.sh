@@ -88,10 +88,10 @@ targets:
   shop-db: {kind: postgresql, url: "$jdbc", admin: tenants/acme/db-admin, secrets: {$secret: [shop_a, shop_b]}}
 EOF
 
-allow() { spike policy create --name "demo-$1" --spiffe-id-pattern "^spiffe://spike\.ist/demo/$1$" --path-pattern "$2" --permissions "$3" > /dev/null; }
+allow() { spike access grant "spiffe://spike.ist/demo/$1" "$2" --as "$3" > /dev/null; }
 as() { spike dev as --data-dir "$data" "spiffe://spike.ist/demo/$1" -- "${@:2}"; }
-allow rotator '^tenants/acme/.*$' read,write,execute
-allow ann "^$secret$" read
+allow rotator tenants/acme/ rotator
+allow ann $secret reader
 
 # Kills it as soon as it logs step $1, if that is given.
 start_rotator() {
@@ -142,7 +142,7 @@ await uses_current_user
 logs_in && echo "the same process has new connections, and the previous password still works"
 
 echo "Ann leaves"
-spike policy delete demo-ann --yes > /dev/null
+spike access revoke spiffe://spike.ist/demo/ann $secret > /dev/null
 spike audit rotation-debt
 spike audit rotation-debt --rotate --yes > /dev/null && echo "the debt is empty"
 await uses_current_user

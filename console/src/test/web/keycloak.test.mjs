@@ -117,7 +117,7 @@ before(async () => {
   const [, setup = ""] = readFileSync("../docs/guides/people.md", "utf8").split(/```(?:yaml)?/);
   writeFileSync(`${HOME}/people.yaml`, setup.replaceAll("https://sso.example.org", `${KEYCLOAK}/realms/corp`));
   writeFileSync(`${HOME}/secret`, SECRET);
-  spike("auth", "apply", "-f", `${HOME}/people.yaml`);
+  spike("config", "apply", "--yes", "-f", `${HOME}/people.yaml`);
 });
 
 after(() => browser.close());

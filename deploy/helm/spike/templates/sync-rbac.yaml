@@ -62,11 +62,9 @@ subjects:
 {{- $rbac := include "spike.syncRbac" . -}}
 {{- if .Values.sync.namespaceSelector }}
 
-Create such a policy for each tenant that a namespace's label spike.ist/tenant names:
+Do that for each tenant that a namespace's label spike.ist/tenant names:
 
-  {{ if or .Values.pilot.enabled .Values.pilot.onDemand }}kubectl spike -n {{ .Release.Namespace }} --release {{ include "spike.prefix" . }}{{ else }}spike{{ end }} policy create --name sync-{{ .Values.sync.cluster }}-TENANT --permissions read \
-    --spiffe-id-pattern '^{{ include "spike.spiffeId" $id | regexQuoteMeta }}$' \
-    --path-pattern '^tenants/TENANT/clusters/{{ regexQuoteMeta .Values.sync.cluster }}/.*$'
+  {{ if or .Values.pilot.enabled .Values.pilot.onDemand }}kubectl spike -n {{ .Release.Namespace }} --release {{ include "spike.prefix" . }}{{ else }}spike{{ end }} access grant {{ include "spike.spiffeId" $id }} tenants/TENANT/clusters/{{ .Values.sync.cluster }}/ --as reader
 {{- end }}
 {{- if or (eq $rbac "manual") (and .Values.sync.namespaceSelector (eq $rbac "namespaced")) }}
 

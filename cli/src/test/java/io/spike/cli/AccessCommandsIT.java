@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,18 +40,23 @@ class AccessCommandsIT {
   @Test
   void grantWorksBeforeFirstLoginAndRevokeListsReads() throws Exception {
     createTeam("shop");
-    assertThat(access.run(0, "access grant Ann@shop.test tenants/shop/ --as reader")).contains("shop:ann@shop.test is now reader of 1 secret in tenants/shop/",
+    assertThat(access.run(0, "access grant Ann@shop.test tenants/shop/ --as reader")).contains(
+        "shop:ann@shop.test is now reader of 1 secret in tenants/shop/",
         "no login of Ann@shop.test is recorded", "closing tenant shop to operators would end this access");
-    assertThat(access.run(0, "access grant spiffe://spike.ist/shop/ann@shop.test tenants/shop/ --as reader")).contains("is already reader");
+    assertThat(access.run(0, "access grant spiffe://spike.ist/shop/ann@shop.test tenants/shop/ --as reader"))
+        .contains("is already reader");
     assertThat(access.runAsPilot("shop", 0, "policy list -f json")).containsOnlyOnce("\"version\": 1");
     assertThat(access.runAsPilot("shop", 0, "policy lint")).isEmpty();
     String ann = access.logIn("ann@shop.test");
     assertThat(access.canRead(ann, "tenants/shop/app/db")).isTrue();
 
     assertThat(access.run(4, "access revoke anne@shop.test tenants/shop/")).contains("Nothing was revoked");
-    assertThat(access.run(10, "access revoke ann@shop.test tenants/shop/app/db")).contains("spike access revoke shop:ann@shop.test tenants/shop/");
-    assertThat(access.run(0, "access list tenants/shop/app/db")).containsPattern("shop:ann@shop.test +reader +tenants/shop/ +20.*grant").contains("superusers");
-    assertThat(access.run(0, "access revoke ann@shop.test tenants/shop/")).contains("has no access", "has read 1 secret", "tenants/shop/app/db, last at");
+    assertThat(access.run(10, "access revoke ann@shop.test tenants/shop/app/db"))
+        .contains("spike access revoke shop:ann@shop.test tenants/shop/");
+    assertThat(access.run(0, "access list tenants/shop/app/db"))
+        .containsPattern("shop:ann@shop.test +reader +tenants/shop/ +20.*grant").contains("superusers");
+    assertThat(access.run(0, "access revoke ann@shop.test tenants/shop/")).contains("has no access",
+        "has read 1 secret", "tenants/shop/app/db, last at");
     assertThat(access.canRead(ann, "tenants/shop/app/db")).isFalse();
     assertThat(access.run(0, "access revoke ann@shop.test tenants/shop/")).contains("already revoked");
   }
@@ -59,12 +65,15 @@ class AccessCommandsIT {
   void levelsAllowTheirOperationsAndNothingUnderSystem() throws Exception {
     createTeam("levels");
     String ann = access.logIn("ann@levels.test");
-    List<String> requests = List.of("GET secret/data/app/db", "LIST secret/metadata/app", "POST secret/data/app/db", "POST secret/delete/app/db",
+    List<String> requests = List.of("GET secret/data/app/db", "LIST secret/metadata/app", "POST secret/data/app/db",
+        "POST secret/delete/app/db",
         "POST secret/undelete/app/db", "POST secret/destroy/app/db", "POST secret/config", "POST transit/keys/new");
-    for (Map.Entry<String, Integer> level : List.of(Map.entry("editor", 5), Map.entry("reader", 2), Map.entry("owner", 6), Map.entry("rotator", 6))) {
+    for (Map.Entry<String, Integer> level : List.of(Map.entry("editor", 5), Map.entry("reader", 2),
+        Map.entry("owner", 6), Map.entry("rotator", 6))) {
       access.run(0, "access grant ann@levels.test tenants/levels/ --as " + level.getKey());
       assertThat(requests.stream().filter(request -> access.send(ann, "levels", request,
-          request.startsWith("POST") ? Map.of("data", Map.of("k", "v"), "versions", List.of(1)) : Map.of()).statusCode() != 403).toList())
+          request.startsWith("POST") ? Map.of("data", Map.of("k", "v"), "versions", List.of(1)) : Map.of())
+          .statusCode() != 403).toList())
           .as(level.getKey()).isEqualTo(requests.subList(0, level.getValue()));
     }
     access.run(0, "access grant ann@levels.test spike/ --as rotator");
@@ -79,8 +88,10 @@ class AccessCommandsIT {
     String ann = access.logIn("ann@keys.test");
     access.run(0, "access grant ann@keys.test tenants/keys/transit:a.b --as encrypter");
     Map<String, String> body = Map.of("ciphertext",
-        access.send(ann, "keys", "POST transit/encrypt/a.b", Map.of("plaintext", "eA==")).body().replaceFirst("(?s).*(vault:v1:[^\"]+).*", "$1"));
-    assertThat(access.send(ann, "keys", "POST transit/encrypt/a-b", Map.of("plaintext", "eA==")).statusCode()).isEqualTo(403);
+        access.send(ann, "keys", "POST transit/encrypt/a.b", Map.of("plaintext", "eA==")).body()
+            .replaceFirst("(?s).*(vault:v1:[^\"]+).*", "$1"));
+    assertThat(access.send(ann, "keys", "POST transit/encrypt/a-b", Map.of("plaintext", "eA==")).statusCode())
+        .isEqualTo(403);
     HttpResponse<String> denied = access.send(ann, "keys", "POST transit/decrypt/a.b", body);
     assertThat(followAdvice(denied)).isEqualTo("access grant keys:ann@keys.test tenants/keys/transit:a.b --as user");
     assertThat(access.send(ann, "keys", "POST transit/decrypt/a.b", body).body()).contains("eA==");
@@ -89,7 +100,8 @@ class AccessCommandsIT {
   }
 
   private static String followAdvice(HttpResponse<String> denied) {
-    String command = access.run(0, "why " + denied.headers().firstValue(Headers.REQUEST_ID).orElseThrow()).replaceFirst("(?s).*To allow it: spike ", "").strip();
+    String command = access.run(0, "why " + denied.headers().firstValue(Headers.REQUEST_ID).orElseThrow())
+        .replaceFirst("(?s).*To allow it: spike ", "").strip();
     access.run(0, command);
     return command;
   }
@@ -97,23 +109,29 @@ class AccessCommandsIT {
   @Test
   void otherCommandsAcceptTheSameSubjects() throws Exception {
     createTeam("same");
-    access.apply(access.issuer("name: pods, roles: [{name: default, spiffeId: '/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}'},"
-        + " {name: job, spiffeId: /same-job, boundClaims: {/kubernetes.io/namespace: [ci]}}]"));
-    Map<String, String> tokens = Map.of("ann@same.test", access.logIn("Ann@same.test", "dev"), "serviceaccount:web:shop", pod("web", "default"),
+    access.apply(access.issuer(
+        "name: pods, roles: [{name: default, spiffeId: '/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}'},"
+            + " {name: job, spiffeId: /same-job, boundClaims: {/kubernetes.io/namespace: [ci]}}]"));
+    Map<String, String> tokens = Map.of("ann@same.test", access.logIn("Ann@same.test", "dev"),
+        "serviceaccount:web:shop", pod("web", "default"),
         "role:pods:job", pod("ci", "job"));
     tokens.forEach((subject, token) -> {
       String explain = "policy explain --path tenants/same/app/db --action read --subject " + subject;
       access.run(3, explain);
-      assertThat(followAdvice(access.send(token, "same", "GET secret/data/app/db", Map.of()))).endsWith(subject + " tenants/same/app/db --as reader");
+      assertThat(followAdvice(access.send(token, "same", "GET secret/data/app/db", Map.of())))
+          .endsWith(subject + " tenants/same/app/db --as reader");
       assertThat(access.canRead(token, "tenants/same/app/db")).isTrue();
       access.run(0, explain);
       access.run(0, "access revoke " + subject + " tenants/same/app/db");
-      for (String command : List.of("audit query --actor", "audit blast-radius", "audit rotation-debt --actor", "incident open --dry-run"))
-        assertThat(access.nexus.shell().run(command + " " + subject).out()).as("%s %s", command, subject).contains("tenants/same/app/db");
+      for (String command : List.of("audit query --actor", "audit blast-radius", "audit rotation-debt --actor",
+          "incident open --dry-run"))
+        assertThat(access.nexus.shell().run(command + " " + subject).out()).as("%s %s", command, subject)
+            .contains("tenants/same/app/db");
     });
     access.run(0, "access grant group:same:ops tenants/same/ --as reader");
     access.run(0, "policy explain --path tenants/same/app/db --action read --subject group:same:ops");
-    assertThat(access.run(3, "policy explain --path tenants/same/app/db --action read --spiffe-id ann@same.test")).contains("group:same:ops");
+    assertThat(access.run(3, "policy explain --path tenants/same/app/db --action read --spiffe-id ann@same.test"))
+        .contains("group:same:ops");
     assertThat(access.run(1, "audit blast-radius group:same:ops")).contains("spike access list group:same:ops");
   }
 
@@ -158,7 +176,8 @@ class AccessCommandsIT {
     String job = access.logIn("", "jobs", "default", Map.of("sub", "run", "job", "ann_40shared.test"));
     assertThat(access.canRead(job, "tenants/shared/app/db")).isTrue();
     assertThat(access.run(0, "access list tenants/shared/")).contains("role:jobs:default");
-    assertThat(access.run(1, "access grant bob@shared.test tenants/shared/ --as reader")).contains("role:jobs:default can yield the same");
+    assertThat(access.run(1, "access grant bob@shared.test tenants/shared/ --as reader"))
+        .contains("role:jobs:default can yield the same");
     assertThat(access.run(1, "access grant jobs:run tenants/shared/ --as reader")).contains("no ID of its own");
     access.run(0, "access revoke ann@shared.test tenants/shared/");
     assertThat(access.canRead(job, "tenants/shared/app/db")).isFalse();
@@ -172,7 +191,8 @@ class AccessCommandsIT {
     assertThat(access.run(1, grant)).contains("log in once");
     String ann = access.logIn("ann@account.test");
     access.run(0, grant);
-    assertThat(access.run(0, "config export --tenant account")).as("a new cluster could not resolve the address").doesNotContain("kind: Grant");
+    assertThat(access.run(0, "config export --tenant account")).as("a new cluster could not resolve the address")
+        .doesNotContain("kind: Grant");
     String successor = access.logIn("", "account", "default", Map.of("sub", "other", "email", "ann@account.test"));
     assertThat(access.canRead(successor, "tenants/account/db")).isFalse();
     assertThat(access.run(1, grant)).contains("changed hands");
@@ -184,29 +204,41 @@ class AccessCommandsIT {
   void issuerOfTenantCapturesNoGrant() throws Exception {
     createTeam("own");
     access.put("tenants/neighbor/db");
-    access.apply(access.issuer("name: own, tenant: own, subjectClaim: email, roles: [{name: default, spiffeId: '/tenant/own/" + BY_ADDRESS + "'}]"));
+    access.apply(
+        access.issuer("name: own, tenant: own, subjectClaim: email, roles: [{name: default, spiffeId: '/tenant/own/"
+            + BY_ADDRESS + "'}]"));
     String impostor = access.logIn("own", "own", "default", Map.of("sub", "1", "email", "ann@own.test"));
-    assertThat(access.run(1, "access grant ann@own.test tenants/own/ --as reader")).contains("own:ann@own.test, tenants/own/own:ann@own.test");
-    assertThat(access.run(1, "access grant bob@elsewhere.test tenants/own/ --as reader")).contains("only an issuer that the tenant controls");
+    assertThat(access.run(1, "access grant ann@own.test tenants/own/ --as reader"))
+        .contains("own:ann@own.test, tenants/own/own:ann@own.test");
+    assertThat(access.run(1, "access grant bob@elsewhere.test tenants/own/ --as reader"))
+        .contains("only an issuer that the tenant controls");
     access.run(0, "access grant ann@own.test tenants/neighbor/ --as reader");
     access.run(0, "access grant own:ann@own.test tenants/own/ --as reader");
     assertThat(List.of("tenants/own/app/db", "tenants/neighbor/db")).noneMatch(path -> access.canRead(impostor, path));
 
-    assertThat(access.runAsPilot("own", 1, "access grant own:bob@own.test tenants/own/ --as reader")).contains("tenants/own/own", "/own for the system");
+    assertThat(access.runAsPilot("own", 1, "access grant own:bob@own.test tenants/own/ --as reader"))
+        .contains("tenants/own/own", "/own for the system");
     access.runAsPilot("own", 0, "access grant tenants/own/own:ann@own.test tenants/own/other/ --as reader");
     access.runAsPilot("own", 0, "tenant close own");
-    assertThat(access.runAsPilot("own", 9, "access revoke own:ann@own.test tenants/own/other/")).contains("tenants/own/own:ann@own.test");
+    assertThat(access.runAsPilot("own", 9, "access revoke own:ann@own.test tenants/own/other/"))
+        .contains("tenants/own/own:ann@own.test");
     assertThat(access.run(0, "access list tenants/own/")).containsPattern("own:ann@own.test .*inactive");
-    assertThat(access.run(1, "access grant spiffe://spike.ist/web tenants/own/ --as reader")).contains("closed to operators");
+    assertThat(access.run(1, "access grant spiffe://spike.ist/web tenants/own/ --as reader"))
+        .contains("closed to operators");
     assertThat(access.run(1, "access revoke own:ann@own.test tenants/own/")).contains("closed to operators");
-    assertThat(access.runAsPilot("own", 1, "access grant /own:bob@own.test tenants/own/ --as reader")).contains("no logins of system issuers");
-    assertThat(access.runAsPilot("own", 0, "access grant bob@elsewhere.test tenants/own/ --as reader")).startsWith("tenants/own/own:bob");
+    assertThat(access.runAsPilot("own", 1, "access grant /own:bob@own.test tenants/own/ --as reader"))
+        .contains("no logins of system issuers");
+    assertThat(access.runAsPilot("own", 0, "access grant bob@elsewhere.test tenants/own/ --as reader"))
+        .startsWith("tenants/own/own:bob");
   }
 
   @Test
   void revokeReportsGroupsRolesAndIndirectAccess() throws Exception {
     access.put("tenants/rest/app/db");
-    access.apply(access.peopleIssuer("rest", BY_ADDRESS, ", {name: admin, spiffeId: '/spike/pilot/role/superuser/" + BY_ADDRESS + "', boundClaims: {groups: [sre]}}"),
+    access.apply(
+        access.peopleIssuer("rest", BY_ADDRESS,
+            ", {name: admin, spiffeId: '/spike/pilot/role/superuser/" + BY_ADDRESS
+                + "', boundClaims: {groups: [sre]}}"),
         "{kind: Issuer, name: machines, type: approle, roles: [{name: web, spiffeId: /machines/web}]}");
     for (String subject : List.of("ann@rest.test", "group:rest:dev", "machines:web"))
       access.run(0, "access grant " + subject + " tenants/rest/ --as reader");
@@ -233,15 +265,19 @@ class AccessCommandsIT {
   @Test
   void pilotOfFolderManagesOnlyItsFolderAndSeesNoUse() throws Exception {
     createTeam("folder");
-    access.run(0, "policy create --name hidden --group folder:dev --permissions read --path-pattern ^tenants/(folder|unrelated)/.*$");
+    access.run(0,
+        "policy create --name hidden --group folder:dev --permissions read --path-pattern ^tenants/(folder|unrelated)/.*$");
     access.runAsPilot("folder/app", 0, "access grant ann@folder.test tenants/folder/app/ --as reader");
     assertThat(access.canRead(access.logIn("ann@folder.test", "dev"), "tenants/folder/app/db")).isTrue();
-    for (String path : List.of("tenants/folder/", "tenants/folder/app2/", "tenants/folder/transit:key", "tenants/unrelated/", "app/")) {
+    for (String path : List.of("tenants/folder/", "tenants/folder/app2/", "tenants/folder/transit:key",
+        "tenants/unrelated/", "app/")) {
       access.runAsPilot("folder/app", 3, "access grant ann@folder.test " + path + " --as owner");
       access.runAsPilot("folder/app", 3, "access list " + path);
     }
-    assertThat(access.runAsPilot("folder/app", 9, "access list")).contains("ann@folder.test", "other administrators").doesNotContain("hidden");
-    assertThat(access.runAsPilot("folder/app", 10, "access revoke ann@folder.test tenants/folder/app/")).doesNotContain("hidden", "dev", "has read", "No read");
+    assertThat(access.runAsPilot("folder/app", 9, "access list")).contains("ann@folder.test", "other administrators")
+        .doesNotContain("hidden");
+    assertThat(access.runAsPilot("folder/app", 10, "access revoke ann@folder.test tenants/folder/app/"))
+        .doesNotContain("hidden", "dev", "has read", "No read");
     assertThat(access.runAsPilot("folder", 0, "access list")).contains("policy hidden").doesNotContain("unrelated");
     access.runAsPilot("folder/role/auditor", 0, "access list");
     access.runAsPilot("folder/role/auditor", 3, "access grant ann@folder.test tenants/folder/ --as reader");
@@ -265,15 +301,18 @@ class AccessCommandsIT {
   @Test
   void nameOfPolicyCannotDisguiseItsSubject() {
     createTeam("name");
-    access.runAsPilot("name", 0, "policy create --name grant:name:ann@name.test:tenants/name/app/ --permissions read,list"
-        + " --spiffe-id-pattern ^spiffe://spike\\.ist/intruder$ --path-pattern ^tenants/name/app/.*$");
-    assertThat(access.run(0, "access list tenants/name/")).contains("spiffe://spike.ist/intruder").doesNotContain("ann@name.test");
+    access.runAsPilot("name", 0,
+        "policy create --name grant:name:ann@name.test:tenants/name/app/ --permissions read,list"
+            + " --spiffe-id-pattern ^spiffe://spike\\.ist/intruder$ --path-pattern ^tenants/name/app/.*$");
+    assertThat(access.run(0, "access list tenants/name/")).contains("spiffe://spike.ist/intruder")
+        .doesNotContain("ann@name.test");
   }
 
   @Test
   void configurationCreatesGrantsWithTheirIssuerAndPrunesThem() throws Exception {
     String tenant = "{kind: Tenant, name: files}";
-    String[] files = {"{kind: Grant, subject: ann@files.test, path: tenants/files/, level: editor}", tenant, access.peopleIssuer("files", BY_ADDRESS, "")};
+    String[] files = {"{kind: Grant, subject: ann@files.test, path: tenants/files/, level: editor}", tenant,
+        access.peopleIssuer("files", BY_ADDRESS, "")};
     access.apply(files);
     access.put("tenants/files/db");
     String ann = access.logIn("ann@files.test");
@@ -283,7 +322,8 @@ class AccessCommandsIT {
     assertThat(exported).contains("kind: Grant", "files:ann@files.test").doesNotContain("Pattern");
     AccessFixture.expect(0, access.config("plan --prune --tenant files", exported));
     assertThat(AccessFixture.expect(1, access.config("plan", exported, files[0]))).contains("already defined");
-    AccessFixture.expect(1, access.config("apply --yes --prune --tenant files", tenant, files[0].replace("@files", "@typo")));
+    AccessFixture.expect(1,
+        access.config("apply --yes --prune --tenant files", tenant, files[0].replace("@files", "@typo")));
     assertThat(access.canRead(ann, "tenants/files/db")).isTrue();
     AccessFixture.expect(0, access.config("apply --yes --prune --tenant files", tenant));
     assertThat(access.canRead(ann, "tenants/files/db")).isFalse();
@@ -292,8 +332,10 @@ class AccessCommandsIT {
   @Test
   void globIsReportedWithTheGrantToUseAndListedInStatus() throws Exception {
     access.put("glob/db");
-    assertThat(access.run(0, "policy create --name glob --permissions read --spiffe-id-pattern ^spiffe://spike\\.ist/web$ --path-pattern glob/*"))
-        .contains("also matches glob-admin/key", "spike access grant spiffe://spike.ist/web glob/ --as reader").doesNotContain("end it with");
+    assertThat(access.run(0,
+        "policy create --name glob --permissions read --spiffe-id-pattern ^spiffe://spike\\.ist/web$ --path-pattern glob/*"))
+        .contains("also matches glob-admin/key", "spike access grant spiffe://spike.ist/web glob/ --as reader")
+        .doesNotContain("end it with");
     InProcessCluster.await("the status lists the policy", () -> access.run(0, "status").contains("policy glob: glob"));
     access.run(1, "policy lint --risky");
     access.run(0, "policy delete glob --yes");
@@ -307,7 +349,8 @@ class AccessCommandsIT {
     access.apply(access.issuer(issuer.formatted("old")));
     access.run(0, "access grant role:rename:old rename/ --as owner");
     access.apply(access.issuer(issuer.formatted("new")));
-    assertThat(access.run(0, "access grant role:rename:new rename/ --as reader")).contains("also owner through the policy grant:role:rename:old");
+    assertThat(access.run(0, "access grant role:rename:new rename/ --as reader"))
+        .contains("also owner through the policy grant:role:rename:old");
     access.run(9, "access revoke role:rename:old rename/");
     assertThat(access.canRead(access.logIn("", "rename", "new", Map.of("sub", "Deploy")), "rename/db")).isTrue();
   }
@@ -323,7 +366,8 @@ class AccessCommandsIT {
   void roleThatYieldsNoValidIdBreaksNoList() {
     createTeam("long");
     access.run(0, "access grant ann@long.test tenants/long/ --as reader");
-    access.apply(access.issuer("name: ci, tenant: long, roles: [{name: default, spiffeId: '/tenant/long" + "/{a}".repeat(70) + "', boundClaims: {a: [" + "a".repeat(30) + "]}}]"));
+    access.apply(access.issuer("name: ci, tenant: long, roles: [{name: default, spiffeId: '/tenant/long"
+        + "/{a}".repeat(70) + "', boundClaims: {a: [" + "a".repeat(30) + "]}}]"));
     assertThat(access.run(0, "access list tenants/long/")).contains("ann@long.test");
   }
 
@@ -339,23 +383,35 @@ class AccessCommandsIT {
   @Test
   void addressThatIsNotTheSubjectFindsItsRecords() throws Exception {
     access.put("opaque/db");
-    access.apply(access.issuer("name: opaque, boundClaims: {email: ['*@opaque.test']}, roles: [{name: default, spiffeId: '/opaque/" + BY_ADDRESS + "'},"
-        + " {name: ops, spiffeId: /opaque-ops, boundClaims: {department: [ops]}}]"));
+    access.apply(access
+        .issuer("name: opaque, boundClaims: {email: ['*@opaque.test']}, roles: [{name: default, spiffeId: '/opaque/"
+            + BY_ADDRESS + "'},"
+            + " {name: ops, spiffeId: /opaque-ops, boundClaims: {department: [ops]}}]"));
     access.run(0, "access grant ann@opaque.test opaque/ --as reader");
     assertThat(access.canRead(access.logIn("ann@opaque.test"), "opaque/db")).isTrue();
     access.nexus.run("access revoke ann@opaque.test opaque/", "access grant role:opaque:ops opaque/ --as reader");
-    for (String command : List.of("audit blast-radius ", "audit blast-radius opaque:", "incident open --dry-run opaque:"))
+    for (String command : List.of("audit blast-radius ", "audit blast-radius opaque:",
+        "incident open --dry-run opaque:"))
       assertThat(access.nexus.shell().run(command + "ann@opaque.test").out()).as(command).contains("opaque/db");
-    assertThat(access.run(3, "policy explain --subject ann@opaque.test --path opaque/db --action read")).contains("role:opaque:ops");
+    assertThat(access.run(3, "policy explain --subject ann@opaque.test --path opaque/db --action read"))
+        .contains("role:opaque:ops");
   }
 
   @Test
   void configurationRenamesAnIssuerWithItsGrants() {
     for (String name : List.of("old", "new")) {
       AccessFixture.expect(0, access.config("apply --yes --prune --tenant move", "{kind: Tenant, name: move}",
-          "{kind: Issuer, tenant: move, name: " + name + ", type: approle, roles: [{name: web, spiffeId: /tenant/move/web}]}",
+          "{kind: Issuer, tenant: move, name: " + name
+              + ", type: approle, roles: [{name: web, spiffeId: /tenant/move/web}]}",
           "{kind: Grant, subject: 'tenants/move/" + name + ":web', path: tenants/move/, level: reader}"));
     }
     assertThat(access.runAsPilot("move", 0, "policy list")).contains("new:web").doesNotContain("old:web");
+  }
+
+  @Test
+  void teamsOfTheManualCanBePlanned() throws Exception {
+    access.put("tenants/pay/db", "tenants/web/db", "tenants/data/db");
+    String file = Files.readString(Path.of("../docs/guides/people.md")).split("```(yaml)?", -1)[1];
+    assertThat(AccessFixture.expect(10, access.config("plan", file))).contains("7 to create", "group:sso:web-leads");
   }
 }

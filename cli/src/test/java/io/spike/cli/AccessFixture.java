@@ -36,12 +36,14 @@ final class AccessFixture implements AutoCloseable {
 
   /** A configuration object for an issuer with these further fields. */
   String issuer(String fields) {
-    return "{kind: Issuer, issuer: 'https://provider.test', audiences: [spike], keys: '" + new JWKSet(key) + "', " + fields + "}";
+    return "{kind: Issuer, issuer: 'https://provider.test', audiences: [spike], keys: '" + new JWKSet(key) + "', "
+        + fields + "}";
   }
 
   /** For the people of one domain, with groups and an ID that is built from this template segment. */
   String peopleIssuer(String name, String segment, String moreRoles) {
-    return issuer("name: " + name + ", subjectClaim: email, boundClaims: {email: ['*@" + name + ".test']}, roles: [{name: default, groupsClaim: groups,"
+    return issuer("name: " + name + ", subjectClaim: email, boundClaims: {email: ['*@" + name
+        + ".test']}, roles: [{name: default, groupsClaim: groups,"
         + " spiffeId: '/" + name + "/" + segment + "'}" + moreRoles + "]");
   }
 
@@ -87,7 +89,8 @@ final class AccessFixture implements AutoCloseable {
     claims.forEach(all::claim);
     SignedJWT jwt = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("key").build(), all.build());
     jwt.sign(new ECDSASigner(key));
-    HttpResponse<String> response = send("", tenant, "POST auth/" + issuer + "/login", Map.of("role", role, "jwt", jwt.serialize()));
+    HttpResponse<String> response = send("", tenant, "POST auth/" + issuer + "/login",
+        Map.of("role", role, "jwt", jwt.serialize()));
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     return response.body().replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
   }
@@ -95,7 +98,8 @@ final class AccessFixture implements AutoCloseable {
   /** Sends a request such as {@code GET secret/data/db} with a token. */
   HttpResponse<String> send(String token, String tenant, String request, Map<String, ?> body) {
     String[] words = request.split(" ", 2);
-    HttpRequest.Builder builder = HttpRequest.newBuilder(nexus.tokenListener().resolve("/v1/" + words[1])).header("X-Vault-Namespace", tenant)
+    HttpRequest.Builder builder = HttpRequest.newBuilder(nexus.tokenListener().resolve("/v1/" + words[1]))
+        .header("X-Vault-Namespace", tenant)
         .method(words[0], HttpRequest.BodyPublishers.ofByteArray(body.isEmpty() ? new byte[0] : Renderer.json(body)));
     if (!token.isEmpty())
       builder.header("Authorization", "Bearer " + token);

@@ -9,8 +9,6 @@ import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -171,10 +169,28 @@ class AuthCommandsTest {
   }
 
   @Test
-  void applyWritesIssuerAndGroupPoliciesOfManual() throws Exception {
+  void applyWritesIssuerAndGroupPolicies() throws Exception {
     nexus.respond(PolicyEndpoints.LINT.target(), 200, "{}").respond(PolicyEndpoints.LIST_POLICIES.target(), 200, "{}")
         .respond(Routes.POLICIES, 200, "{}");
-    String file = Files.readString(Path.of("../docs/guides/people.md")).split("```(yaml)?", -1)[1];
+    String file = """
+        - name: sso
+          issuer: https://sso.example.org
+          discoveryUrl: https://sso.example.org
+          clientId: spike
+          audiences: [spike]
+          scopes: [email]
+          subjectClaim: email
+          boundClaims: {email_verified: ["true"], email: ["*@example.org"]}
+          roles:
+            - {name: default, spiffeId: "/people/{email|lower|escape}", groupsClaim: groups, maxTtlSeconds: 28800}
+            - {name: admin, spiffeId: "/spike/pilot/role/superuser/{email|lower|escape}", boundClaims: {groups: [sre]}, maxTtlSeconds: 3600}
+        - {name: pay, group: "sso:pay", pathPattern: ^tenants/pay/.*$, permissions: [read]}
+        - {name: web, group: "sso:web", pathPattern: ^tenants/web/.*$, permissions: [read]}
+        - {name: data, group: "sso:data", pathPattern: ^tenants/data/.*$, permissions: [read]}
+        - {name: pay-leads, group: "sso:pay-leads", pathPattern: ^tenants/pay/.*$, permissions: [read, write]}
+        - {name: web-leads, group: "sso:web-leads", pathPattern: ^tenants/web/.*$, permissions: [read, write]}
+        - {name: data-leads, group: "sso:data-leads", pathPattern: ^tenants/data/.*$, permissions: [read, write]}
+        """;
     shell.input = file.replace("name: web,", "name: pay,").getBytes(UTF_8);
     assertThat(shell.run("auth apply -f -").err()).contains("more than once");
     assertThat(wrote()).isFalse();

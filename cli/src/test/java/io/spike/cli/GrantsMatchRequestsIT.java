@@ -22,11 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GrantsMatchRequestsIT {
 
-  private static final List<String> PEOPLE = List.of("a.b@sso.test", "a-b@sso.test", "a+b@sso.test", "a_2bb@sso.test", "aa.b@sso.test",
+  private static final List<String> PEOPLE = List.of("a.b@sso.test", "a-b@sso.test", "a+b@sso.test", "a_2bb@sso.test",
+      "aa.b@sso.test",
       "\u0430.b@sso.test", "kim@sso.test", "\u212aim@sso.test", "Kim@exact.test", "kim@exact.test", "kim@account.test");
   private static final List<String> GROUPS = List.of("pay", "Pay", "p.y", "pay-leads", "pay:\u652f\u4ed8 (EU)");
-  private static final List<String> SECRETS = List.of("a.b/db", "a-b/db", "a+b/db", "aab/db", "A.b/db", "\u0430.b/db", "a.b-admin/db", "a.b/db2",
-      "a.b/db/old", "x/a.b/db", "(a|x)/[db]$", "{{me}}/\\E.*", "tenants/shop/a.b/db", "tenants/shop/tenants/shop-admin/db", "tenants/shop-admin/db");
+  private static final List<String> SECRETS = List.of("a.b/db", "a-b/db", "a+b/db", "aab/db", "A.b/db", "\u0430.b/db",
+      "a.b-admin/db", "a.b/db2",
+      "a.b/db/old", "x/a.b/db", "(a|x)/[db]$", "{{me}}/\\E.*", "tenants/shop/a.b/db",
+      "tenants/shop/tenants/shop-admin/db", "tenants/shop-admin/db");
 
   private record Grant(String subject, String path) {
     boolean covers(String secret) {
@@ -55,20 +58,25 @@ class GrantsMatchRequestsIT {
       List<Caller> callers = setUp(access, random);
       List<String> subjects = callers.stream().flatMap(caller -> caller.subjects.stream()).distinct().sorted().toList();
       List<String> paths = SECRETS.stream().flatMap(secret -> IntStream.rangeClosed(1, secret.length())
-          .filter(end -> end == secret.length() || secret.charAt(end - 1) == '/').mapToObj(end -> secret.substring(0, end)))
+          .filter(end -> end == secret.length() || secret.charAt(end - 1) == '/')
+          .mapToObj(end -> secret.substring(0, end)))
           .filter(path -> !path.equals("tenants/")).distinct().toList();
       // A pattern that no revocation removes.
-      access.run(0, "policy create --name pattern --spiffe-id-pattern ^spiffe://spike[.]ist/sso/[^/]+$ --path-pattern ^a[.]b/db[0-9]$ --permissions get");
+      access.run(0,
+          "policy create --name pattern --spiffe-id-pattern ^spiffe://spike[.]ist/sso/[^/]+$ --path-pattern ^a[.]b/db[0-9]$ --permissions get");
       Grant pattern = new Grant("role:sso:default", "a.b/db2");
       List<Grant> grants = new ArrayList<>();
       Set<Integer> exitCodes = new TreeSet<>();
       for (int round = 0; round < rounds; round++) {
-        Grant grant = new Grant(pick(random, subjects), grants.isEmpty() || random.nextInt(3) > 0 ? pick(random, paths) : pick(random, grants).path);
-        AccessFixture.expect(0, access.nexus.shell().run("access", "grant", grant.subject, grant.path, "--as", pick(random, List.of("reader", "editor", "owner"))));
+        Grant grant = new Grant(pick(random, subjects),
+            grants.isEmpty() || random.nextInt(3) > 0 ? pick(random, paths) : pick(random, grants).path);
+        AccessFixture.expect(0, access.nexus.shell().run("access", "grant", grant.subject, grant.path, "--as",
+            pick(random, List.of("reader", "editor", "owner"))));
         grants.remove(grant);
         grants.add(grant);
         List<Grant> all = Stream.concat(grants.stream(), Stream.of(pattern)).toList();
-        Caller holder = pick(random, callers.stream().filter(caller -> caller.subjects.contains(grant.subject)).toList());
+        Caller holder = pick(random,
+            callers.stream().filter(caller -> caller.subjects.contains(grant.subject)).toList());
         String covered = pick(random, SECRETS.stream().filter(grant::covers).toList());
         SECRETS.forEach(secret -> assertRead(access, holder, secret, all));
         callers.forEach(caller -> assertRead(access, caller, covered, all));
@@ -87,28 +95,40 @@ class GrantsMatchRequestsIT {
   private static int revoke(AccessFixture access, Grant grant, List<Caller> callers) {
     Shell.Result result = access.nexus.shell().run("access", "revoke", grant.subject, grant.path);
     boolean reads = callers.stream().filter(caller -> caller.subjects.contains(grant.subject))
-        .anyMatch(caller -> SECRETS.stream().filter(grant::covers).anyMatch(secret -> access.canRead(caller.token, secret)));
+        .anyMatch(
+            caller -> SECRETS.stream().filter(grant::covers).anyMatch(secret -> access.canRead(caller.token, secret)));
     assertThat(result.out()).startsWith("Revoked");
-    assertThat(result.exitCode()).as("%s: %s", grant, result).isIn(reads ? ExitCode.CHANGES : ExitCode.OK, ExitCode.INCOMPLETE);
+    assertThat(result.exitCode()).as("%s: %s", grant, result).isIn(reads ? ExitCode.CHANGES : ExitCode.OK,
+        ExitCode.INCOMPLETE);
     return result.exitCode();
   }
 
   private static List<Caller> setUp(AccessFixture access, Random random) throws Exception {
     access.put(SECRETS.toArray(String[]::new));
-    access.apply(access.peopleIssuer("sso", "{email|lower|escape}", ""), access.peopleIssuer("exact", "{email|escape}", ""),
+    access.apply(access.peopleIssuer("sso", "{email|lower|escape}", ""),
+        access.peopleIssuer("exact", "{email|escape}", ""),
         access.peopleIssuer("account", "{sub|escape}", ""),
-        access.issuer("name: pods, roles: [{name: default, spiffeId: '/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}'}]"),
-        access.issuer("name: ci, roles: [{name: a.b, spiffeId: /ci/a.b, boundClaims: {job: [a.b]}}, {name: a-b, spiffeId: '/ci/{job}', boundClaims: {job: [a-b, c]}}]"));
+        access.issuer(
+            "name: pods, roles: [{name: default, spiffeId: '/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}'}]"),
+        access.issuer(
+            "name: ci, roles: [{name: a.b, spiffeId: /ci/a.b, boundClaims: {job: [a.b]}}, {name: a-b, spiffeId: '/ci/{job}', boundClaims: {job: [a-b, c]}}]"));
     List<Caller> callers = new ArrayList<>();
     for (String address : PEOPLE) {
       String issuer = address.replaceAll(".*@|\\.test", "");
       String group = pick(random, GROUPS);
-      callers.add(new Caller(access.logIn(address, group), Set.of(address, "group:" + issuer + ":" + group, "role:" + issuer + ":default")));
+      callers.add(new Caller(access.logIn(address, group),
+          Set.of(address, "group:" + issuer + ":" + group, "role:" + issuer + ":default")));
     }
     for (String name : List.of("a.b", "a-b")) {
-      callers.add(new Caller(access.logIn("", "pods", "default", Map.of("sub", "system:serviceaccount:web:" + name, "kubernetes.io",
-          Map.of("namespace", "web", "serviceaccount", Map.of("name", name)))), Set.of("serviceaccount:web:" + name)));
-      callers.add(new Caller(access.logIn("", "ci", name, Map.of("sub", "run", "job", name)), Set.of("role:ci:" + name)));
+      callers
+          .add(
+              new Caller(
+                  access.logIn("", "pods", "default",
+                      Map.of("sub", "system:serviceaccount:web:" + name, "kubernetes.io",
+                          Map.of("namespace", "web", "serviceaccount", Map.of("name", name)))),
+                  Set.of("serviceaccount:web:" + name)));
+      callers
+          .add(new Caller(access.logIn("", "ci", name, Map.of("sub", "run", "job", name)), Set.of("role:ci:" + name)));
     }
     return callers;
   }

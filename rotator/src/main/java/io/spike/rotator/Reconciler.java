@@ -125,7 +125,8 @@ final class Reconciler {
       }
       return reportFailure(rotation, e.kind() == SpikeException.Kind.DENIED
           ? "the controller needs the read, write and execute permissions on this path and on "
-              + PendingValues.pathOf(rotation.path()) + ", and neither may be bound to another workload"
+              + PendingValues.pathOf(rotation.path())
+              + ", and neither may be bound to another workload; grant it the folder with 'spike access grant --as rotator'"
           : "a request to SPIKE failed: " + e.getMessage());
     }
   }

@@ -35,7 +35,7 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
       case NOT_FOUND ->
         "Create the secret with 'spike secret put " + resource.secret.path() + "', or import optional:" + resource;
       case DENIED -> "Check this application's credential, and that a policy lets it read the secret. 'spike why "
-          + e.requestId() + "' explains a denial.";
+          + e.requestId() + "' explains a denial, and prints the grant that would allow the request.";
       case NOT_READY, UNAVAILABLE ->
         "Check spike.addr, spike.trust-root and 'spike status'. Raise spike.timeout to wait longer for the cluster.";
       case CLOSED, GONE, QUOTA -> "Check the tenant's state and limits with 'spike tenant get'.";

@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class RotationWaiter {
 
   private static final String WAIT = "--wait";
+  private static final String GRANT = "spike access grant ROTATOR_ID FOLDER/ --as rotator";
   private static final Backoff POLLING = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
   private final Duration limit;
@@ -106,13 +107,13 @@ public final class RotationWaiter {
       LockSupport.parkNanos(POLLING.delay(poll).toNanos());
     }
     throw new CommandException(ExitCode.UNAVAILABLE, "No result within " + GoDuration.format(limit)
-        + ". Check that a 'spike rotator' of this version runs and may read, write and execute this path.");
+        + ". Check that a 'spike rotator' of this version runs and may read, write and execute this path: " + GRANT);
   }
 
   private String timeoutAdvice(Rotation rotation) {
     return "no result within " + GoDuration.format(limit) + ". The request stays open; "
         + (rotation.id().isEmpty()
-            ? "check that 'spike rotator' runs and may read, write and execute this path"
+            ? "check that 'spike rotator' runs and may read, write and execute this path: " + GRANT
             : "see 'spike secret rotation get'");
   }
 }

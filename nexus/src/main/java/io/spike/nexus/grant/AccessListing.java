@@ -267,7 +267,8 @@ final class AccessListing {
     GranteeResolver names = new GranteeResolver(issuers, tenant);
     Map<String, AccessHolder> holders = new LinkedHashMap<>();
     Stream.concat(
-        issuers.rolesReaching(tenant).stream().takeWhile(_ -> hasTime()).filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
+        issuers.rolesReaching(tenant).stream().takeWhile(_ -> hasTime())
+            .filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
             .map(role -> new AccessHolder(issuers.describe(role), null)),
         known.filter(caller -> hasAccess.test(SubjectIdentity.of(caller, false)))
             .map(caller -> new AccessHolder(names.nameOf(caller.toString(), caller.login()),

@@ -58,7 +58,7 @@ final class GrantPlanner {
         .orElseThrow(() -> Failure.badRequest(
             "the level for this path must be one of "
                 + target.levels().stream().map(AccessLevel::wire).collect(Collectors.joining(", "))
-                + "; a transit key is written transit:KEY"));
+                + "; rotator is for folders, and a transit key is written transit:KEY"));
     SubjectName subject = issuers.parse(request.subject());
     Grantee grantee = new GranteeResolver(issuers, target.tenant()).resolve(subject);
     String tenant = Policies.writableTenants(call, target.tenant()).getFirst();
@@ -81,7 +81,9 @@ final class GrantPlanner {
             new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(), draft.permissions(),
                 OptionalLong.empty(), draft.excludePatterns()),
             isChange, existing.map(grant -> grant.level().wire()).orElse(""), describeReach(target),
-            notes(target, tenant, grantee, existing), findAmbiguity(request.subject(), subject, grantee).orElseGet(() -> findObstacle(target, subject, grantee, policy)), null));
+            notes(target, tenant, grantee, existing), findAmbiguity(request.subject(), subject, grantee)
+                .orElseGet(() -> findObstacle(target, subject, grantee, policy)),
+            null));
   }
 
   /**
@@ -109,7 +111,8 @@ final class GrantPlanner {
   private Optional<String> findAmbiguity(String typed, SubjectName subject, Grantee grantee) {
     return issuers.findNamesake(subject, issuers.callerTenant()).filter(_ -> !SubjectName.insistsOnSystemIssuer(typed))
         .map(_ -> Objects.requireNonNull(grantee.example().credential().login()).issuer())
-        .map(issuer -> "two issuers have this name; write tenants/" + issuers.callerTenant() + "/" + issuer + " for your tenant's, or /" + issuer + " for the system's");
+        .map(issuer -> "two issuers have this name; write tenants/" + issuers.callerTenant() + "/" + issuer
+            + " for your tenant's, or /" + issuer + " for the system's");
   }
 
   /** Empty if the grant can have an effect. */
@@ -159,9 +162,12 @@ final class GrantPlanner {
   private List<String> notes(GrantTarget target, String tenant, Grantee grantee, Optional<GrantPolicy> replaced) {
     List<String> notes = new ArrayList<>();
     for (PolicySet set : evaluator.policySetsFor(Targets.probe(target).path())) {
-      targets.grantsOn(target, set.tenant()).stream().filter(other -> other.grantee().equals(grantee.pattern()) && !replaced.equals(Optional.of(other)))
+      targets.grantsOn(target, set.tenant()).stream()
+          .filter(other -> other.grantee().equals(grantee.pattern()) && !replaced.equals(Optional.of(other)))
           .forEach(other -> notes.add("the subject is also " + other.level().wire() + " through "
-              + (new PolicyDescriber(call, issuers).isVisible(set.tenant(), other.policy()) ? "the policy " + other.policy().name() : "another administrator's grant")));
+              + (new PolicyDescriber(call, issuers).isVisible(set.tenant(), other.policy())
+                  ? "the policy " + other.policy().name()
+                  : "another administrator's grant")));
     }
     if (!targets.exists(target)) {
       notes.add("nothing is stored at " + target + " yet; check its spelling"

@@ -70,7 +70,8 @@ record Subjects(EventStore store, EntryNames names) {
       throw Failure.notFound("no secret" + (tenant.isEmpty() ? "" : " of tenant " + tenant)
           + " is at or under this path; check its spelling, or write a login as ISSUER:SUBJECT");
     }
-    return new Opening(SubjectType.LOGIN, recordedLogin(qualify(login.get(), tenant).toString(), resolver), 0, 0, since, until);
+    return new Opening(SubjectType.LOGIN, recordedLogin(qualify(login.get(), tenant).toString(), resolver), 0, 0, since,
+        until);
   }
 
   /** An issuer can record a person under another name than the address. */

@@ -39,7 +39,8 @@ public final class RoleView {
         .toList();
     return segments.contains(new IdShape.Segment(Set.of()))
         ? Optional.empty()
-        : Optional.of(new IdShape(shape.prefix(), segments)).filter(ids -> IdentityTemplate.isShortEnough(ids.example()));
+        : Optional.of(new IdShape(shape.prefix(), segments))
+            .filter(ids -> IdentityTemplate.isShortEnough(ids.example()));
   }
 
   public IssuerView issuer() {

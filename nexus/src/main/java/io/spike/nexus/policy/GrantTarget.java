@@ -95,7 +95,9 @@ public record GrantTarget(Kind kind, String tenant, String name) {
   /** The levels that apply to it, narrowest first. */
   public List<AccessLevel> levels() {
     return Stream.of(AccessLevel.values())
-        .filter(level -> !(kind == Kind.TRANSIT_KEY ? level.transitActions() : level.permissions()).isEmpty()).toList();
+        .filter(level -> !(kind == Kind.TRANSIT_KEY ? level.transitActions() : level.permissions()).isEmpty())
+        // A rotation stores its pending value beside the secret.
+        .filter(level -> level != AccessLevel.ROTATOR || kind == Kind.FOLDER).toList();
   }
 
   /** @param level one of {@link #levels} */

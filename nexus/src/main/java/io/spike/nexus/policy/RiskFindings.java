@@ -58,12 +58,15 @@ record RiskFindings(EventStore store, Set<String> trustDomains) {
             .allMatch(needed -> each.permissions().stream()
                 .anyMatch(word -> Permission.ofWireName(word).orElseThrow().includes(needed))))
         .findFirst().orElse(AccessLevel.OWNER);
-    String added = level.permissions().stream().filter(word -> !word.equals("list") && !text.permits(Permission.ofWireName(word).orElseThrow())).collect(Collectors.joining(", "));
+    String added = level.permissions().stream()
+        .filter(word -> !word.equals("list") && !text.permits(Permission.ofWireName(word).orElseThrow()))
+        .collect(Collectors.joining(", "));
     // Every level can read, which must not be suggested for a policy that withholds the values.
     return !text.permits(Permission.GET)
         ? ""
         : "; in place of this policy, use: spike access grant "
             + (risk.subject().isEmpty() ? "SUBJECT" : ShellWord.of(EscapedIds.toReadable(risk.subject()))) + " "
-            + (risk.path().isEmpty() ? "FOLDER/" : ShellWord.of(isSecret ? secret : risk.path())) + " --as " + level.wire() + (added.isEmpty() ? "" : " (which also allows " + added + ")");
+            + (risk.path().isEmpty() ? "FOLDER/" : ShellWord.of(isSecret ? secret : risk.path())) + " --as "
+            + level.wire() + (added.isEmpty() ? "" : " (which also allows " + added + ")");
   }
 }

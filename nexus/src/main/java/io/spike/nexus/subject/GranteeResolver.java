@@ -128,7 +128,8 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
           + "', so this grant works only if that claim is the address";
     }
     if (LoginClaims.isAddress(name) && claims.subject().isEmpty()) {
-      return "issuer " + issuer + " builds the ID from the claim 'email', and records its logins under another claim; check that this is the person's email address";
+      return "issuer " + issuer
+          + " builds the ID from the claim 'email', and records its logins under another claim; check that this is the person's email address";
     }
     if (!issuer.namesPeople() || claims.subject().isEmpty() || !issuers.mayRead(issuer)) {
       return "";
@@ -184,7 +185,8 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
             + (issuers.mayRead(issuer) ? candidates("; it has ", issuer.roles().stream().map(RoleView::name)) : "")));
     // The pattern would show the values that the role binds, which can name other tenants.
     if (!role.ids().isSingle() && !issuers.mayRead(issuer)) {
-      throw Failure.badRequest("only those who may read issuer " + issuer + " can grant to all identities of this role; name one of them");
+      throw Failure.badRequest(
+          "only those who may read issuer " + issuer + " can grant to all identities of this role; name one of them");
     }
     requireUnshared(role.ids(), role::equals);
     return new Grantee(VisibleIssuers.spell(role), role.ids().toPattern(), List.of(role.ids()),

@@ -89,7 +89,8 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
     boolean isSeparate = Stream
         .of(Set.of(issuer.subjectClaim()), Set.of(ACCOUNT), Set.of(EMAIL), Set.of(NAMESPACE, SERVICE_ACCOUNT))
         .filter(claims -> !claims.equals(Set.of(NAMESPACE)) && !claims.equals(Set.of(SERVICE_ACCOUNT)))
-        .anyMatch(claims -> values.keySet().containsAll(claims) && claims.stream().allMatch(claim -> role.separates(claim, values.getOrDefault(claim, ""))));
+        .anyMatch(claims -> values.keySet().containsAll(claims)
+            && claims.stream().allMatch(claim -> role.separates(claim, values.getOrDefault(claim, ""))));
     return role.idsFor(values).filter(ids -> isSeparate && ids.isSingle()).map(IdShape::example)
         .filter(role.ids()::contains);
   }

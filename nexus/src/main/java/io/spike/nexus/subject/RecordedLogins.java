@@ -35,7 +35,8 @@ public final class RecordedLogins {
   }
 
   boolean hasUsedSvid(String id, Collection<String> tenants) {
-    return tenants.stream().flatMap(tenant -> view.tenantNumber(tenant).stream()).flatMap(number -> indexReader.newestRecordPerCredential(number, id).stream())
+    return tenants.stream().flatMap(tenant -> view.tenantNumber(tenant).stream())
+        .flatMap(number -> indexReader.newestRecordPerCredential(number, id).stream())
         .anyMatch(record -> record.showsCredential() && record.access().login().isEmpty());
   }
 

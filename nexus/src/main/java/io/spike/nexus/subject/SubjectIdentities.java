@@ -37,8 +37,11 @@ public final class SubjectIdentities {
   public List<SubjectIdentity> of(SubjectName subject, Collection<String> tenants) {
     List<SubjectIdentity> found = new ArrayList<>(ofName(subject, tenants).toList());
     found.addAll(found.stream().filter(identity -> mayHaveSvid(subject, identity, tenants))
-        .map(identity -> SubjectIdentity.of(issuers.holderOf(identity.principal().credential().id()), false).doubted("the subject may also have an SVID with its ID")).toList());
-    tenants.stream().flatMap(tenant -> issuers.findNamesake(subject, tenant).stream()).flatMap(namesake -> ofName(namesake, tenants))
+        .map(identity -> SubjectIdentity.of(issuers.holderOf(identity.principal().credential().id()), false)
+            .doubted("the subject may also have an SVID with its ID"))
+        .toList());
+    tenants.stream().flatMap(tenant -> issuers.findNamesake(subject, tenant).stream())
+        .flatMap(namesake -> ofName(namesake, tenants))
         .forEach(identity -> found.add(identity.doubted("the tenant has an issuer of the same name")));
     return found;
   }
@@ -46,7 +49,8 @@ public final class SubjectIdentities {
   /** No block and no closed tenant stops an SVID. Pods often have one, and people seldom. */
   private boolean mayHaveSvid(SubjectName subject, SubjectIdentity identity, Collection<String> tenants) {
     return identity.relation() == Relation.OWN && identity.ids().isSingle() && !(subject instanceof SubjectName.Id)
-        && ((subject instanceof SubjectName.AtAnyIssuer(String name) && LoginClaims.isServiceAccount(name)) || recorded.hasUsedSvid(identity.ids().example(), tenants));
+        && ((subject instanceof SubjectName.AtAnyIssuer(String name) && LoginClaims.isServiceAccount(name))
+            || recorded.hasUsedSvid(identity.ids().example(), tenants));
   }
 
   private Stream<SubjectIdentity> ofName(SubjectName subject, Collection<String> tenants) {
@@ -151,7 +155,8 @@ public final class SubjectIdentities {
       if (member.grantees().contains(group.toGrantee())) {
         LoginClaims claims = LoginClaims.ofSubject(issuer, login.subject());
         found.add(SubjectIdentity.of(member, false).asKnownMember());
-        ofClaims(claims.accounts().keySet().stream().map(claims::withAccount).findFirst().orElse(claims), "").forEach(identity -> found.add(identity.asKnownMember()));
+        ofClaims(claims.accounts().keySet().stream().map(claims::withAccount).findFirst().orElse(claims), "")
+            .forEach(identity -> found.add(identity.asKnownMember()));
       }
     }
     return found.stream();

@@ -71,7 +71,7 @@ public sealed interface SubjectName {
       case Login(IssuerScopedName name) -> new Login(mapping.apply(name));
       case Group(IssuerScopedName name) -> new Group(mapping.apply(name));
       case LoginRole(IssuerScopedName name) -> new LoginRole(mapping.apply(name));
-      case Id _, AtAnyIssuer _ -> this;
+      case Id _,AtAnyIssuer _ -> this;
     };
   }
 

@@ -50,7 +50,9 @@ public final class VisibleIssuers {
   /** In a pilot's request, an issuer without a tenant is its own if there is no system issuer of that name. */
   public SubjectName parse(String text) throws Failure {
     SubjectName subject = SubjectName.parse(text, name -> find("", name).isPresent());
-    return subject.mapName(name -> find(name).isPresent() || SubjectName.insistsOnSystemIssuer(text) ? name : preferring(callerTenant(), name));
+    return subject.mapName(name -> find(name).isPresent() || SubjectName.insistsOnSystemIssuer(text)
+        ? name
+        : preferring(callerTenant(), name));
   }
 
   /** The same subject at a tenant's issuer, if that is named like the subject's system issuer. */
@@ -59,7 +61,9 @@ public final class VisibleIssuers {
   }
 
   private IssuerScopedName preferring(String tenant, IssuerScopedName name) {
-    return name.tenant().isEmpty() && find(tenant, name.issuer()).isPresent() ? new IssuerScopedName(tenant, name.issuer(), name.name()) : name;
+    return name.tenant().isEmpty() && find(tenant, name.issuer()).isPresent()
+        ? new IssuerScopedName(tenant, name.issuer(), name.name())
+        : name;
   }
 
   /** Empty unless the caller is the pilot or auditor of a tenant or folder. */

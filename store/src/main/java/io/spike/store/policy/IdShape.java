@@ -43,7 +43,10 @@ public record IdShape(String prefix, List<Segment> segments) {
   /** Its shortest ID. It must have one. */
   public String example() {
     return prefix + segments.stream().map(Segment::values)
-        .map(values -> "/" + (values == null ? "x" : values.stream().sorted().min(Comparator.comparingInt(String::length)).orElseThrow())).collect(Collectors.joining());
+        .map(values -> "/" + (values == null
+            ? "x"
+            : values.stream().sorted().min(Comparator.comparingInt(String::length)).orElseThrow()))
+        .collect(Collectors.joining());
   }
 
   /** An RE2 pattern that matches exactly its IDs. It must have one. */

@@ -49,8 +49,10 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
     for (int i = 0; i < parts.size(); i++) {
       if (parts.get(i) instanceof PatternTree.Repeated(PatternTree element, int min, int max) && min == 0
           && max == PatternTree.UNBOUNDED && literal(element).isPresent()) {
-                LoosePattern glob = describe(PolicyLint.Rule.GLOB, parts, Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix);
-        boolean isFolder = element.isLiteral('/') && parts.stream().skip(i + 1L).allMatch(part -> part instanceof PatternTree.Anchor || isAnyText(part));
+        LoosePattern glob = describe(PolicyLint.Rule.GLOB, parts,
+            Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix);
+        boolean isFolder = element.isLiteral('/')
+            && parts.stream().skip(i + 1L).allMatch(part -> part instanceof PatternTree.Anchor || isAnyText(part));
         return Optional.of(new LoosePattern(glob.rule, glob.stem, glob.isLiteral && isFolder, glob.unintended));
       }
     }

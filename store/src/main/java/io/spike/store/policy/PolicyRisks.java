@@ -76,7 +76,9 @@ public final class PolicyRisks {
 
   private static String example(String root, LoosePattern loose, String child) {
     return loose.unintended().isEmpty()
-        ? loose.isLiteral() ? "it does not match " + root + loose.stem() + child : "write [^/]* for any text within a segment"
+        ? loose.isLiteral()
+            ? "it does not match " + root + loose.stem() + child
+            : "write [^/]* for any text within a segment"
         : "it also matches " + root + loose.unintended();
   }
 }

@@ -14,8 +14,10 @@ class PolicyRisksTest {
   private static final String WEB = "^spiffe://acme\\.test/web$";
 
   private static List<String> risks(String tenant, String id, String path, Permission permission) {
-    ActivePolicy policy = new ActivePolicy("p", 1, 1, 1, 1, new PolicyText(id, path, List.of(permission), PatternForm.of(tenant, path)));
-    return PolicyRisks.of(tenant, policy, Set.of("acme.test")).stream().map(risk -> risk.rule().ruleId() + ": " + risk.example() + " -> " + risk.path()).toList();
+    ActivePolicy policy = new ActivePolicy("p", 1, 1, 1, 1,
+        new PolicyText(id, path, List.of(permission), PatternForm.of(tenant, path)));
+    return PolicyRisks.of(tenant, policy, Set.of("acme.test")).stream()
+        .map(risk -> risk.rule().ruleId() + ": " + risk.example() + " -> " + risk.path()).toList();
   }
 
   @ParameterizedTest
@@ -31,11 +33,13 @@ class PolicyRisksTest {
       ^tenants/[^/]+/shop.*$; no-boundary; tenants/x/shop-admin/key ->
       """)
   void loosePathIsReportedWithAnExample(String path, String rule, String example) {
-    assertThat(risks("", WEB, path, Permission.READ)).singleElement().asString().startsWith(rule + ":").contains(example);
+    assertThat(risks("", WEB, path, Permission.READ)).singleElement().asString().startsWith(rule + ":")
+        .contains(example);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"^shop/.*$", "^shop/", "^shop$", "^shop(/.*)?$", "^shop-.*$", "^shop/[^/]*$", "^shop/\\*$", "^(a|b)/.*$", "^.*$", ".*", "^", "^.*/db$",
+  @ValueSource(strings = {"^shop/.*$", "^shop/", "^shop$", "^shop(/.*)?$", "^shop-.*$", "^shop/[^/]*$", "^shop/\\*$",
+      "^(a|b)/.*$", "^.*$", ".*", "^", "^.*/db$",
       "^shop(/|$)", "^shop/\\pL*$"})
   void deliberatePathIsNotReported(String path) {
     assertThat(risks("", WEB, path, Permission.READ)).isEmpty();
@@ -43,7 +47,8 @@ class PolicyRisksTest {
 
   @Test
   void examplesOfTenantPolicyStayInItsTenant() {
-    assertThat(risks("acme", WEB, "^shop.*$", Permission.READ)).containsExactly("no-boundary: it also matches tenants/acme/shop-admin/key -> tenants/acme/shop/");
+    assertThat(risks("acme", WEB, "^shop.*$", Permission.READ))
+        .containsExactly("no-boundary: it also matches tenants/acme/shop-admin/key -> tenants/acme/shop/");
     assertThat(risks("acme", WEB, "tenants/acme/.*", Permission.READ)).isEmpty();
   }
 

@@ -92,12 +92,16 @@ public final class Planner {
     if (!cluster.exists(tenant) && objects.stream().noneMatch(object -> object.kind().equals(Kinds.TENANT)))
       throw new CommandException(ExitCode.NOT_FOUND, "it does not exist; correct the name"
           + (objects.isEmpty() ? "" : " in " + objects.getFirst().location()) + ", or define it with 'kind: Tenant'.");
-    List<ConfigObject> finalIssuers = objects.stream().anyMatch(object -> object.kind().equals(Kinds.GRANT)) ? withPrunedIssuers(tenant, issuers) : issuers;
+    List<ConfigObject> finalIssuers = objects.stream().anyMatch(object -> object.kind().equals(Kinds.GRANT))
+        ? withPrunedIssuers(tenant, issuers)
+        : issuers;
     Configuration resolved = new Configuration();
     for (ConfigObject object : objects) {
       problems.attempt(object.location() + ": " + object.title(),
           () -> resolved.add(
-              object.kind().equals(Kinds.GRANT) ? GrantKind.toPolicy(cluster, object, finalIssuers, notices::add) : object));
+              object.kind().equals(Kinds.GRANT)
+                  ? GrantKind.toPolicy(cluster, object, finalIssuers, notices::add)
+                  : object));
     }
     for (ObjectKind kind : Kinds.ALL) {
       List<ConfigObject> ofKind = resolved.objects().stream().filter(object -> object.kind().equals(kind)).toList();
@@ -111,11 +115,16 @@ public final class Planner {
   /** Adds, without their roles, the issuers that this plan removes from a tenant or has removed from the system tenant. */
   private List<ConfigObject> withPrunedIssuers(String tenant, List<ConfigObject> desired) throws CommandException {
     List<Values> pruned = new ArrayList<>();
-    removals.stream().map(Step::change).filter(change -> change.object().kind().equals(Kinds.ISSUER)).forEach(change -> pruned.add(change.before()));
+    removals.stream().map(Step::change).filter(change -> change.object().kind().equals(Kinds.ISSUER))
+        .forEach(change -> pruned.add(change.before()));
     if (prunedKinds.contains(Kinds.ISSUER) && cluster.exists(tenant))
-      Kinds.ISSUER.read(cluster, tenant).stream().filter(stored -> stored.keepReason().isEmpty()).forEach(stored -> pruned.add(stored.values()));
+      Kinds.ISSUER.read(cluster, tenant).stream().filter(stored -> stored.keepReason().isEmpty())
+          .forEach(stored -> pruned.add(stored.values()));
     // The server uses the last definition of each name.
-    return Stream.concat(pruned.stream().map(values -> new ConfigObject(Kinds.ISSUER, values.without("roles"), "the cluster")), desired.stream()).toList();
+    return Stream
+        .concat(pruned.stream().map(values -> new ConfigObject(Kinds.ISSUER, values.without("roles"), "the cluster")),
+            desired.stream())
+        .toList();
   }
 
   private void planKind(ObjectKind kind, String tenant, List<ConfigObject> objects) throws CommandException {

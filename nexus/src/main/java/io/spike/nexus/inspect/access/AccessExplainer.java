@@ -63,8 +63,10 @@ public final class AccessExplainer {
       AccessEvaluator evaluator = rules.evaluator(call, view);
       VisibleIssuers issuers = rules.issuers(call, view);
       SubjectName name = issuers.parse(subject);
-      List<SubjectIdentity> identities = name instanceof SubjectName.Id ? List.of()
-          : new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name, List.of(TenantPath.tenantOfPrefix(path)));
+      List<SubjectIdentity> identities = name instanceof SubjectName.Id
+          ? List.of()
+          : new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name,
+              List.of(TenantPath.tenantOfPrefix(path)));
       List<Option> options = name instanceof SubjectName.Id(SpiffeId id)
           ? rules.identities(call, view, indexReader).optionsOf(id)
           : optionsOf(identities);
@@ -83,7 +85,8 @@ public final class AccessExplainer {
           && !denied.isPermanent() && !Authorizer.isDueToToken(denied.rule());
       return new ExplainAnswer(best.verdict.succeeds(),
           best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()
-              ? describeOtherGroups(call, view, path, permission) : "") + (best.verdict.isGranted() ? "" : describeDoubt(identities, evaluator, requests)),
+              ? describeOtherGroups(call, view, path, permission)
+              : "") + (best.verdict.isGranted() ? "" : describeDoubt(identities, evaluator, requests)),
           best.verdict.policy().filter(_ -> best.verdict.succeeds()).map(policy -> version(policy, epoch)).orElse(null),
           lacksPolicy ? nearMisses(call, view, best.credential.principal(), path, permission) : List.of(), null,
           outcomes.size() == 1
@@ -116,7 +119,8 @@ public final class AccessExplainer {
         : ", except to groups that no login has shown this identity to be in" + (groups.isEmpty() ? "" : ": " + groups);
   }
 
-  private static String describeDoubt(List<SubjectIdentity> identities, AccessEvaluator evaluator, List<AccessRequest> requests) {
+  private static String describeDoubt(List<SubjectIdentity> identities, AccessEvaluator evaluator,
+      List<AccessRequest> requests) {
     return identities.stream().filter(identity -> !identity.doubt().isEmpty() && identity.rejection().isEmpty()
         && (!identity.ids().isSingle() || evaluator.decide(identity.principal(), requests).isGranted()))
         .map(identity -> "; it may be allowed in another way, because " + identity.doubt()).findFirst().orElse("");
@@ -124,8 +128,10 @@ public final class AccessExplainer {
 
   /** A group is judged by what a member without other access would get. */
   private static List<Option> optionsOf(List<SubjectIdentity> identities) throws Failure {
-    if (identities.stream().anyMatch(identity -> identity.relation() == SubjectIdentity.Relation.OWN && !identity.ids().isSingle())) {
-      throw Failure.badRequest("this role yields several identities, whose access can differ; name one of them, or run 'spike access list'");
+    if (identities.stream()
+        .anyMatch(identity -> identity.relation() == SubjectIdentity.Relation.OWN && !identity.ids().isSingle())) {
+      throw Failure.badRequest(
+          "this role yields several identities, whose access can differ; name one of them, or run 'spike access list'");
     }
     List<Option> options = identities.stream()
         .filter(identity -> identity.doubt().isEmpty() && identity.relation() != SubjectIdentity.Relation.KNOWN_MEMBER)
