@@ -3,6 +3,7 @@ import { Checkbox, Form, Select } from "../components/forms";
 import { Dialog } from "../components/layout";
 import { Failure, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
+import { Identity } from "../components/values";
 import { loadCapabilities, useCaller } from "../lib/caller";
 import { useAction, useLoad } from "../lib/load";
 import { REFRESH } from "../lib/route";
@@ -68,7 +69,7 @@ function UndoDialog({ prefix, onClose }: { prefix: string; onClose(): void }) {
               )}
               {selected && (
                 <p>
-                  Deleted by <span class="mono">{selected.latest.actor}</span>
+                  Deleted by <Identity id={selected.latest.actor} />
                 </p>
               )}
               <Table
