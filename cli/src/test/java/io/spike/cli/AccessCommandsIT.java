@@ -3,6 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
+import io.spike.api.PendingPaths;
 import io.spike.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ class AccessCommandsIT {
         "serviceaccount:web:shop", pod("web", "default"),
         "role:pods:job", pod("ci", "job"));
     tokens.forEach((subject, token) -> {
-      String explain = "policy explain --path tenants/same/app/db --action read --subject " + subject;
+      String explain = "policy explain --path tenants/same/app/db --action read " + subject;
       access.run(3, explain);
       assertThat(followAdvice(access.send(token, "same", "GET secret/data/app/db", Map.of())))
           .endsWith(subject + " tenants/same/app/db --as reader");
@@ -129,7 +130,7 @@ class AccessCommandsIT {
             .contains("tenants/same/app/db");
     });
     access.run(0, "access grant group:same:ops tenants/same/ --as reader");
-    access.run(0, "policy explain --path tenants/same/app/db --action read --subject group:same:ops");
+    access.run(0, "policy explain --path tenants/same/app/db --action read group:same:ops");
     assertThat(access.run(3, "policy explain --path tenants/same/app/db --action read --spiffe-id ann@same.test"))
         .contains("group:same:ops");
     assertThat(access.run(1, "audit blast-radius group:same:ops")).contains("spike access list group:same:ops");
@@ -393,7 +394,7 @@ class AccessCommandsIT {
     for (String command : List.of("audit blast-radius ", "audit blast-radius opaque:",
         "incident open --dry-run opaque:"))
       assertThat(access.nexus.shell().run(command + "ann@opaque.test").out()).as(command).contains("opaque/db");
-    assertThat(access.run(3, "policy explain --subject ann@opaque.test --path opaque/db --action read"))
+    assertThat(access.run(3, "policy explain ann@opaque.test --path opaque/db --action read"))
         .contains("role:opaque:ops");
   }
 
@@ -413,5 +414,16 @@ class AccessCommandsIT {
     access.put("tenants/pay/db", "tenants/web/db", "tenants/data/db");
     String file = Files.readString(Path.of("../docs/guides/people.md")).split("```(yaml)?", -1)[1];
     assertThat(AccessFixture.expect(10, access.config("plan", file))).contains("7 to create", "group:sso:web-leads");
+  }
+
+  @Test
+  void rotatorAlsoGetsThePendingValuesOfItsPath() {
+    access.put("pending/db");
+    access.run(0, "access grant spiffe://spike.ist/rotator pending/db --as rotator");
+    Shell rotator = access.nexus.shell("rotator");
+    AccessFixture.expect(0, rotator.run("secret put " + PendingPaths.of("pending/db") + " next=value"));
+    AccessFixture.expect(3, rotator.run("secret put " + PendingPaths.of("pending/db2") + " next=value"));
+    assertThat(access.nexus.shell().run("policy lint").out()).doesNotContain("pending/db");
+    access.run(0, "access revoke spiffe://spike.ist/rotator pending/db");
   }
 }

@@ -340,7 +340,7 @@ class PolicyCommandsTest {
         }
         """);
     assertThat(shell.run("policy explain --path db --action read").err())
-        .isEqualTo("Error: --spiffe-id is required.\n");
+        .isEqualTo("Error: a subject or --spiffe-id is required.\n");
     assertThat(shell.run("policy explain --spiffe-id a --path db --action fetch").err())
         .startsWith("Error: [access_invalid_permission] invalid permission: 'fetch'");
   }

@@ -40,7 +40,7 @@ final class AccessGrant extends ClusterVerb {
                           reader     read and list; for applications and the sync controller
                           editor     also change, delete and undo, but not destroy
                           owner      also destroy, and change settings; for 'spike apply' and Terraform. Manages a transit key
-                          rotator    also report rotations; for the rotation controller, on a folder
+                          rotator    also report rotations; for the rotation controller
                           encrypter  encrypt with a transit key
                           user       encrypt and decrypt with a transit key
                         No level can grant access to others. Granting again replaces the level.

@@ -24,7 +24,7 @@ import java.util.List;
 /** {@code spike policy explain}: whether an identity has a permission, and why or why not. */
 public final class PolicyExplain extends ClusterVerb {
 
-  private static final String SUBJECT = "--subject";
+  private static final String SPIFFE_ID = "--spiffe-id";
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
 
@@ -34,13 +34,12 @@ public final class PolicyExplain extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
+    return ReadArguments.addTo(Format.addTo(Command.named("explain", "[subject]",
         "Check whether an identity has a permission, and show the policy that grants it.",
+        "The subject is an address, a SPIFFE ID or another name that 'spike access grant' accepts.",
         "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
-            + "\n  spike policy explain --subject ann@example.org --path app/db --action read")
-        .with(Flag.value("SUBJECT",
-            "whom to check: a SPIFFE ID, an address, or any other subject of 'spike access grant'; required", SUBJECT)
-            .withAlias("--spiffe-id", "--spiffeid"))
+            + "\n  spike policy explain ann@example.org --path app/db --action read")
+        .with(Flag.value("ID", "the subject, in place of the argument", SPIFFE_ID).withAlias("--spiffeid"))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
@@ -59,12 +58,15 @@ public final class PolicyExplain extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    parsed.arguments(0, 0);
-    for (String flag : List.of(SUBJECT, PATH, ACTION)) {
+    List<String> arguments = parsed.arguments(0, parsed.has(SPIFFE_ID) ? 0 : 1);
+    String subject = arguments.isEmpty() ? parsed.value(SPIFFE_ID, "") : arguments.getFirst();
+    if (subject.isEmpty())
+      throw CommandException.usage("a subject or " + SPIFFE_ID + " is required.");
+    for (String flag : List.of(PATH, ACTION)) {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
-    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SUBJECT, "")),
+    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(subject),
         parsed.value(PATH, ""),
         PolicyFields.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);

@@ -58,7 +58,7 @@ final class GrantPlanner {
         .orElseThrow(() -> Failure.badRequest(
             "the level for this path must be one of "
                 + target.levels().stream().map(AccessLevel::wire).collect(Collectors.joining(", "))
-                + "; rotator is for folders, and a transit key is written transit:KEY"));
+                + "; a transit key is written transit:KEY"));
     SubjectName subject = issuers.parse(request.subject());
     Grantee grantee = new GranteeResolver(issuers, target.tenant()).resolve(subject);
     String tenant = Policies.writableTenants(call, target.tenant()).getFirst();

@@ -1,6 +1,7 @@
 package io.spike.nexus.policy;
 
 import io.spike.api.AccessLevel;
+import io.spike.api.PendingPaths;
 import io.spike.api.TransitPaths;
 import io.spike.api.Validation;
 import io.spike.nexus.call.Failure;
@@ -25,6 +26,8 @@ public record GrantTarget(Kind kind, String tenant, String name) {
 
   private static final String TRANSIT = "transit:";
   private static final String SYSTEM_FOLDER = "spike/system/";
+  /** The rotation controller keeps a secret's next value under the same path in its own folder. */
+  private static final String PENDING_VALUES = "(" + PendingPaths.FOLDER + ")?";
   /** Stands for the action in a transit path. No key or mount contains it. */
   private static final String ACTION = "#";
 
@@ -77,7 +80,8 @@ public record GrantTarget(Kind kind, String tenant, String name) {
   }
 
   /** The target for which a policy's pattern may have been written. The caller compares the rest of the policy. */
-  static Optional<GrantTarget> ofPattern(String pattern) {
+  static Optional<GrantTarget> ofPattern(String pathPattern) {
+    String pattern = pathPattern.replace(PENDING_VALUES, "");
     return Literals.findPrefix(pattern).flatMap(prefix -> find(prefix, Kind.FOLDER))
         .or(() -> Literals.findExact(pattern).flatMap(path -> find(path, Kind.SECRET)))
         .or(() -> Literals.findExact(pattern.replaceFirst("\\([a-z/|]+\\)", "read")).flatMap(GrantTarget::ofRequestPath)
@@ -96,15 +100,16 @@ public record GrantTarget(Kind kind, String tenant, String name) {
   public List<AccessLevel> levels() {
     return Stream.of(AccessLevel.values())
         .filter(level -> !(kind == Kind.TRANSIT_KEY ? level.transitActions() : level.permissions()).isEmpty())
-        // A rotation stores its pending value beside the secret.
-        .filter(level -> level != AccessLevel.ROTATOR || kind == Kind.FOLDER).toList();
+        .toList();
   }
 
   /** @param level one of {@link #levels} */
   public PolicyDraft toDraft(String policyName, String grantee, AccessLevel level) {
+    String start = "^" + Literals.quote(root(tenant).toString())
+        + (level == AccessLevel.ROTATOR && !name.isEmpty() ? PENDING_VALUES : "") + Literals.quote(name);
     String pattern = switch (kind) {
-      case SECRET -> Literals.exactly(toString());
-      case FOLDER -> Literals.startingWith(toString());
+      case SECRET -> start + "$";
+      case FOLDER -> start + ".*$";
       case TRANSIT_KEY ->
         Literals.exactly(actionPath(ACTION)).replace(ACTION, "(" + String.join("|", level.transitActions()) + ")");
     };

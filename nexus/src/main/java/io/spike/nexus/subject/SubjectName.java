@@ -90,7 +90,7 @@ public sealed interface SubjectName {
         .orElseThrow(() -> Failure.badRequest(error));
   }
 
-  /** Whether a {@link Grantee#subject} spells this subject, judged by the text alone. */
+  /** Whether a {@link Grantee#subject} spells this subject, by its text alone. */
   default boolean isSpelledBy(String resolved, BiPredicate<String, String> isEqual) {
     return switch (this) {
       case Id(SpiffeId id) -> isEqual.test(EscapedIds.toReadable(id.toString()), resolved);

@@ -22,7 +22,7 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
     return alternatives(PatternTree.of(pattern)).flatMap(parts -> find(parts, suffix).stream()).findFirst();
   }
 
-  /** Opens one level of groups, so that {@code ^(a.*|b)$} is judged like {@code ^a.*$|^b$}. */
+  /** Opens one level of groups, so that {@code ^(a.*|b)$} is checked like {@code ^a.*$|^b$}. */
   private static Stream<List<PatternTree>> alternatives(PatternTree tree) {
     if (tree instanceof PatternTree.Alternation(List<PatternTree> alternatives)) {
       return alternatives.stream().flatMap(LoosePattern::alternatives);

@@ -94,6 +94,7 @@ public final class PolicyLint {
             .add(new Finding(policy.name(), Rule.INEFFECTIVE_EXCLUSION, "the exclusion " + exclusion + " " + text)));
       }
       if (all.isSystem() && crossesTenants(policy.pathPrefix())
+          && PathSearch.exists(List.of(path, "^" + TENANTS), List.of())
           && !policy.excludesAll(TENANTS, "[a-z0-9][a-z0-9-]*/.+")) {
         findings.add(new Finding(policy.name(), Rule.CROSSES_TENANTS,
             "pathPattern can match more than one tenant; start it with ^" + TENANTS

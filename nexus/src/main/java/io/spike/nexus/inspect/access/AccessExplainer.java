@@ -126,7 +126,7 @@ public final class AccessExplainer {
         .map(identity -> "; it may be allowed in another way, because " + identity.doubt()).findFirst().orElse("");
   }
 
-  /** A group is judged by what a member without other access would get. */
+  /** A group stands for a member without other access. */
   private static List<Option> optionsOf(List<SubjectIdentity> identities) throws Failure {
     if (identities.stream()
         .anyMatch(identity -> identity.relation() == SubjectIdentity.Relation.OWN && !identity.ids().isSingle())) {
