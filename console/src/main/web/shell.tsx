@@ -3,10 +3,11 @@ import { useRef } from "preact/hooks";
 import { focusHeading, Heading } from "./components/layout";
 import { SessionGuard } from "./components/session-guard";
 import { Failure, Loading } from "./components/states";
+import { Subject } from "./components/subject";
 import { ThemePicker } from "./components/theme";
 import { wrappable } from "./components/values";
 import { type Caller, CallerContext, loadCaller, UNKNOWN_CALLER } from "./lib/caller";
-import { toReadable } from "./lib/ids";
+import { toPerson, toReadable } from "./lib/ids";
 import { useLoad } from "./lib/load";
 import { href, type Route, useRoute } from "./lib/route";
 import { type Config, SIGN_IN_PAGE } from "./lib/session";
@@ -17,43 +18,47 @@ import { ClusterPage } from "./pages/cluster";
 import { ExposurePage } from "./pages/exposure";
 import { IncidentsPage } from "./pages/incidents";
 import { IssuersPage } from "./pages/issuers";
+import { PathAccessPage } from "./pages/path-access";
 import { PoliciesPage } from "./pages/policies";
 import { PolicyPage } from "./pages/policy";
 import { SecretPage } from "./pages/secret";
 import { NewSecretPage } from "./pages/secret-editor";
 import { SecretsPage } from "./pages/secrets";
+import { DeveloperStartPage } from "./pages/start";
 import { TenantsPage } from "./pages/tenants";
 
 interface Section {
   label: string;
+  isAdvanced?: boolean;
   offered(caller: Caller): boolean;
   /** The first is the section's start page. */
   pages: Record<string, ComponentType<{ route: Route }>>;
 }
 
 const SECTIONS: Section[] = [
-  { label: "Cluster", offered: (caller) => caller.may("cluster read"), pages: { cluster: ClusterPage } },
   {
     label: "Secrets",
     offered: () => true,
-    pages: { secrets: SecretsPage, secret: SecretPage, "new-secret": NewSecretPage },
+    pages: { secrets: SecretsPage, secret: SecretPage, "new-secret": NewSecretPage, "path-access": PathAccessPage },
   },
   { label: "Audit", offered: (caller) => caller.seesAudit, pages: { audit: AuditPage } },
   { label: "Incidents", offered: (caller) => caller.seesAudit, pages: { incidents: IncidentsPage } },
   // Saved links name this page "incident".
   { label: "Exposure", offered: (caller) => caller.seesAudit, pages: { incident: ExposurePage } },
-  {
-    label: "Policies",
-    offered: (caller) => caller.may("policy list"),
-    pages: { policies: PoliciesPage, policy: PolicyPage },
-  },
   { label: "Explain access", offered: (caller) => caller.may("policy explain"), pages: { access: AccessPage } },
   { label: "Issuers", offered: (caller) => caller.may("issuer list"), pages: { issuers: IssuersPage } },
   { label: "Tenants", offered: (caller) => caller.may("tenant get"), pages: { tenants: TenantsPage } },
+  { label: "Cluster", offered: (caller) => caller.may("cluster read"), pages: { cluster: ClusterPage } },
+  {
+    label: "Policies",
+    isAdvanced: true,
+    offered: (caller) => caller.may("policy list"),
+    pages: { policies: PoliciesPage, policy: PolicyPage },
+  },
 ];
 
-function startPage(section?: Section): string {
-  return Object.keys(section?.pages ?? {})[0] ?? "";
+function startPage(section: Section): string {
+  return Object.keys(section.pages)[0] ?? "";
 }
 
 function NotFound() {
@@ -76,9 +81,16 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
   // A sealed cluster cannot describe the caller, but can still report its status.
   const caller = known.current ?? UNKNOWN_CALLER;
   const offered = SECTIONS.filter((section) => section.offered(caller));
-  const page = requested && requested !== SIGN_IN_PAGE ? requested : startPage(offered[0]);
+  const isStart = !requested || requested === SIGN_IN_PAGE;
+  const page = !isStart ? requested : known.current ? "secrets" : "cluster";
   const current = SECTIONS.find((section) => Object.hasOwn(section.pages, page));
-  const Page = current?.pages[page] ?? NotFound;
+  const Page = isStart && !caller.hasRole ? DeveloperStartPage : (current?.pages[page] ?? NotFound);
+  const advanced = offered.filter((section) => section.isAdvanced);
+  const toLink = (section: Section) => (
+    <a key={section.label} href={href(startPage(section))} aria-current={section === current ? "page" : undefined}>
+      {section.label}
+    </a>
+  );
   return (
     <CallerContext.Provider value={caller}>
       <div class="shell">
@@ -91,21 +103,21 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
               <img src="icon.svg" alt="" width={24} height={24} /> SPIKE
             </div>
             <nav aria-label="Main">
-              {offered.map((section) => (
-                <a
-                  key={section.label}
-                  href={href(startPage(section))}
-                  aria-current={section === current ? "page" : undefined}
-                >
-                  {section.label}
-                </a>
-              ))}
+              {offered.filter((section) => !section.isAdvanced).map(toLink)}
+              {advanced.length > 0 && <span class="nav-group muted">Advanced</span>}
+              {advanced.map(toLink)}
             </nav>
             <div class="account">
               {caller.spiffeId && (
                 <p>
                   <span class="muted">Signed in as</span>
                   <br />
+                  {toPerson(caller.login) && !toPerson(caller.spiffeId) && (
+                    <>
+                      <Subject subject={caller.login} />
+                      <br />
+                    </>
+                  )}
                   <code>{wrappable(toReadable(caller.spiffeId))}</code>
                 </p>
               )}
@@ -126,7 +138,7 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
         </header>
         <main>
           <Failure error={identity.error} retry={identity.reload} />
-          <Page key={page} route={{ page, params }} />
+          <Page key={page} route={{ page, params: isStart ? {} : params }} />
         </main>
       </div>
       {known.current && <SessionGuard config={config} onSignOut={onSignOut} />}

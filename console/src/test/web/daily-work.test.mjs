@@ -81,7 +81,7 @@ before(async () => {
   [browser, proxy] = await Promise.all([launchBrowser(), startProxy()]);
   admin = await openTab(browser, proxy.link, "light");
   await admin.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await panel(admin.page, "Nodes").waitFor();
+  await panel(admin.page, "Contents").waitFor();
 });
 
 after(async () => {

@@ -20,6 +20,7 @@ import {
   variable,
   visit,
 } from "./harness.mjs";
+import { JWKS, signJwt } from "./jwt.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -38,19 +39,9 @@ let proxy;
 /** @type {Awaited<ReturnType<typeof openTab>>} */
 let admin;
 
-const keys = await crypto.subtle.generateKey({ name: "ECDSA", namedCurve: "P-256" }, true, ["sign"]);
-
 /** Returns a token. @param {string} sub */
 async function logIn(sub, role = "default") {
-  const iat = Math.floor(Date.now() / 1000);
-  const signed = [
-    { alg: "ES256", kid: "1" },
-    { iss: "https://shop.example.org", aud: "spike", sub, iat, exp: iat + 600 },
-  ]
-    .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
-    .join(".");
-  const signature = await crypto.subtle.sign({ name: "ECDSA", hash: "SHA-256" }, keys.privateKey, Buffer.from(signed));
-  const jwt = `${signed}.${Buffer.from(signature).toString("base64url")}`;
+  const jwt = await signJwt({ iss: "https://shop.example.org", sub });
   return String(JSON.parse(await call("acl/login", { tenant: "shop", issuer: "sso", role, jwt })).token);
 }
 
@@ -81,9 +72,8 @@ before(async () => {
     { name: "default", spiffeId: "/tenant/shop/people/{sub|escape}" },
     { name: "auditor", spiffeId: "/spike/pilot/scope/tenants/shop/role/auditor", boundClaims: { sub: ["ida"] } },
   ];
-  const jwks = JSON.stringify({ keys: [{ ...(await crypto.subtle.exportKey("jwk", keys.publicKey)), kid: "1" }] });
   await call("acl/issuers", {
-    issuer: { ...ISSUER, issuer: "https://shop.example.org", audiences: ["spike"], keys: jwks, roles },
+    issuer: { ...ISSUER, issuer: "https://shop.example.org", audiences: ["spike"], keys: JWKS, roles },
   });
   const people = {
     spiffeidPattern: "^spiffe://spike\\.ist/tenant/shop/.*$",
@@ -97,7 +87,7 @@ before(async () => {
   await call("audit/incidents?action=preview", { subject: DB }); // Commits the pending audit records.
   [browser, proxy] = await Promise.all([launchBrowser(), startProxy()]);
   admin = await openTab(browser, proxy.link, "light");
-  await panel(admin.page, "Nodes").waitFor();
+  await panel(admin.page, "Contents").waitFor();
 });
 
 after(async () => {
@@ -124,7 +114,10 @@ test("an incident about an address appears on the start page and in the exposure
   await awaitRow(page, /exposed copy .* spike secret patch tenants\/shop\/web\/env/);
   await inspect(page, "incident");
   assert.equal(await button(page, "Close incident").count(), 0);
+  await link(page, "Secrets").click();
+  await link(panel(page, "Open incidents"), "Incident shop/1").waitFor();
   await link(page, "Cluster").click();
+  await panel(page, "Nodes").waitFor();
   await link(panel(page, "Open incidents"), "Incident shop/1").waitFor();
   await inspect(page, "cluster-incidents");
 

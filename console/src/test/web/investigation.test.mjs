@@ -5,6 +5,7 @@ import {
   awaitTile,
   button,
   call,
+  confirm,
   inspect,
   launchBrowser,
   link,
@@ -75,8 +76,11 @@ after(async () => {
   await browser?.close();
 });
 
-test("the link opens the cluster page, and works only once", async () => {
+test("the link opens the secrets, and works only once", async () => {
   const { page } = admin;
+  await link(page, "tenants/").waitFor();
+  await inspect(page, "start");
+  await link(page, "Cluster").click();
   await panel(page, "Nodes").getByText("zone-1").waitFor();
   await page.getByText(/^Accepted: .*no-backup/).click();
   await page.getByText("Set SPIKE_NEXUS_BACKUP_TARGET").waitFor();
@@ -123,7 +127,7 @@ test("a policy is simulated before it is deleted", async () => {
   await page.getByLabel("read", { exact: true }).check();
   await button(page, "Simulate change").click();
   await page.getByText("Likely mistake: unanchored").waitFor();
-  await button(page, "Save policy").click();
+  await confirm(page, "Save policy", "Save anyway");
   await page.getByText("except ^prod/").waitFor();
   await link(page, "loose").click();
   assert.equal(await page.getByLabel("Exclusions").inputValue(), "^prod/");
@@ -258,7 +262,7 @@ test("spaces in an existing path are visible, and a new path cannot have them", 
   const imported = await fetch(`${variable("VAULT_ADDR")}/v1/operator/import`, { method: "POST", headers, body });
   assert.equal(imported.status, 200, await imported.text());
   await link(page, "Secrets").click();
-  await link(page, "␣tenants/").click();
+  await link(page, "␣tenants/").press("Enter");
   await link(page, "x␣").click();
   await page.getByRole("heading", { name: "␣tenants/x␣" }).waitFor();
 
@@ -365,6 +369,10 @@ test("a sealed tenant and a sealed cluster are reported", async () => {
   await inspect(page, "audit-incomplete");
   await page.goto(new URL("#/secrets?contains=db", page.url()).href);
   await page.getByText("Tenant acme is sealed or suspended").waitFor();
+  await link(page, "Access").click();
+  await page.getByText("Others may have access too").waitFor();
+  await page.getByRole("row", { name: /Policy loose .* Unknown/ }).waitFor();
+  assert.equal(await page.getByText("No use recorded").count(), 0);
 
   await link(page, "Cluster").click();
   await panel(page, "Open incidents").getByText("These results are incomplete").waitFor();
@@ -376,5 +384,7 @@ test("a sealed tenant and a sealed cluster are reported", async () => {
   await page.getByText(/^nexus-1.*: sealed by an operator/).waitFor();
   await page.getByText("Open incidents could not be listed").waitFor();
   await inspect(page, "cluster-sealed");
+  await link(page, "Secrets").click();
+  await page.getByText(/^The cluster has \d+ problem/).waitFor();
   assert.deepEqual(problems, []);
 });

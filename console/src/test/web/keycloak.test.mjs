@@ -177,7 +177,7 @@ test("a leaver's secrets are listed at their current paths until their values ch
   const proxy = await startProxy();
   context.after(proxy.stop);
   const { page } = await openTab(browser, proxy.link, "light");
-  await panel(page, "Nodes").waitFor();
+  await panel(page, "Contents").waitFor();
   await page.goto(new URL(`#/secret?path=${source}`, page.url()).href);
   await button(page, "Move").click();
   await page.getByLabel("New path").fill(moved);

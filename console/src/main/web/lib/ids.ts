@@ -14,6 +14,15 @@ export function toReadable(id: string): string {
   });
 }
 
+/** Leaves other subjects as they are. */
 export function fromReadable(id: string): string {
+  if (!id.startsWith("spiffe://")) return id;
   return id.replace(SEGMENT, (segment) => (ADDRESS.test(segment) ? escapeAddress(segment) : segment));
+}
+
+/** Splits a login or a SPIFFE ID that ends with an email address. `origin` is the issuer, or the rest of the ID. */
+export function toPerson(subject: string): { address: string; origin: string } | undefined {
+  const form = subject.startsWith("spiffe://") ? /^(\S+\/)([^/]+)$/ : /^([\w./-]+):(.+)$/;
+  const [, origin = "", address = ""] = form.exec(toReadable(subject)) ?? [];
+  return /^[^\s:/@]+@[^\s:/@]+$/.test(address) ? { address, origin } : undefined;
 }

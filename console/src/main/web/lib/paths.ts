@@ -13,3 +13,8 @@ export function tenantOf(path: string): string {
 export function tenantRoot(path: string): string {
   return /^tenants\/[^/]+\//.exec(path)?.[0] ?? "";
 }
+
+/** Whether a grant on this path is about a transit key. */
+export function isTransitKey(path: string): boolean {
+  return path.startsWith(`${tenantRoot(path)}transit:`);
+}

@@ -3,12 +3,15 @@ import { Filters, Input, Select } from "../components/forms";
 import { Facts, Heading, Panel } from "../components/layout";
 import { RoleGrants } from "../components/role-grants";
 import { Gaps, Loaded, Notice } from "../components/states";
+import { Subject } from "../components/subject";
 import { Table } from "../components/tables";
 import { Identity, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
-import type { Params, Route } from "../lib/route";
+import { isTransitKey } from "../lib/paths";
+import { href, type Params, type Route } from "../lib/route";
+import { SUBJECT_HINT } from "../lib/subjects";
 import { sentence } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 
@@ -30,7 +33,7 @@ export function AccessPage({ route }: { route: Route }) {
       )}
       <Panel title="Is an identity allowed?">
         <Filters route={route} submit="Check">
-          <Input label="Identity" name="actor" placeholder="spiffe://…" required wide />
+          <Input label="Identity" name="actor" placeholder={SUBJECT_HINT} required wide />
           <Select
             label="Action"
             name="action"
@@ -79,6 +82,7 @@ function Why({ reference }: { reference: string }) {
                 </>
               ),
               "Allowed now": why.allowedNow ? "Yes" : "No",
+              "Grant that would allow it": why.grant && <NarrowestGrant {...why.grant} />,
             }}
           />
           <Table
@@ -98,8 +102,21 @@ function Why({ reference }: { reference: string }) {
   );
 }
 
+function NarrowestGrant({ subject, path, level }: Schema["GrantAccessRequest"]) {
+  return (
+    <>
+      <Subject subject={subject} /> as {level} of <code>{wrappable(path)}</code>.{" "}
+      {isTransitKey(path) ? (
+        "Use 'spike access grant'."
+      ) : (
+        <a href={href("path-access", path.endsWith("/") ? { prefix: path } : { path })}>Open its Access tab</a>
+      )}
+    </>
+  );
+}
+
 function Check({ params: { actor = "", path = "", action = "read", asOf } }: { params: Params }) {
-  const request = { spiffeid: actor, path, action: action as Schema["ExplainRequest"]["action"] };
+  const request = { spiffeid: actor.trim(), path, action: action as Schema["ExplainRequest"]["action"] };
   const load = useLoad([request, asOf], async (signal) => api.explain(request, { signal, asOf: asOfHeader(asOf) }));
   return (
     <Loaded load={load}>

@@ -1,14 +1,15 @@
 import { useMemo, useState } from "preact/hooks";
 import { Checkbox, Filters, Input, Select } from "../components/forms";
 import { Badge, Dialog, Facts, Heading, Panel } from "../components/layout";
-import { Failure } from "../components/states";
+import { Failure, Loaded } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { Identity, SecretLink, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { download } from "../lib/download";
-import { useAction } from "../lib/load";
+import { useAction, useLoad } from "../lib/load";
 import { href, navigate, type Params, type Route } from "../lib/route";
+import { resolveSubject, SUBJECT_HINT } from "../lib/subjects";
 import { number } from "../lib/text";
 import { fromInput, iso, MINUTE, period, type Range } from "../lib/time";
 
@@ -31,12 +32,17 @@ export function AuditPage({ route }: { route: Route }) {
   const { actor, login, path, prefix, operation, outcome, tenant } = params;
   // A search for an operation must find all of its records.
   const hideOwnLookups = !params.lookups && !operation;
-  const query = { actor, login, path, prefix, operation, outcome, tenant, hideOwnLookups };
+  const identity = useLoad([actor, login], async (signal) => {
+    const filter = await resolveSubject(actor, signal);
+    if (login && filter.login) throw new Error("the Identity field already names a login; clear the Login field");
+    return { actor: filter.actor, login: filter.login ?? login };
+  });
+  const query = { path, prefix, operation, outcome, tenant, hideOwnLookups };
   return (
     <>
       <Heading title="Audit" actions={<a href={href("audit")}>Clear filters</a>} />
       <Filters route={route} submit="Apply">
-        <Input label="Identity" name="actor" placeholder="spiffe://…" wide />
+        <Input label="Identity" name="actor" placeholder={SUBJECT_HINT} wide />
         <Input label="Path" name="path" wide />
         <Input label="Path prefix" name="prefix" wide />
         <Input label="Login" name="login" placeholder="*:ann@example.org" />
@@ -65,10 +71,14 @@ export function AuditPage({ route }: { route: Route }) {
       {range instanceof Error ? (
         <Failure error={range} />
       ) : (
-        <>
-          <Timeline query={query} range={range} params={params} />
-          <Records query={{ ...query, since: iso(range.since), until: iso(range.until) }} />
-        </>
+        <Loaded load={identity}>
+          {(filter) => (
+            <>
+              <Timeline query={{ ...query, ...filter }} range={range} params={params} />
+              <Records query={{ ...query, ...filter, since: iso(range.since), until: iso(range.until) }} />
+            </>
+          )}
+        </Loaded>
       )}
     </>
   );

@@ -1,5 +1,8 @@
-import { Notice } from "../components/states";
-import type { Schema } from "../lib/api";
+import { CheckFailure, Notice } from "../components/states";
+import { api, type Schema } from "../lib/api";
+import { useLoad } from "../lib/load";
+import { href } from "../lib/route";
+import { count } from "../lib/text";
 
 type Problem = Schema["ClusterProblem"];
 
@@ -32,8 +35,28 @@ export function Problems({ problems }: { problems: Problem[] | null | undefined 
   );
 }
 
+/** For an operator's start page; empty if no problem needs attention. */
+export function ProblemSummary() {
+  const load = useLoad("cluster", (signal) => api.cluster({ signal }));
+  if (!load.data) return <CheckFailure title="The cluster could not be checked for problems" load={load} />;
+  const open = load.data.problems?.filter((problem) => !problem.accepted);
+  if (!open) return <Problems problems={open} />;
+  return open.length === 0 ? null : (
+    <Notice
+      tone={open.some((problem) => isUrgent(problem.severity)) ? "bad" : "warning"}
+      title={`The cluster has ${count(open.length, "problem")}`}
+    >
+      {open.map((problem) => problem.code).join(", ")}. <a href={href("cluster")}>Show details</a>
+    </Notice>
+  );
+}
+
+function isUrgent(severity: Problem["severity"]): boolean {
+  return severity === "outage" || severity === "critical";
+}
+
 function ProblemNotice({ code, severity, consequence, details, remedy, command, accepted }: Problem) {
-  const tone = severity === "outage" || severity === "critical" ? "bad" : "warning";
+  const tone = isUrgent(severity) ? "bad" : "warning";
   return (
     <Notice tone={accepted ? "info" : tone} title={consequence}>
       <code>{code}</code> ({severity})

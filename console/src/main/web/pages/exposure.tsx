@@ -2,7 +2,7 @@ import { useMemo } from "preact/hooks";
 import { Checkbox, Filters, Input } from "../components/forms";
 import { IncidentLinks } from "../components/incidents";
 import { Heading, Panel, Tile } from "../components/layout";
-import { Failure, Gaps, Notes, Notice } from "../components/states";
+import { Failure, Gaps, Loaded, Notes, Notice } from "../components/states";
 import { Report, Table } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { identityColumn, itemColumns, newestFirst, secretColumn, useColumns } from "../components/uses";
@@ -13,6 +13,7 @@ import { tenantOf } from "../lib/paths";
 import { listPolicies } from "../lib/policies";
 import { loadUses, nonSecretItem, type Use, type UsesReport } from "../lib/reports";
 import { href, type Params, type Route } from "../lib/route";
+import { resolveSubject, SUBJECT_HINT } from "../lib/subjects";
 import { count, number } from "../lib/text";
 import { fromInput, iso, MINUTE } from "../lib/time";
 import { OpenIncident } from "./incident-open";
@@ -20,31 +21,18 @@ import { FailingRotations, RotateExposed } from "./incident-rotation";
 
 type Request = Schema["SecretUsesRequest"];
 
-/** Rejects what is not a SPIFFE ID, a login or an email address, for which an empty result would be misleading. */
-function toRequest({ actor, since, allKeys, ignore = "" }: Params): Request | Error {
-  try {
-    const atAnyIssuer = /^[^:/]+@[^:/]+$/.test(actor ?? "") ? `*:${actor}` : undefined;
-    const login = /^(?!spiffe:)[^:]+:./i.test(actor ?? "") ? actor : atAnyIssuer;
-    if (actor && !login && !/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(actor)) {
-      throw new Error(
-        `'${actor}' is not a SPIFFE ID such as spiffe://example.org/workload/shop, or a login such as sso:ann@example.org`,
-      );
-    }
-    const ignoreKeys = ignore.split(",").map((key) => key.trim());
-    return {
-      actor: login ? undefined : actor,
-      login,
-      since: since ? iso(fromInput(since)) : undefined,
-      ignoreKeys: ignoreKeys.filter(Boolean),
-      allKeys: Boolean(allKeys),
-    };
-  } catch (error) {
-    return error as Error;
-  }
+async function toRequest({ actor, since, allKeys, ignore = "" }: Params, signal: AbortSignal): Promise<Request> {
+  const ignoreKeys = ignore.split(",").map((key) => key.trim());
+  return {
+    ...(await resolveSubject(actor, signal)),
+    since: since ? iso(fromInput(since)) : undefined,
+    ignoreKeys: ignoreKeys.filter(Boolean),
+    allKeys: Boolean(allKeys),
+  };
 }
 
 export function ExposurePage({ route }: { route: Route }) {
-  const request = toRequest(route.params);
+  const load = useLoad(route.params, (signal) => toRequest(route.params, signal));
   const { actor, since } = route.params;
   return (
     <>
@@ -52,19 +40,22 @@ export function ExposurePage({ route }: { route: Route }) {
         title="Exposure"
         actions={
           <>
-            {actor?.startsWith("spiffe:") && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>}
+            {actor && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>}
             <OpenIncident subject={actor} />
           </>
         }
       />
       <Filters route={route} submit="Investigate">
-        <Input label="Compromised identity" name="actor" placeholder="SPIFFE ID, login or email address" wide />
+        <Input label="Compromised identity" name="actor" placeholder={SUBJECT_HINT} wide />
         <Input label="Since (UTC)" name="since" type="datetime-local" step={1} />
         <Input label="Keys that are not secret" name="ignore" placeholder="user, host" />
         <Checkbox label="All keys" name="allKeys" />
       </Filters>
-      {request instanceof Error && <Failure error={request} />}
-      {!(request instanceof Error) && (actor ? <BlastRadius request={request} /> : <RotationDebt request={request} />)}
+      <Loaded load={load}>
+        {(request) =>
+          request.actor || request.login ? <BlastRadius request={request} /> : <RotationDebt request={request} />
+        }
+      </Loaded>
       {!actor && <FailingRotations />}
     </>
   );

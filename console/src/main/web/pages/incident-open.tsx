@@ -4,6 +4,7 @@ import { Input } from "../components/forms";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { navigate, type Params } from "../lib/route";
+import { SUBJECT_HINT } from "../lib/subjects";
 import { fromInput, iso } from "../lib/time";
 
 async function open({ subject = "", reason, since, until, tenant }: Params): Promise<void> {
@@ -25,7 +26,8 @@ export function OpenIncident({ subject }: { subject?: string }) {
       {isOpen && (
         <ActionDialog title="Open an incident" submit="Open" run={open} onClose={() => setOpen(false)}>
           <Input
-            label="Login, email address, SPIFFE ID or leaked path"
+            label="Person, workload or leaked path"
+            placeholder={SUBJECT_HINT}
             name="subject"
             defaultValue={subject}
             required

@@ -11,6 +11,7 @@ import { useCaller } from "../lib/caller";
 import { type Load, useLoad } from "../lib/load";
 import { listPolicies } from "../lib/policies";
 import { href, type Params, type Route } from "../lib/route";
+import { qualifiedName } from "../lib/subjects";
 import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
 import { IncidentOfBlock } from "./incident-block";
@@ -54,11 +55,6 @@ export function IssuersPage({ route }: { route: Route }) {
       </Loaded>
     </>
   );
-}
-
-/** As logins and groups name it. */
-function qualifiedName({ tenant, name }: Issuer): string {
-  return tenant ? `tenants/${tenant}/${name}` : name;
 }
 
 function Claims({ claims = {} }: { claims?: Record<string, string[]> }) {

@@ -35,6 +35,10 @@ export function PoliciesPage({ route }: { route: Route }) {
         }
       />
       <AsOfBanner route={route} />
+      <p class="muted">
+        Policies match identities and paths with regular expressions. To give access by name, use the Access tab of{" "}
+        <a href={href("secrets")}>a folder or secret</a>.
+      </p>
       <Filters route={route} submit="Search">
         <Input label="Name or pattern contains" name="contains" type="search" wide />
         {caller.isSuperuser && <Input label="Tenant" name="tenant" placeholder="empty for the system" />}

@@ -1,4 +1,5 @@
 import { useMemo, useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
 import { Failure, Notice } from "../components/states";
 import { Report } from "../components/tables";
@@ -18,7 +19,7 @@ export type Change = { put: Draft; delete?: never } | { put?: never; delete: str
 
 /** Shows what a change would do, and then offers to make it. `cas` is the version that was edited; 0 for none. */
 export function Review({ change, cas }: { change: Change; cas: number }) {
-  const { seesAudit, hasRole } = useCaller();
+  const { seesAudit, may } = useCaller();
   const since = useMemo(() => iso(Date.now() - 30 * DAY), []);
   const policies = change.put ? [change.put] : [];
   const [matches, setMatches] = useState<Schema["PolicyMatches"]>();
@@ -29,7 +30,7 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
       : () => Promise.reject(new Error("only those who may read the audit log can simulate a change")),
   );
   const findings = useLoad(change, async (signal) =>
-    change.put && hasRole ? (await api.lint({ policies }, { signal })).findings : [],
+    change.put && may("policy lint") ? (await api.lint({ policies }, { signal })).findings : [],
   );
   const invalid = [effects.error, findings.error].find((error) => error instanceof ApiError && error.status === 400);
   const action = useAction();
@@ -37,16 +38,15 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
     await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
     navigate("policies");
   };
+  const [isConfirming, setConfirming] = useState(false);
+  const mistakes = findings.data?.filter((finding) => finding.advice) ?? [];
+  const isUnchecked = Boolean(change.put && (findings.error || !may("policy lint")));
   if (invalid) return <Failure error={invalid} />;
   return (
     <>
       {matches && effects.data && <PolicyMatches matches={matches} />}
       <Panel title="Effect on the requests of the last 30 days">
-        {findings.data?.map(({ rule, text }) => (
-          <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
-            {sentence(text)}
-          </Notice>
-        ))}
+        <Findings findings={findings.data} />
         {!effects.error && <Failure error={findings.error} retry={findings.reload} />}
         <Report
           load={effects}
@@ -67,13 +67,38 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
             type="button"
             class={change.put ? "primary" : "danger"}
             disabled={effects.loading || findings.loading}
-            onClick={() => action.run(apply)}
+            onClick={() => (mistakes.length > 0 || isUnchecked ? setConfirming(true) : action.run(apply))}
           >
             {change.put ? "Save policy" : "Delete policy"}
             {effects.error ? " without a simulation" : ""}
           </button>
         </div>
       </Panel>
+      {isConfirming && (
+        <ActionDialog
+          title="Save this policy?"
+          submit="Save anyway"
+          danger
+          run={apply}
+          onClose={() => setConfirming(false)}
+        >
+          <p>
+            {isUnchecked
+              ? "The policy could not be checked for mistakes."
+              : "The policy probably does not grant what you mean."}{" "}
+            The Access tab of a folder or secret gives access without patterns.
+          </p>
+          <Findings findings={mistakes} />
+        </ActionDialog>
+      )}
     </>
   );
+}
+
+function Findings({ findings = [] }: { findings?: Schema["LintAnswer"]["findings"] }) {
+  return findings.map(({ rule, text, advice }) => (
+    <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
+      {advice ? `${sentence(text).slice(0, -1)}; ${advice}` : sentence(text)}
+    </Notice>
+  ));
 }

@@ -2,6 +2,7 @@ import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
 import { AsOfBanner, AsOfPicker } from "../components/as-of";
 import { focusHeading, Heading } from "../components/layout";
+import { PathTabs } from "../components/path-tabs";
 import { Loaded, Notice } from "../components/states";
 import { api } from "../lib/api";
 import { type Capabilities, loadCapabilities, useCaller } from "../lib/caller";
@@ -50,6 +51,7 @@ export function SecretPage({ route }: { route: Route }) {
         {showSpaces(path)}
       </Heading>
       <AsOfBanner route={route} />
+      {!asOf && <PathTabs of={{ path }} current="contents" />}
       {/* The key discards revealed values when the secret or the time changes. */}
       <Secret key={JSON.stringify([path, asOf])} path={path} asOf={asOf} />
     </>
@@ -103,7 +105,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
               {details.rotation && <SecretRotation {...secret} rotation={details.rotation} />}
               <Versions {...secret} shown={version} onSelect={setSelected} />
               {exposure && <Readers {...exposure} />}
-              {seesAudit && <WhoCan path={path} asOf={asOf} />}
+              {seesAudit && asOf && <WhoCan path={path} asOf={asOf} />}
             </>
           );
         }}

@@ -1,6 +1,7 @@
 import { AsOfBanner, AsOfPicker } from "../components/as-of";
 import { Checkbox, Filters, Input, Select } from "../components/forms";
 import { Badge, Heading, Panel } from "../components/layout";
+import { PathTabs } from "../components/path-tabs";
 import { Notice } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Labels, SecretLink, Time } from "../components/values";
@@ -11,6 +12,7 @@ import { href, type Params, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader, iso, period } from "../lib/time";
 import { hasPassed, invalidity } from "../lib/validity";
+import { ProblemSummary } from "./cluster-problems";
 import { CompareButton } from "./compare";
 import { OpenIncidents } from "./incidents";
 import { toGaps, WordMatches } from "./secret-search";
@@ -18,9 +20,9 @@ import { UndoDeletion } from "./undo-deletion";
 
 export function SecretsPage({ route }: { route: Route }) {
   const { isAuditor, hasRole, folder, seesAudit, may } = useCaller();
-  const isStartPage = !may("cluster read") && Object.keys(route.params).length === 0;
+  const isStartPage = Object.keys(route.params).length === 0;
   const params = { prefix: folder, ...route.params };
-  const { prefix, asOf, expires, selector } = route.params;
+  const { asOf, expires, selector } = route.params;
   const Listing = expires || selector || isAuditor ? Matches : Names;
   // Someone whose folder is still empty cannot open it, and so starts from the root.
   const mayCreate = useLoad(
@@ -30,6 +32,7 @@ export function SecretsPage({ route }: { route: Route }) {
   ).data;
   return (
     <>
+      <Breadcrumbs path={params.prefix} asOf={asOf} />
       <Heading
         title="Secrets"
         actions={
@@ -46,9 +49,13 @@ export function SecretsPage({ route }: { route: Route }) {
             )}
           </>
         }
-      />
+      >
+        {showSpaces(params.prefix) || "All secrets"}
+      </Heading>
       <AsOfBanner route={route} />
+      {isStartPage && may("cluster read") && <ProblemSummary />}
       {isStartPage && seesAudit && <OpenIncidents />}
+      {!asOf && <PathTabs of={{ prefix: params.prefix }} current="contents" />}
       <Filters route={route} submit="Search">
         <Input label="Words in path or key names" name="contains" type="search" wide />
         <Input label="Label selector" name="selector" placeholder="app=shop" />
@@ -60,7 +67,6 @@ export function SecretsPage({ route }: { route: Route }) {
         <Checkbox label="Include deleted" name="deleted" />
       </Filters>
       <Panel title={route.params.contains || expires || selector ? "Results" : "Contents"}>
-        <Breadcrumbs path={prefix ?? folder} asOf={asOf} />
         {route.params.contains?.trim() ? <WordMatches params={params} /> : <Listing params={params} />}
       </Panel>
     </>

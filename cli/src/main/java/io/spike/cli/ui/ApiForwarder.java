@@ -55,6 +55,8 @@ final class ApiForwarder {
       AuditEndpoints.AUDIT_SPAN, IncidentEndpoints.LIST_INCIDENTS, IncidentEndpoints.OPEN_INCIDENT,
       IncidentEndpoints.GET_INCIDENT, IncidentEndpoints.RESOLVE_INCIDENT, IncidentEndpoints.CLOSE_INCIDENT,
       IncidentEndpoints.REPORT_INCIDENT,
+      PolicyEndpoints.GRANT_ACCESS, PolicyEndpoints.REVOKE_ACCESS, PolicyEndpoints.LIST_ACCESS,
+      PolicyEndpoints.RESOLVE_SUBJECT,
       TenantEndpoints.LIST_TENANTS, TenantEndpoints.GET_TENANT);
 
   private final SpikeClient client;

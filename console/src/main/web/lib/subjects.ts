@@ -1,0 +1,64 @@
+import { api, type Schema } from "./api";
+import type { Caller } from "./caller";
+import { ApiError } from "./http";
+import { tenantOf } from "./paths";
+import { listPolicies } from "./policies";
+
+export const SUBJECT_HINT = "ann@example.org, role:…, serviceaccount:…, spiffe://…";
+
+const RECENT_LOGINS = 200;
+
+export type AuditFilter = Pick<Schema["ResolveSubjectResponse"], "actor" | "login">;
+
+/** As logins, groups and roles name the issuer. */
+export function qualifiedName({ tenant, name }: Schema["Issuer"]): string {
+  return tenant ? `tenants/${tenant}/${name}` : name;
+}
+
+/** The filter that selects a subject's audit records; without a subject, all records. */
+export async function resolveSubject(text: string | undefined, signal: AbortSignal): Promise<AuditFilter> {
+  const subject = text?.trim();
+  if (!subject) return {};
+  // A login with a wildcard is not a subject, but a filter already.
+  if (subject.includes("*")) return toFilter(subject);
+  try {
+    const { actor, login } = await api.resolveSubject({ subject }, { signal });
+    return { actor, login };
+  } catch (error) {
+    // A node of 0.3.0 resolves no subjects.
+    if (error instanceof ApiError && error.message.startsWith("unknown route")) return toFilter(subject);
+    throw error;
+  }
+}
+
+/** For the spellings that audit queries accept directly. */
+function toFilter(subject: string): AuditFilter {
+  if (/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(subject)) return { actor: subject };
+  if (/^[^:/]+@[^:/]+$/.test(subject)) return { login: `*:${subject}` };
+  if (/^(?!(spiffe|group|role|serviceaccount):)[^:]+:./i.test(subject)) return { login: subject };
+  throw new Error("this subject cannot be resolved; enter an exact SPIFFE ID, a login or an email address");
+}
+
+/** Known subjects for a grant on `path`. Sends only requests that the caller is allowed, and omits those that fail. */
+export async function suggestSubjects(caller: Caller, path: string, signal: AbortSignal): Promise<string[]> {
+  const tenants = caller.isSuperuser ? [...new Set(["", tenantOf(path)])] : [caller.tenant];
+  const listRoles = async (tenant: string) => {
+    const { issuers } = await api.issuers({ tenant, extendedSettings: true }, { signal });
+    return issuers.flatMap((issuer) => issuer.roles?.map(({ name }) => `role:${qualifiedName(issuer)}:${name}`) ?? []);
+  };
+  const listGroups = async (tenant: string) => {
+    const policies = await listPolicies(caller.isSuperuser ? tenant : "", { signal });
+    return policies.map((policy) => policy.spiffiedPattern).filter((pattern) => pattern.startsWith("group:"));
+  };
+  const listLogins = async () => {
+    const { records } = await api.query({ operation: "login", outcome: "done", limit: RECENT_LOGINS }, { signal });
+    return records.flatMap((record) => record.login || []);
+  };
+  const results = await Promise.allSettled([
+    caller.groups.map((group) => `group:${group}`),
+    ...(caller.may("issuer list") ? tenants.map(listRoles) : []),
+    ...(caller.may("policy list") ? tenants.map(listGroups) : []),
+    caller.seesAudit ? listLogins() : [],
+  ]);
+  return [...new Set(results.flatMap((result) => (result.status === "fulfilled" ? result.value : [])))].sort();
+}

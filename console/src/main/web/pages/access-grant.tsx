@@ -1,0 +1,85 @@
+import { useId, useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
+import { Input } from "../components/forms";
+import { Facts } from "../components/layout";
+import { Notes, Notice } from "../components/states";
+import { Subject } from "../components/subject";
+import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { fromReadable } from "../lib/ids";
+import { useLoad } from "../lib/load";
+import type { Params } from "../lib/route";
+import { suggestSubjects } from "../lib/subjects";
+import { showSpaces } from "../lib/text";
+
+type Level = Schema["GrantAccessRequest"]["level"];
+export type GrantResult = Schema["GrantAccessResponse"] & { level: Level };
+
+/** The levels of AccessLevel.java that apply to secrets. */
+const LEVELS: [Level, string][] = [
+  ["reader", "Read and list"],
+  ["editor", "Also change, delete and undelete, but not destroy"],
+  ["owner", "Also configure and permanently destroy"],
+  ["rotator", "Also carry out rotations; for the rotation controller"],
+];
+
+export function GrantDialog(props: { path: string; onGranted(result: GrantResult): void; onClose(): void }) {
+  const { path } = props;
+  const caller = useCaller();
+  const id = useId();
+  const suggestions = useLoad(path, (signal) => suggestSubjects(caller, path, signal));
+  const [level, setLevel] = useState<Level>("reader");
+  const grant = async ({ subject = "" }: Params) =>
+    props.onGranted({ ...(await api.grantAccess({ subject: fromReadable(subject.trim()), path, level })), level });
+  return (
+    <ActionDialog title={`Give access to ${showSpaces(path)}`} submit="Give access" run={grant} onClose={props.onClose}>
+      {path.endsWith("/") && <p>This covers everything in the folder and its subfolders, now and later.</p>}
+      <Input label="Who" name="subject" list={`${id}-known`} aria-describedby={`${id}-examples`} required />
+      <datalist id={`${id}-known`}>
+        {suggestions.data?.map((subject) => (
+          <option key={subject} value={subject} />
+        ))}
+      </datalist>
+      <div id={`${id}-examples`}>
+        <Facts
+          facts={{
+            "A person": <Example text="ann@example.org" hint="or sso:ann@example.org" />,
+            "A team": <Example text="group:sso:payments" hint="issuer and group" />,
+            "A pod": <Example text="serviceaccount:shop:web" hint="namespace and service account" />,
+            "A CI job": <Example text="role:github:deploy" hint="issuer and login role" />,
+            "A workload": <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID" />,
+          }}
+        />
+      </div>
+      <fieldset class="levels">
+        <legend>Level</legend>
+        {LEVELS.map(([name, description]) => (
+          <label key={name}>
+            <input type="radio" name="level" checked={name === level} onChange={() => setLevel(name)} />
+            <strong>{name}</strong> <span>{description}</span>
+          </label>
+        ))}
+      </fieldset>
+    </ActionDialog>
+  );
+}
+
+function Example({ text, hint }: { text: string; hint: string }) {
+  return (
+    <>
+      <code>{text}</code> <span class="muted">({hint})</span>
+    </>
+  );
+}
+
+export function GrantNotice({ subject, level, changed, previousLevel, reach, notes }: GrantResult) {
+  return (
+    <>
+      <Notice tone="good" title={changed ? "Access granted" : "This grant already exists"}>
+        <Subject subject={subject} /> is {level} of {reach}.
+        {previousLevel && previousLevel !== level && ` This replaces the level ${previousLevel}.`}
+      </Notice>
+      <Notes notes={notes} />
+    </>
+  );
+}
