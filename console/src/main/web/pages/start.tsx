@@ -1,7 +1,8 @@
+import { useRef } from "preact/hooks";
 import { Loading } from "../components/states";
 import { api } from "../lib/api";
 import { useLoad } from "../lib/load";
-import type { Route } from "../lib/route";
+import type { Params, Route } from "../lib/route";
 import { SecretsPage } from "./secrets";
 
 /** Each level costs a request. */
@@ -21,6 +22,9 @@ async function findCommonFolder(signal: AbortSignal): Promise<string> {
 /** For a caller without a role: the deepest folder that contains all secrets that the caller may see. */
 export function DeveloperStartPage({ route }: { route: Route }) {
   const { data: prefix, loading } = useLoad("folder", findCommonFolder);
+  // A refresh must not change the folder or close a dialog.
+  const params = useRef<Params>();
   // After a failure, the listing of the root reports the cause.
-  return loading ? <Loading /> : <SecretsPage route={{ ...route, params: prefix ? { prefix } : {} }} />;
+  if (!loading) params.current ??= prefix ? { prefix } : {};
+  return params.current ? <SecretsPage route={{ ...route, params: params.current }} /> : <Loading />;
 }
