@@ -60,6 +60,10 @@ class PromotionIT {
     assertThat(admin("secret diff -r @/staging @/prod -f json", ExitCode.CHANGES)).contains("\"complete\": true")
         .doesNotContain("hunter");
     assertThat(admin("secret diff @/staging/web @/prod/web --show-values", ExitCode.CHANGES))
+        .endsWith("- env: \"A=1\\nB=hunter2\\nC=3\"\n+ env: \"A=1\\nB=hunter3\\nC=3\"\n");
+    admin("secret diff @/staging/web @/prod/web --by-line", ExitCode.USAGE);
+    admin("secret diff @/staging/web @/prod/web --show-values --by-line -f json", ExitCode.USAGE);
+    assertThat(admin("secret diff @/staging/web @/prod/web --show-values --by-line", ExitCode.CHANGES))
         .endsWith("- env, line 2: B=hunter2\n+ env, line 2: B=hunter3\n");
     admin("secret diff -r @/typo @/other", ExitCode.NOT_FOUND);
     admin("secret diff -r @/prod @/prod/eu", ExitCode.USAGE);
