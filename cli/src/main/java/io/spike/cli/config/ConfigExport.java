@@ -53,7 +53,7 @@ final class ConfigExport extends ClusterVerb {
     if (!format.matches("yaml|json"))
       throw CommandException.usage(FORMAT + " must be yaml or json.");
     AsOf asOf = parsed.has(AS_OF) ? ReadArguments.parseAsOf(parsed, AS_OF) : null;
-    if (asOf != null && (!selection.kinds().equals(Set.of(Kinds.POLICY)) || selection.tenants().isEmpty()))
+    if (asOf != null && (!selection.kinds().equals(Set.of(Kinds.POLICY, Kinds.GRANT)) || selection.tenants().isEmpty()))
       throw CommandException.usage(AS_OF + " requires --kind Policy, and --tenant or --system. For an issuer, use "
           + "'spike auth issuer get --as-of'; 'spike audit diff' lists other changes.");
     return client -> {
