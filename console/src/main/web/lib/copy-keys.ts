@@ -11,7 +11,8 @@ export async function copyKeys({ from, to, destination }: Pair, keys: string[]):
   if (!from) throw new Error("the source does not exist");
   if (!to) checkNewPath(destination);
   // Checked first, so that a refused copy does not count as a read.
-  if (!(await loadCapabilities(destination)).may("secret put")) throw new Error("you may not write to it");
+  const { may } = await loadCapabilities(destination);
+  if (!may("secret put")) throw new Error("you may not write to it");
   const { currentVersion, secret } = await metadata(destination);
   if (currentVersion !== (to?.version ?? 0)) throw changedError(destination);
   const source = await api.readIgnoringValidity(from.path);
@@ -21,6 +22,7 @@ export async function copyKeys({ from, to, destination }: Pair, keys: string[]):
   if (isBound && (attributes.type !== "workload" || attributes.spiffeId !== source.secret.attributes.spiffeId)) {
     throw new Error(`${from.path} is a workload secret; bind ${destination} to the same SPIFFE ID first`);
   }
+  if (isBound && !may("secret terms")) throw new Error("copying a workload secret's keys requires the level 'owner'");
   // A merge patch would mix nested objects and drop nulls.
   const kept = to ? members(await api.read(destination, currentVersion)) : [];
   const data = toObject([...new Map([...kept, ...members(source.data).filter(([key]) => keys.includes(key))])]);

@@ -99,7 +99,7 @@ export async function move(source: string, version: number, target: string, over
   const changesAttributes = !same(attributes, old);
   const writesAttributes = changesAttributes || attributes.type === "workload";
   if ((changesSettings || writesAttributes) && !may("secret terms")) {
-    throw new Error(`you may not write the metadata of ${path}`);
+    throw new Error(`you may not write the metadata of ${path}; that requires the level 'owner'`);
   }
   const isIdentical =
     to.currentVersion > 0 &&

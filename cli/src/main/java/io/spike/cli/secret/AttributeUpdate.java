@@ -102,7 +102,7 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
           throw FolderOperations.writeError(e, path,
               "The write may have been applied; check with 'spike secret metadata get'.");
         if (e.kind() != SpikeException.Kind.CONFLICT || attempt == ATTEMPTS)
-          throw CallErrors.of(e, false);
+          throw OwnerAdvice.addTo(CallErrors.of(e, false), e, "Setting attributes");
       }
     }
   }

@@ -39,7 +39,7 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return Optional.empty();
       throw CallErrors.isOutsideValidity(e)
-          ? FolderOperations.writeError(e, path, "Reading it anyway requires the write permission.")
+          ? FolderOperations.writeError(e, path, "Reading it anyway " + OwnerAdvice.REQUIREMENT)
           : SecretsByPath.errorForPath(e, path);
     }
   }

@@ -93,8 +93,8 @@ public final class FolderOperations {
 
   /** The error for a command that stops at {@code path}, after it has finished and printed {@code done} secrets. */
   static CommandException stoppedAtError(CommandException cause, String path, int done, int total) {
-    return new CommandException(cause.exitCode(), String.valueOf(cause.getMessage()), List.of("Stopped at " + path
-        + " after " + done + " of " + formatSecretCount(total) + ". Run the command again to continue."));
+    return cause.withDetail("Stopped at " + path
+        + " after " + done + " of " + formatSecretCount(total) + ". Run the command again to continue.");
   }
 
   public static String formatSecretCount(int secrets) {

@@ -93,8 +93,9 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
           : client.writeJson(new WriteJsonRequest(destination, data, false, OptionalLong.of(planned.version())))
               .warning();
     } catch (SpikeException e) {
-      throw FolderOperations.writeError(e, destination,
+      CommandException error = FolderOperations.writeError(e, destination,
           "The keys " + (e.outcomeUnknown() ? "may have been" : "were not") + " written to " + destination + ".");
+      throw isBound ? OwnerAdvice.addTo(error, e, "Copying the keys of a workload secret") : error;
     } finally {
       Arrays.fill(data, (byte) 0);
     }

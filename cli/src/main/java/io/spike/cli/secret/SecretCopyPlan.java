@@ -168,9 +168,14 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       if (!warning.isEmpty())
         onWarning.accept(warning);
     } catch (SpikeException e) {
-      throw FolderOperations.writeError(e, destination,
+      CommandException error = FolderOperations.writeError(e, destination,
           "The values " + (e.outcomeUnknown() ? "may have been" : "were not") + " written to " + destination
               + (changesSettings() ? "; its metadata was." : "."));
+      if (isSourceWorkloadSecret())
+        throw OwnerAdvice.addTo(error, e, "Copying a workload secret");
+      throw changesAttributes()
+          ? OwnerAdvice.addTo(error, e, "Without --no-metadata, the type and labels are written too. That")
+          : error;
     }
   }
 
@@ -199,9 +204,10 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
           settings.deleteVersionAfter().isEmpty() ? "0" : settings.deleteVersionAfter(), settings.customMetadata(),
           removed, settings.nonSecretKeys(), unmarked));
     } catch (SpikeException e) {
-      throw FolderOperations.writeError(e, destination, e.outcomeUnknown()
+      CommandException error = FolderOperations.writeError(e, destination, e.outcomeUnknown()
           ? "The metadata may have been written to " + destination + "; the values were not."
           : "Nothing was written to " + destination + "; use --no-metadata to copy only the values.");
+      throw OwnerAdvice.addTo(error, e, "Copying metadata");
     }
   }
 

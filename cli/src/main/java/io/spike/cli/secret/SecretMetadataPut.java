@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.WriteMetadataRequest;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Durations;
@@ -63,13 +64,21 @@ public final class SecretMetadataPut extends ClusterVerb {
       throw CommandException.usage("nothing to change; see 'spike secret metadata put --help' for the flags.");
     return client -> {
       List<String> warnings = flags.isEmpty()
-          ? client.writeMetadata(request).warnings()
+          ? writeSettings(client, request)
           : write(client, request, new AttributeUpdate(client, request.path(), flags.get(), console));
       requireKeysStored(client, request);
       console.out().println("OK");
       warnings.forEach(console::notice);
       return ExitCode.OK;
     };
+  }
+
+  private static List<String> writeSettings(SpikeClient client, WriteMetadataRequest settings) throws CommandException {
+    try {
+      return client.writeMetadata(settings).warnings();
+    } catch (SpikeException e) {
+      throw OwnerAdvice.addTo(CallErrors.of(e, /* write= */ true), e, "Changing metadata");
+    }
   }
 
   /** A node of an earlier version ignores these fields. */
@@ -92,8 +101,8 @@ public final class SecretMetadataPut extends ClusterVerb {
     try {
       warnings = client.writeMetadata(settings).warnings();
     } catch (SpikeException e) {
-      throw FolderOperations.writeError(e, settings.path(),
-          e.outcomeUnknown() ? "Run the command again." : "Nothing was changed.");
+      throw OwnerAdvice.addTo(FolderOperations.writeError(e, settings.path(),
+          e.outcomeUnknown() ? "Run the command again." : "Nothing was changed."), e, "Changing metadata");
     }
     try {
       attributes.write();

@@ -6,6 +6,7 @@ import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
 import io.spike.api.ShellWord;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -184,11 +185,20 @@ public final class SecretVersions extends ClusterVerb {
     }
   }
 
+  private static RemoveVersionsAnswer destroyVersions(SpikeClient client, RemoveVersionsRequest request)
+      throws CommandException {
+    try {
+      return client.destroy(request);
+    } catch (SpikeException e) {
+      throw OwnerAdvice.addTo(CallErrors.of(e, /* write= */ true), e, "Destroying values");
+    }
+  }
+
   private RemoveVersionsAnswer send(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
     return switch (change) {
       case DELETE -> client.delete(request);
       case UNDELETE -> undelete(client, request);
-      case DESTROY -> client.destroy(request);
+      case DESTROY -> destroyVersions(client, request);
     };
   }
 }

@@ -14,6 +14,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.cli.secret.ManagedKeys;
+import io.spike.cli.secret.OwnerAdvice;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
@@ -155,8 +156,9 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
       if (e.kind() == SpikeException.Kind.NOT_FOUND && desired != null)
         throw new CommandException(ExitCode.NOT_FOUND,
             "The tenant of " + path + " does not exist; create it with 'spike tenant create'.");
-      throw FolderOperations.writeError(e, path,
+      CommandException error = FolderOperations.writeError(e, path,
           path + (e.outcomeUnknown() ? " may have been " : " was not ") + actionName() + ".");
+      throw desired == null ? error : OwnerAdvice.addTo(error, e, "Applying a secret");
     }
   }
 
