@@ -47,7 +47,7 @@ class ConsoleIT {
           "CONSOLE_TEST_SCREENSHOTS", console.resolve("target/screenshots").toString()));
       try (ExternalServer _ = ExternalServer.start(home, port, "node", "provider.cjs", Integer.toString(port),
           variables.get("VAULT_ADDR") + "/ui/")) {
-        for (String name : List.of("preact", "dotenv", "daily-work", "incidents", "access", "investigation")) {
+        for (String name : List.of("preact", "dotenv", "undo", "daily-work", "incidents", "access", "investigation")) {
           Process node = test.command("node", "--test-reporter=spec", "src/test/web/" + name + ".test.mjs").start();
           String output = new String(node.getInputStream().readAllBytes(), UTF_8);
           System.out.println(output);

@@ -130,6 +130,68 @@ class UndoIT {
   }
 
   @Test
+  void rollbackOfMoveKeepsOnlyRemainingCopy() {
+    put("old/a=1", "old/b=2", "old/c=3");
+    String undo = printedCommand(run(0, "secret move -r ~old ~new")) + " --yes";
+    nexus.run("secret destroy " + folder + "old/b --all");
+
+    run(5, undo);
+    run(5, undo);
+    assertThat(read("old/a", "new/a", "new/b", "old/c", "new/c")).containsExactly("1", "404", "2", "3", "404");
+  }
+
+  @Test
+  void rollbackReachesVaultClientsAfterBadVersionWasRemoved() {
+    put("deleted=1", "destroyed=1");
+    String before = position();
+    put("deleted=bad", "destroyed=bad");
+    nexus.run("secret delete " + folder + "deleted", "secret destroy " + folder + "destroyed -v 2");
+    String undo = "secret rollback -r ~ --yes --as-of " + before + " --until " + position();
+
+    run(0, undo);
+    assertThat(read("deleted", "destroyed", "deleted?version=2")).containsExactly("1", "1", "404");
+    assertThat(run(0, undo).out()).contains("Nothing to undo");
+  }
+
+  @Test
+  void destructionDuringPromptIsNotReportedAsUndone() {
+    put("a=1", "b=1", "b=2");
+    run(0, "secret delete -r ~ --yes");
+
+    assertThat(confirmAfter(() -> nexus.run("secret destroy " + folder + "b -v 2"), "secret", "undelete", "-r", folder))
+        .isEqualTo(5);
+    assertThat(read("a", "b")).containsExactly("1", "404");
+  }
+
+  @Test
+  void editorChangesValuesOfLabeledSecret() {
+    nexus.run("secret put " + folder + "a v=1 --label tier=web");
+    for (String command : List.of("put ~a v=2", "patch ~a v=3", "rollback ~a -v 2", "copy ~a ~b --no-metadata",
+        "patch ~b other=1", "copy ~b ~a --key other", "move ~b ~c")) {
+      run(0, "secret " + command);
+    }
+    assertThat(read("a", "b", "c")).containsExactly("2", "404", "2");
+  }
+
+  @Test
+  void editorIsToldWhatNeedsOwner() {
+    put("limited=1");
+    String binding = " --type workload --spiffe-id spiffe://spike.ist/" + team;
+    nexus.run("secret put " + folder + "sub/labeled v=1 --label tier=web",
+        "secret metadata put " + folder + "limited --max-versions 3", "secret put " + folder + "bound v=1" + binding,
+        "secret put " + folder + "bound2 other=1" + binding, "secret put " + folder + "early v=1 --not-before 1d");
+    editor.input = nexus.run("export " + folder + "sub/ --format json").out().getBytes(StandardCharsets.UTF_8);
+    put("sub/labeled=2");
+
+    assertThat(List.of("apply -f -", "secret copy ~sub/labeled ~new", "secret move -r ~sub ~new",
+        "secret move ~limited ~new", "secret copy ~bound ~bound2 --key v", "secret copy ~early ~new --key v",
+        "secret put ~new v=1 --label a=b", "secret metadata put ~limited --max-versions 4",
+        "secret metadata put ~limited --max-versions 4 --label a=b", "secret destroy ~limited --all"))
+        .allSatisfy(command -> assertThat(run(3, command).err()).contains("level 'owner'").doesNotContain("\\n"));
+    assertThat(read("sub/labeled", "limited", "new")).containsExactly("2", "1", "404");
+  }
+
+  @Test
   void rollbackOfApplyAndEnvFile() {
     put("a=1");
     Shell admin = nexus.shell();
@@ -162,17 +224,8 @@ class UndoIT {
     put("a=1", "b=1");
     String before = position();
     put("a=bad", "b=bad");
-    InputStream reply = new ByteArrayInputStream(new byte[]{'y'}) {
-      @Override
-      public synchronized int read() {
-        put("a=fixed");
-        return super.read();
-      }
-    };
-    Console quiet = editor.console();
 
-    assertThat(Spike.run(new String[]{"secret", "rollback", "-r", folder, "--as-of", before},
-        new Console(reply, quiet.out(), quiet.err(), quiet.environment(), quiet.directory(), false, quiet.connector())))
+    assertThat(confirmAfter(() -> put("a=fixed"), "secret", "rollback", "-r", folder, "--as-of", before))
         .isEqualTo(5);
     run(5, "secret rollback -r ~ --yes --as-of " + before);
     assertThat(read("a", "b")).containsExactly("fixed", "1");
@@ -241,6 +294,23 @@ class UndoIT {
   }
 
   @Test
+  @Tag("nightly")
+  void superuserRestoresEarlierLevelOfGrant() {
+    String grant = "access grant spiffe://spike.ist/tenant/regranted/app tenants/regranted/a --as ";
+    nexus.run("secret put tenants/regranted/a v=1", grant + "editor");
+    String before = position();
+    nexus.run(grant + "reader");
+    Shell app = nexus.shell("tenant/regranted/app");
+    assertThat(app.run("secret put tenants/regranted/a v=2").exitCode()).isEqualTo(3);
+
+    Shell admin = nexus.shell();
+    admin.input = nexus.run("config export --tenant regranted --kind Policy --as-of " + before).out()
+        .getBytes(StandardCharsets.UTF_8);
+    assertThat(admin.run("config apply -f - --yes")).returns(0, Shell.Result::exitCode);
+    assertThat(app.run("secret put tenants/regranted/a v=2").exitCode()).isZero();
+  }
+
+  @Test
   void wrongCommandsNameRightOne() {
     put("sub/a=1");
     assertThat(run(3, "tenant restore ~ --as-of " + position()).err()).contains("spike secret rollback -r " + folder);
@@ -266,6 +336,21 @@ class UndoIT {
     Shell.Result result = editor.run(command.replace("~", folder));
     assertThat(result.exitCode()).as("%s: %s", command, result).isEqualTo(exitCode);
     return result;
+  }
+
+  /** Runs a command as the editor, and makes a change while it prompts. Returns the exit code. */
+  private int confirmAfter(Runnable change, String... command) {
+    InputStream reply = new ByteArrayInputStream(new byte[]{'y'}) {
+      @Override
+      public synchronized int read() {
+        if (available() > 0)
+          change.run();
+        return super.read();
+      }
+    };
+    Console quiet = editor.console();
+    return Spike.run(command,
+        new Console(reply, quiet.out(), quiet.err(), quiet.environment(), quiet.directory(), false, quiet.connector()));
   }
 
   private static String printedCommand(Shell.Result result) {

@@ -10,6 +10,8 @@ import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +54,30 @@ record UndoPlan(List<UndoStep> steps, Set<String> unchecked, Set<String> warning
     } catch (SpikeException e) {
       throw CallErrors.of(e, /* write= */ false).withDetail("Nothing was changed.");
     }
+  }
+
+  /**
+   * Skips the deletion of a move's destination if its source is not restored. The log does not record moves, so any change
+   * that its actor followed directly with a delete counts as one.
+   */
+  UndoPlan keepingOnlyCopies() {
+    Map<String, UndoStep> byPath = new TreeMap<>();
+    Map<String, UndoStep> previousByActor = new HashMap<>();
+    for (UndoStep step : steps.stream().sorted(Comparator.comparing(UndoStep::before)).toList()) {
+      byPath.put(step.path(), step);
+      UndoStep copy = previousByActor.put(step.actor(), step);
+      boolean staysDeleted = !step.deletion().isEmpty() && step.status() != UndoStep.Status.READY
+          && step.status() != UndoStep.Status.DONE;
+      if (staysDeleted && copy != null && !copy.delete().isEmpty())
+        byPath.put(copy.path(),
+            skip(copy, "it may be the only copy of " + step.path() + "; if not, delete it yourself"));
+    }
+    return new UndoPlan(List.copyOf(byPath.values()), unchecked, warnings);
+  }
+
+  private static UndoStep skip(UndoStep step, String reason) {
+    return new UndoStep(step.path(), step.time(), step.actor(), step.before(), step.deletion(),
+        UndoStep.Status.IMPOSSIBLE, step.current(), List.of(), 0, List.of(), reason);
   }
 
   UndoPlan filter(Predicate<UndoStep> isSelected) {

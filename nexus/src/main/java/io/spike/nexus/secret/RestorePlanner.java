@@ -48,7 +48,7 @@ public final class RestorePlanner {
   /**
    * Empty if there is nothing to restore.
    *
-   * @param earlier the secret at {@code past}, with or without its versions
+   * @param earlier the secret at {@code past}, without its versions if only the current version matters
    * @param comparesValues whether the caller may learn that both versions have the same values
    */
   public Optional<Difference> plan(int tenant, String fullPath, SecretState state, PointInTimeView past,
@@ -57,7 +57,9 @@ public final class RestorePlanner {
     Optional<Secret.Version> current = state.currentVersion().map(SecretState.Version::stored);
     Optional<Secret.Version> target = past.version(tenant, path, 0)
         .filter(version -> earlier.describe(version).isReadable());
-    if (current.map(Secret.Version::number).equals(target.map(Secret.Version::number))) {
+    // Vault clients do not fall back to the target when a newer version is deleted.
+    boolean isHiddenFromVault = earlier.hasReadableNewest() && !state.hasReadableNewest();
+    if (!isHiddenFromVault && current.map(Secret.Version::number).equals(target.map(Secret.Version::number))) {
       return Optional.empty();
     }
     if (PendingPaths.isEnclosedBy(requestedPath, fullPath)) {

@@ -193,7 +193,7 @@ public final class SecretNames {
   public Result<Folder> liveFolder(Call call, String tenant, String folder, boolean recursive, String after, int limit)
       throws Exception {
     return folder(call, tenant, folder, recursive, after, limit,
-        (_, secret) -> secret.version(VersionSelection.NEWEST, 0).filter(SecretState.Version::isReadable).isPresent());
+        (_, secret) -> secret.hasReadableNewest());
   }
 
   private Result<Folder> folder(Call call, String tenant, String folder, boolean recursive, String after, int limit,

@@ -224,6 +224,11 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
         && WorkloadBinding.allows(caller, attributes());
   }
 
+  /** Whether Vault clients, which read only the newest version, get values. */
+  boolean hasReadableNewest() {
+    return version(VersionSelection.NEWEST, 0).filter(Version::isReadable).isPresent();
+  }
+
   Optional<Version> currentVersion() {
     return version(VersionSelection.CURRENT, 0).filter(Version::isReadable);
   }

@@ -56,7 +56,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
     // A comparison would confirm a guess to a caller who cannot read both versions.
     boolean mayCompare = mayRead(path, secret) && mayReach(tenant, path, secret, earlier.currentVersionNumber());
     // Vault clients read only the newest version, so equal values are not enough if that is or was deleted.
-    boolean isComparable = hasReadableNewest(secret) && hasReadableNewest(earlier);
+    boolean isComparable = secret.hasReadableNewest() && earlier.hasReadableNewest();
     RestorePlanner.Difference difference = planner
         .plan(tenant, path, secret, past, earlier, mayCompare && isComparable).orElse(null);
     if (difference == null) {
@@ -103,7 +103,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
             .filter(version -> version.stored().isSoftDeleted() && !isPastExpiry(secret, version))
             .map(SecretState.Version::number).filter(readable::contains).toList();
     // If the newest version was deleted, a write would give Vault clients values that they did not get then.
-    return hasReadableNewest(earlier)
+    return earlier.hasReadableNewest()
         ? new Action(Status.READY, undelete, stored.highest() == target ? 0 : target, List.of(), warning)
         : new Action(Status.READY, undelete, 0, newer, warning);
   }
@@ -141,10 +141,6 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
 
   private boolean allows(Operation operation, String path) {
     return call.permissions().allows(operation, path, state);
-  }
-
-  private static boolean hasReadableNewest(SecretState secret) {
-    return secret.version(VersionSelection.NEWEST, 0).filter(SecretState.Version::isReadable).isPresent();
   }
 
   /** Unlike {@link SecretState.Version#expired}, also true for a deleted version. */
