@@ -81,7 +81,7 @@ class PolicyCheckRoutesIT {
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
       "spiffe://a/b;db;destroy;action must be one of read, write, list, execute, super, put, metadata, get, delete, undelete",
-      "alice;db;read;spiffeid is not a SPIFFE ID"})
+      "alice;db;read;a subject must be one of these", "spiffe://a;db;read;the subject is not a SPIFFE ID"})
   void invalidExplainRequestErrorNamesField(String id, String path, String action, String message) throws Exception {
     Response response = pilot.post(EXPLAIN, explainRequest(id, path, action));
     assertThat(response.status()).isEqualTo(400);
