@@ -43,7 +43,7 @@ class AccessCommandsIT {
     createTeam("shop");
     assertThat(access.run(0, "access grant Ann@shop.test tenants/shop/ --as reader")).contains(
         "shop:ann@shop.test is now reader of 1 secret in tenants/shop/",
-        "no login of Ann@shop.test is recorded", "closing tenant shop to operators would end this access");
+        "no login of Ann@shop.test is recorded", "'spike tenant close shop' would end this access");
     assertThat(access.run(0, "access grant spiffe://spike.ist/shop/ann@shop.test tenants/shop/ --as reader"))
         .contains("is already reader");
     assertThat(access.runAsPilot("shop", 0, "policy list -f json")).containsOnlyOnce("\"version\": 1");
@@ -351,7 +351,7 @@ class AccessCommandsIT {
     access.run(0, "access grant role:rename:old rename/ --as owner");
     access.apply(access.issuer(issuer.formatted("new")));
     assertThat(access.run(0, "access grant role:rename:new rename/ --as reader"))
-        .contains("also owner through the policy grant:role:rename:old");
+        .contains("also has owner on rename/");
     access.run(9, "access revoke role:rename:old rename/");
     assertThat(access.canRead(access.logIn("", "rename", "new", Map.of("sub", "Deploy")), "rename/db")).isTrue();
   }
@@ -425,5 +425,18 @@ class AccessCommandsIT {
     AccessFixture.expect(3, rotator.run("secret put " + PendingPaths.of("pending/db2") + " next=value"));
     assertThat(access.nexus.shell().run("policy lint").out()).doesNotContain("pending/db");
     access.run(0, "access revoke spiffe://spike.ist/rotator pending/db");
+  }
+
+  @Test
+  void grantPointsOutOtherSpellingsAndOtherAccess() throws Exception {
+    createTeam("hints");
+    access.logIn("ann@hints.test", "dev");
+    access.nexus.run("access list ann@hints.test tenants/hints/", "secret delete tenants/hints/app/db");
+    assertThat(access.run(0, "access grant group:hints:Dev tenants/hints/ --as editor")).contains("did you mean group:hints:dev", "of 0 secrets");
+    assertThat(access.run(0, "access grant group:hints:dve tenants/hints/ --as editor")).contains("no member");
+    assertThat(access.run(0, "access grant group:hints:dev tenants/hints/ --as editor")).doesNotContain("no member", "did you mean");
+    assertThat(access.run(0, "access grant ann@hints.test tenants/hints/app/ --as reader")).contains("also has editor on tenants/hints/ as group:hints:dev");
+    access.apply(access.issuer("name: git, roles: [{name: default, spiffeId: '/git/{repository_owner}/{repository|basename}'}]"));
+    assertThat(access.run(1, "access grant git:acme/web tenants/hints/ --as reader")).contains("spiffe://spike.ist/git/acme/web").doesNotContain("role:");
   }
 }

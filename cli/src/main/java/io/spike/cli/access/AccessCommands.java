@@ -12,7 +12,7 @@ public final class AccessCommands {
         serviceaccount:web:shop   a pod: the Kubernetes service account shop in the namespace web
         role:github:deploy        a CI job, or whatever else logs in with the role deploy of the issuer github
         approle:web               a login: ISSUER:SUBJECT, or ISSUER:ROLE for AppRole
-        spiffe://example.org/web  a SPIFFE ID
+        spiffe://example.org/web  a SPIFFE ID; the jobs of one GitHub repository have .../workload/ISSUER/OWNER/REPOSITORY
       Write a tenant's own issuer as tenants/TENANT/ISSUER.
 
       PATH is a secret (tenants/shop/db), a folder with everything below it (tenants/shop/), or a transit key

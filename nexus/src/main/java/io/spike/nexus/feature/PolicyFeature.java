@@ -5,6 +5,7 @@ import io.spike.nexus.api.spike.PolicyCheckRoutes;
 import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.grant.AccessLists;
+import io.spike.nexus.grant.GrantReview;
 import io.spike.nexus.grant.Grants;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessExplainer;
@@ -34,7 +35,7 @@ public final class PolicyFeature {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
     checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), domains);
     explainer = new AccessExplainer(auditing.trail, rules);
-    grants = new Grants(node.reader(), policies, rules, domains);
+    grants = new Grants(node.reader(), policies, rules, domains, new GrantReview(trail, rules));
     lite = node.config().isLite();
   }
 

@@ -219,7 +219,8 @@ final class AccessListing {
     return found;
   }
 
-  private List<Principal> knownCallers() {
+  /** None for a caller who may not audit. */
+  List<Principal> knownCallers() {
     return call.principal().mayAudit(target.tenant())
         ? rules.identities(call, view, indexReader).all().stream().flatMap(identity -> identity.principals().stream())
             .toList()

@@ -22,7 +22,8 @@ import io.spike.nexus.subject.SubjectName;
 import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.PolicySet;
+import io.spike.store.secret.Secret;
+import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -150,25 +151,19 @@ final class GrantPlanner {
   }
 
   private String describeReach(GrantTarget target) {
-    int count = targets.secretsAt(target, Targets.MAX_SECRETS + 1).size();
+    List<String> paths = targets.secretsAt(target, Targets.MAX_SECRETS + 1);
+    long count = paths.size() > Targets.MAX_SECRETS ? paths.size() : paths.stream().map(TenantPath::parse)
+        .filter(at -> view.tenantNumber(at.tenant()).flatMap(number -> view.secret(number, at.path())).filter(Secret::isLive).isPresent()).count();
     return switch (target.kind()) {
       case SECRET -> "the secret " + target;
       case TRANSIT_KEY -> "the key " + target;
-      case FOLDER -> (count > Targets.MAX_SECRETS ? "over " + Targets.MAX_SECRETS : Integer.toString(count))
+      case FOLDER -> (count > Targets.MAX_SECRETS ? "over " + Targets.MAX_SECRETS : Long.toString(count))
           + (count == 1 ? " secret in " : " secrets in ") + target + ", and any that are added";
     };
   }
 
   private List<String> notes(GrantTarget target, String tenant, Grantee grantee, Optional<GrantPolicy> replaced) {
     List<String> notes = new ArrayList<>();
-    for (PolicySet set : evaluator.policySetsFor(Targets.probe(target).path())) {
-      targets.grantsOn(target, set.tenant()).stream()
-          .filter(other -> other.grantee().equals(grantee.pattern()) && !replaced.equals(Optional.of(other)))
-          .forEach(other -> notes.add("the subject is also " + other.level().wire() + " through "
-              + (new PolicyDescriber(call, issuers).isVisible(set.tenant(), other.policy())
-                  ? "the policy " + other.policy().name()
-                  : "another administrator's grant")));
-    }
     if (!targets.exists(target)) {
       notes.add("nothing is stored at " + target + " yet; check its spelling"
           + (target.kind() == GrantTarget.Kind.SECRET ? ", and end a folder with a slash" : ""));
@@ -176,13 +171,13 @@ final class GrantPlanner {
     if (!grantee.caveat().isEmpty()) {
       notes.add(grantee.caveat());
     }
-    if (!target.tenant().isEmpty() && !targets.isClosed(target)) {
+    if (replaced.isEmpty() && !target.tenant().isEmpty() && !targets.isClosed(target)) {
       boolean endsWithClosing = tenant.isEmpty() || grantee.example().isFromSystemIssuer();
       boolean isByOperator = !tenant.isEmpty() && call.principal().scope().isEmpty();
+      String command = "'spike tenant close " + target.tenant() + "'";
       if (endsWithClosing || isByOperator) {
-        notes.add("closing tenant " + target.tenant() + " to operators would " + (endsWithClosing ? "end" : "keep")
-            + " this access"
-            + (isByOperator ? "; while an operator's grant exists, only the tenant's pilot can close it" : ""));
+        notes.add("if the tenant should later lock operators out: " + command + " would " + (endsWithClosing ? "end" : "keep") + " this access"
+            + (isByOperator ? ", and now needs the tenant's pilot" : ""));
       }
     }
     return notes;

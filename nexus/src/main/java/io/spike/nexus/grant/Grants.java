@@ -24,9 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Grants and revokes access, by writing and deleting policies with the caller's own authority. Thread-safe. */
-public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains) {
+public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains, GrantReview review) {
 
   private static final int MAX_DRAFTS = 500;
 
@@ -48,9 +49,11 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
     if (!response.obstacle().isEmpty()) {
       throw Failure.badRequest(response.obstacle());
     }
-    return new Result<>(response, response.changed()
+    LogPosition position = response.changed()
         ? policies.putIn(call, response.tenant(), plan.draft(), OptionalLong.of(plan.replacedVersion()))
-        : planned.position());
+        : planned.position();
+    return new Result<>(new GrantAccessResponse(response.subject(), response.tenant(), response.policy(), response.changed(), response.previousLevel(), response.reach(),
+        Stream.concat(review.notesOn(call, plan.target(), response).stream(), response.notes().stream()).toList(), "", null), position);
   }
 
   public Result<GrantAccessResponse> preview(Call call, PreviewGrantRequest request) throws Exception {

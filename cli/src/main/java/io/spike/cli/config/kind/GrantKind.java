@@ -82,8 +82,11 @@ public final class GrantKind implements ObjectKind {
     // A block must not stop a plan that leaves the grant as it is.
     if (!preview.obstacle().isEmpty() && preview.changed())
       throw CommandException.usage(preview.obstacle() + ".");
-    if (preview.changed())
+    if (preview.changed()) {
+      notices.accept(grant.title() + ": " + grant.values().text(LEVEL) + " of " + preview.reach()
+          + (preview.previousLevel().isEmpty() ? "" : "; was " + preview.previousLevel()));
       preview.notes().forEach(note -> notices.accept(grant.title() + ": " + note));
+    }
     return ConfigObject.of(Kinds.POLICY, PolicyKind.values(preview.tenant(), preview.policy()), grant.location());
   }
 

@@ -1,0 +1,48 @@
+package io.spike.nexus.grant;
+
+import io.spike.api.AccessEntry;
+import io.spike.api.EscapedIds;
+import io.spike.api.GrantAccessResponse;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.policy.GrantTarget;
+import io.spike.store.policy.GroupGrantee;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what would surprise the author of a stored grant: a subject that nobody has used, or that has more access. Thread-safe. */
+public record GrantReview(AuditTrail trail, AccessRules rules) {
+
+  private static final int MAX_NAMED = 3;
+
+  /** The grant is stored by now, so an audit index that is not ready only costs these notes. */
+  List<String> notesOn(Call call, GrantTarget target, GrantAccessResponse grant) throws Exception {
+    try {
+      return trail.run(call, (indexReader, view) -> {
+        AccessListing listing = new AccessListing(rules, new Targets(rules.store(), call, view), indexReader, target, new TargetUses(indexReader, List.of()));
+        Stream<String> others = listing.ofSubject(grant.subject(), List.of(), true).entries().stream()
+            .filter(entry -> entry.state().equals(AccessEntry.ACTIVE) && !entry.note().equals(IdentityMatcher.FOR_MEMBER)
+                && !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
+            .limit(MAX_NAMED).map(entry -> entry.path().isEmpty()
+                ? "the subject also has access there through another administrator's policy"
+                : "the subject also has " + entry.level() + " on " + entry.path() + " as " + entry.subject());
+        return Stream.concat(checkSpelling(call, grant.subject(), listing.knownCallers()).stream(), others).toList();
+      }).value();
+    } catch (Failure e) {
+      return List.of("the subject's spelling and other access were not checked: " + e.message());
+    }
+  }
+
+  /** Only a caller who sees all logins can conclude that a group has no member. */
+  private static Optional<String> checkSpelling(Call call, String subject, List<Principal> known) {
+    List<String> similar = known.stream().flatMap(caller -> caller.grantees().stream()).map(EscapedIds::toReadable).filter(subject::equalsIgnoreCase).toList();
+    if (similar.isEmpty()) {
+      return Optional.of("no member of this group is known to have logged in; check its spelling").filter(_ -> GroupGrantee.isGroup(subject) && call.principal().mayAudit(""));
+    }
+    return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.getFirst() + "?").filter(_ -> !similar.contains(subject));
+  }
+}
