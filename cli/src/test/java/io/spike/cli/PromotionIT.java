@@ -71,6 +71,18 @@ class PromotionIT {
     admin("secret diff @/staging/web @/prod/web --keys-only", ExitCode.USAGE);
   }
 
+  @Test
+  void deletedNewestVersionIsNeitherEqualNorOverwritten() {
+    put("a/web", "{'k':'1','flag':'on'}");
+    put("b/web", "{'k':'1','flag':'on'}");
+    put("b/web", "{'k':'2'}");
+    admin("secret delete @/b/web", ExitCode.OK);
+    assertThat(admin("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).contains("newest version of @/b/web is deleted");
+    assertThat(admin("secret copy @/a/web @/b/web --key flag", ExitCode.CONFLICT)).contains("undelete", "rollback");
+    admin("secret rollback @/b/web --version 1", ExitCode.OK);
+    admin("secret copy @/a/web @/b/web --key flag", ExitCode.OK);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"^@/.*/web$", "^@/(a|b)/[^/]+$", "^@/.*$ --exclude-pattern /deep/"})
   void partialViewIsIncompleteWhetherOrNotSecretsAreHidden(String pattern) {

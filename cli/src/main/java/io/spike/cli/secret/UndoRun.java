@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.DeletionId;
+import io.spike.api.EscapedIds;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.ShellWord;
 import io.spike.api.UndoStep;
@@ -57,7 +58,7 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
 
   private void preview(UndoPlan plan) {
     Table table = new Table("SECRET", "CHANGED", "BY", "UNDO");
-    plan.steps().forEach(step -> table.row(step.path(), step.time().toString(), step.actor(), describe(step)));
+    plan.steps().forEach(step -> table.row(step.path(), step.time().toString(), EscapedIds.toReadable(step.actor()), describe(step)));
     if (!plan.steps().isEmpty())
       table.print(console.out());
     else if (plan.unchecked().isEmpty())
