@@ -2,7 +2,7 @@
 # Has 'spike rotator' rotate the password of a temporary PostgreSQL server while the example application serves requests.
 # Then a person who knows the password loses access, and 'spike audit rotation-debt --rotate' invalidates it.
 # Needs PostgreSQL's server programs, curl, and a running development cluster: eval "$(./spike dev env)"
-# It writes secrets below tenants/acme/, and two policies.
+# It writes secrets below tenants/acme/, and two grants.
 #
 # Usage: demo.sh [--crashes]      --crashes rotates ten times, and kills the controller after a different step each time.
 set -euo pipefail

@@ -22,8 +22,7 @@ public class Shop {
   }
 
   @GetMapping("/")
-  String connectedAt() {
-    return database.sql("select backend_start::text from pg_stat_activity where pid = pg_backend_pid()")
-        .query(String.class).single();
+  String databaseUser() {
+    return database.sql("select session_user::text").query(String.class).single();
   }
 }
