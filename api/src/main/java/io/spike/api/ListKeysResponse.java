@@ -37,7 +37,8 @@ public record ListKeysResponse(List<SecretKeys> secrets, String next, boolean co
    */
   @Json
   public record SecretKeys(String path, @OmitEmpty boolean deleted, long version, List<String> keys,
-      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys, @OmitEmpty boolean newestDeleted) {
+      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys,
+      @OmitEmpty boolean newestDeleted) {
 
     public SecretKeys {
       keys = List.copyOf(keys);

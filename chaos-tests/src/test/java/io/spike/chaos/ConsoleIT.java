@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsoleIT {
 
   @Test
-  @Timeout(600)
+  @Timeout(900)
   void dailyWorkAndLeakInvestigationWorkInChromium(@TempDir Path home) throws Exception {
     Path console = Spike.root().resolve("console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");

@@ -54,7 +54,8 @@ record StatusProblems(List<ClusterProblem> all) {
   private static Stream<String> riskyPolicies(SpikeClient client) {
     try {
       return client.whoAmI().isAdministrator()
-          ? client.lint(LintRequest.ALL_TENANTS, List.of()).findings().stream().map(finding -> "policy " + finding.policy() + ": " + finding.rule()).distinct().limit(MAX_POLICIES)
+          ? client.lint(LintRequest.ALL_TENANTS, List.of()).findings().stream()
+              .map(finding -> "policy " + finding.policy() + ": " + finding.rule()).distinct().limit(MAX_POLICIES)
           : Stream.empty();
     } catch (SpikeException e) {
       return Stream.of("their names could not be read: " + e.getMessage());

@@ -432,11 +432,16 @@ class AccessCommandsIT {
     createTeam("hints");
     access.logIn("ann@hints.test", "dev");
     access.nexus.run("access list ann@hints.test tenants/hints/", "secret delete tenants/hints/app/db");
-    assertThat(access.run(0, "access grant group:hints:Dev tenants/hints/ --as editor")).contains("did you mean group:hints:dev", "of 0 secrets");
+    assertThat(access.run(0, "access grant group:hints:Dev tenants/hints/ --as editor"))
+        .contains("did you mean group:hints:dev", "of 0 secrets");
     assertThat(access.run(0, "access grant group:hints:dve tenants/hints/ --as editor")).contains("no member");
-    assertThat(access.run(0, "access grant group:hints:dev tenants/hints/ --as editor")).doesNotContain("no member", "did you mean");
-    assertThat(access.run(0, "access grant ann@hints.test tenants/hints/app/ --as reader")).contains("also has editor on tenants/hints/ as group:hints:dev");
-    access.apply(access.issuer("name: git, roles: [{name: default, spiffeId: '/git/{repository_owner}/{repository|basename}'}]"));
-    assertThat(access.run(1, "access grant git:acme/web tenants/hints/ --as reader")).contains("spiffe://spike.ist/git/acme/web").doesNotContain("role:");
+    assertThat(access.run(0, "access grant group:hints:dev tenants/hints/ --as editor")).doesNotContain("no member",
+        "did you mean");
+    assertThat(access.run(0, "access grant ann@hints.test tenants/hints/app/ --as reader"))
+        .contains("also has editor on tenants/hints/ as group:hints:dev");
+    access.apply(access
+        .issuer("name: git, roles: [{name: default, spiffeId: '/git/{repository_owner}/{repository|basename}'}]"));
+    assertThat(access.run(1, "access grant git:acme/web tenants/hints/ --as reader"))
+        .contains("spiffe://spike.ist/git/acme/web").doesNotContain("role:");
   }
 }

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -383,5 +384,15 @@ class UndoIT {
             ? response.body().replaceFirst("(?s).*\"v\":\"([^\"]*).*", "$1")
             : Integer.toString(response.statusCode()))
         .toList();
+  }
+
+  @Test
+  void tenantRestoreAlsoServesVaultClientsAfterTheBadVersionWasDeleted() {
+    String path = "tenants/undo-hidden/db";
+    nexus.run("secret put " + path + " k=good");
+    Instant before = nexus.admin.readMetadata(path).secret().lastUpdated();
+    nexus.run("secret put " + path + " k=bad", "secret delete " + path,
+        "tenant restore tenants/undo-hidden/ --yes --as-of " + before);
+    assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").body()).contains("good");
   }
 }

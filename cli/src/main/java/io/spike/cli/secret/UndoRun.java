@@ -58,7 +58,8 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
 
   private void preview(UndoPlan plan) {
     Table table = new Table("SECRET", "CHANGED", "BY", "UNDO");
-    plan.steps().forEach(step -> table.row(step.path(), step.time().toString(), EscapedIds.toReadable(step.actor()), describe(step)));
+    plan.steps().forEach(
+        step -> table.row(step.path(), step.time().toString(), EscapedIds.toReadable(step.actor()), describe(step)));
     if (!plan.steps().isEmpty())
       table.print(console.out());
     else if (plan.unchecked().isEmpty())

@@ -152,8 +152,12 @@ final class GrantPlanner {
 
   private String describeReach(GrantTarget target) {
     List<String> paths = targets.secretsAt(target, Targets.MAX_SECRETS + 1);
-    long count = paths.size() > Targets.MAX_SECRETS ? paths.size() : paths.stream().map(TenantPath::parse)
-        .filter(at -> view.tenantNumber(at.tenant()).flatMap(number -> view.secret(number, at.path())).filter(Secret::isLive).isPresent()).count();
+    long count = paths.size() > Targets.MAX_SECRETS
+        ? paths.size()
+        : paths.stream().map(TenantPath::parse)
+            .filter(at -> view.tenantNumber(at.tenant()).flatMap(number -> view.secret(number, at.path()))
+                .filter(Secret::isLive).isPresent())
+            .count();
     return switch (target.kind()) {
       case SECRET -> "the secret " + target;
       case TRANSIT_KEY -> "the key " + target;
@@ -176,7 +180,8 @@ final class GrantPlanner {
       boolean isByOperator = !tenant.isEmpty() && call.principal().scope().isEmpty();
       String command = "'spike tenant close " + target.tenant() + "'";
       if (endsWithClosing || isByOperator) {
-        notes.add("if the tenant should later lock operators out: " + command + " would " + (endsWithClosing ? "end" : "keep") + " this access"
+        notes.add("if the tenant should later lock operators out: " + command + " would "
+            + (endsWithClosing ? "end" : "keep") + " this access"
             + (isByOperator ? ", and now needs the tenant's pilot" : ""));
       }
     }

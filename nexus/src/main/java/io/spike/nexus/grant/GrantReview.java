@@ -23,10 +23,12 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
   List<String> notesOn(Call call, GrantTarget target, GrantAccessResponse grant) throws Exception {
     try {
       return trail.run(call, (indexReader, view) -> {
-        AccessListing listing = new AccessListing(rules, new Targets(rules.store(), call, view), indexReader, target, new TargetUses(indexReader, List.of()));
+        AccessListing listing = new AccessListing(rules, new Targets(rules.store(), call, view), indexReader, target,
+            new TargetUses(indexReader, List.of()));
         Stream<String> others = listing.ofSubject(grant.subject(), List.of(), true).entries().stream()
-            .filter(entry -> entry.state().equals(AccessEntry.ACTIVE) && !entry.note().equals(IdentityMatcher.FOR_MEMBER)
-                && !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
+            .filter(
+                entry -> entry.state().equals(AccessEntry.ACTIVE) && !entry.note().equals(IdentityMatcher.FOR_MEMBER)
+                    && !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
             .limit(MAX_NAMED).map(entry -> entry.path().isEmpty()
                 ? "the subject also has access there through another administrator's policy"
                 : "the subject also has " + entry.level() + " on " + entry.path() + " as " + entry.subject());
@@ -39,10 +41,13 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
 
   /** Only a caller who sees all logins can conclude that a group has no member. */
   private static Optional<String> checkSpelling(Call call, String subject, List<Principal> known) {
-    List<String> similar = known.stream().flatMap(caller -> caller.grantees().stream()).map(EscapedIds::toReadable).filter(subject::equalsIgnoreCase).toList();
+    List<String> similar = known.stream().flatMap(caller -> caller.grantees().stream()).map(EscapedIds::toReadable)
+        .filter(subject::equalsIgnoreCase).toList();
     if (similar.isEmpty()) {
-      return Optional.of("no member of this group is known to have logged in; check its spelling").filter(_ -> GroupGrantee.isGroup(subject) && call.principal().mayAudit(""));
+      return Optional.of("no member of this group is known to have logged in; check its spelling")
+          .filter(_ -> GroupGrantee.isGroup(subject) && call.principal().mayAudit(""));
     }
-    return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.getFirst() + "?").filter(_ -> !similar.contains(subject));
+    return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.getFirst() + "?")
+        .filter(_ -> !similar.contains(subject));
   }
 }

@@ -27,7 +27,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Grants and revokes access, by writing and deleting policies with the caller's own authority. Thread-safe. */
-public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains, GrantReview review) {
+public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains,
+    GrantReview review) {
 
   private static final int MAX_DRAFTS = 500;
 
@@ -52,8 +53,10 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
     LogPosition position = response.changed()
         ? policies.putIn(call, response.tenant(), plan.draft(), OptionalLong.of(plan.replacedVersion()))
         : planned.position();
-    return new Result<>(new GrantAccessResponse(response.subject(), response.tenant(), response.policy(), response.changed(), response.previousLevel(), response.reach(),
-        Stream.concat(review.notesOn(call, plan.target(), response).stream(), response.notes().stream()).toList(), "", null), position);
+    return new Result<>(new GrantAccessResponse(response.subject(), response.tenant(), response.policy(),
+        response.changed(), response.previousLevel(), response.reach(),
+        Stream.concat(review.notesOn(call, plan.target(), response).stream(), response.notes().stream()).toList(), "",
+        null), position);
   }
 
   public Result<GrantAccessResponse> preview(Call call, PreviewGrantRequest request) throws Exception {

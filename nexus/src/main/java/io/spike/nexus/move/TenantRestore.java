@@ -164,8 +164,11 @@ public final class TenantRestore {
     Optional<Change> restoreSecret(String requestedPath, String fullPath) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
+      SecretState earlier = state.hasReadableNewest()
+          ? targetMetadata.secretWithoutVersions(tenant, path)
+          : targetMetadata.secret(tenant, path);
       RestorePlanner.Difference difference = new RestorePlanner(store, metadata, requestedPath, warnings::add)
-          .plan(tenant, fullPath, state, target, targetMetadata.secretWithoutVersions(tenant, path), true).orElse(null);
+          .plan(tenant, fullPath, state, target, earlier, true).orElse(null);
       if (difference == null) {
         return Optional.empty();
       }

@@ -48,7 +48,7 @@ public final class RestorePlanner {
   /**
    * Empty if there is nothing to restore.
    *
-   * @param earlier the secret at {@code past}, without its versions if only the current version matters
+   * @param earlier the secret at {@code past}, which needs its versions only if the newest one is now unreadable
    * @param comparesValues whether the caller may learn that both versions have the same values
    */
   public Optional<Difference> plan(int tenant, String fullPath, SecretState state, PointInTimeView past,
@@ -78,7 +78,7 @@ public final class RestorePlanner {
         return Optional.of(new Difference(current, target, Becomes.LOST,
             removalReason(Objects.requireNonNull(state.stored()), target.get(), past)));
       }
-      if (comparesValues && hasValue(current, value)) {
+      if (comparesValues && !isHiddenFromVault && hasValue(current, value)) {
         return Optional.empty();
       }
     }

@@ -225,7 +225,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   /** Whether Vault clients, which read only the newest version, get values. */
-  boolean hasReadableNewest() {
+  public boolean hasReadableNewest() {
     return version(VersionSelection.NEWEST, 0).filter(Version::isReadable).isPresent();
   }
 

@@ -160,13 +160,17 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
           ? "which only a login reveals; have the person log in once, or grant to a group"
           : "and this name has changed hands or was given up; name the SPIFFE ID that 'spike whoami' shows the person");
     }
-        Optional<String> repository = admitting.stream().filter(role -> role.isDefault() && role.dependsOn("repository") && login.name().matches("[\\w.-]+/[\\w.-]+"))
-        .flatMap(role -> role.idsFor(Map.of("repository", login.name(), "repository_owner", login.name().split("/", -1)[0])).stream()
-            .filter(ids -> ids.isSingle() && !role.ids().isSingle())).map(IdShape::example).findFirst();
+    Optional<String> repository = admitting.stream()
+        .filter(role -> role.isDefault() && role.dependsOn("repository") && login.name().matches("[\\w.-]+/[\\w.-]+"))
+        .flatMap(role -> role
+            .idsFor(Map.of("repository", login.name(), "repository_owner", login.name().split("/", -1)[0])).stream()
+            .filter(ids -> ids.isSingle() && !role.ids().isSingle()))
+        .map(IdShape::example).findFirst();
     if (repository.isPresent()) {
       return "a repository has many logins; for the jobs of all its branches, grant to " + repository.get();
     }
-    return login + " has no ID of its own: its roles build the ID from other claims, so other logins can share it; name the role or the SPIFFE ID"
+    return login
+        + " has no ID of its own: its roles build the ID from other claims, so other logins can share it; name the role or the SPIFFE ID"
         + (issuers.mayRead(claims.issuer())
             ? candidates(": ",
                 admitting.stream().map(role -> VisibleIssuers.spell(role) + " yields " + role.template()))

@@ -51,9 +51,13 @@ public final class PolicyRisks {
     loosePath.ifPresent(loose -> risks
         .add(new Risk(loose.rule(), describe(PATH_FIELD, loose), example(root, loose, "/db"), subject, path)));
     // An exclusion that matches too much grants nothing, so only a glob is a risk there.
-    text.excludePatterns().stream().flatMap(exclusion -> LoosePattern.find(exclusion, "-admin").stream()).filter(loose -> loose.rule() == PolicyLint.Rule.GLOB)
+    text.excludePatterns().stream().flatMap(exclusion -> LoosePattern.find(exclusion, "-admin").stream())
+        .filter(loose -> loose.rule() == PolicyLint.Rule.GLOB)
         .forEach(glob -> risks.add(new Risk(glob.rule(), describe("excludePatterns", glob),
-            (glob.isLiteral() && policy.matchesPath(glob.stem() + "/db") ? "the policy grants " + root + glob.stem() + "/db; " : "") + "write .* for any text", subject, "")));
+            (glob.isLiteral() && policy.matchesPath(glob.stem() + "/db")
+                ? "the policy grants " + root + glob.stem() + "/db; "
+                : "") + "write .* for any text",
+            subject, "")));
     if (tenant.isEmpty() && text.permits(Permission.WRITE) && policy.appliesTo(ReservedPaths.ACL, Permission.WRITE)
         && !pattern.contains("acl")) {
       risks.add(new Risk(PolicyLint.Rule.WRITES_POLICIES,

@@ -78,8 +78,10 @@ class PolicyRisksTest {
 
   @Test
   void globInAnExclusionIsReported() {
-    PolicyText text = new PolicyText(WEB, "^shop/.*$", List.of(Permission.READ), PatternForm.FULL, List.of("^shop/prod/*$", "^shop/old.*$"));
-    assertThat(PolicyRisks.of("", new ActivePolicy("p", 1, 1, 1, 1, text), Set.of("acme.test"))).extracting(PolicyRisks.Risk::example)
+    PolicyText text = new PolicyText(WEB, "^shop/.*$", List.of(Permission.READ), PatternForm.FULL,
+        List.of("^shop/prod/*$", "^shop/old.*$"));
+    assertThat(PolicyRisks.of("", new ActivePolicy("p", 1, 1, 1, 1, text), Set.of("acme.test")))
+        .extracting(PolicyRisks.Risk::example)
         .containsExactly("the policy grants shop/prod/db; write .* for any text");
   }
 }
