@@ -194,6 +194,7 @@ step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
 step bench-commands nightly_tests bench
 step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
+step search ./spike bench search
 step backup ./spike bench backup
 step recovery ./spike bench recovery
 step maintenance ./spike bench maintenance

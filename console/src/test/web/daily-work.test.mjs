@@ -516,6 +516,7 @@ test("an editor undoes the deletion of a folder or a secret in one dialog", asyn
   await inspect(page, "undo-deletion");
   await button(dialog, "Undelete 2 secrets").click();
   await dialog.waitFor({ state: "detached" });
+  await page.getByText("Restored 2 secrets.").waitFor();
   assert.equal(await stored("team/mail/smtp"), '{"v":"1"}');
   assert.equal(await stored("team/rewritten"), '{"v":"2"}');
   await assert.rejects(stored("team/retired"));

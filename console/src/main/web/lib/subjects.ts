@@ -44,7 +44,12 @@ export async function suggestSubjects(caller: Caller, path: string, signal: Abor
   const tenants = caller.isSuperuser ? [...new Set(["", tenantOf(path)])] : [caller.tenant];
   const listRoles = async (tenant: string) => {
     const { issuers } = await api.issuers({ tenant, extendedSettings: true }, { signal });
-    return issuers.flatMap((issuer) => issuer.roles?.map(({ name }) => `role:${qualifiedName(issuer)}:${name}`) ?? []);
+    // A role with a claim in its ID can stand for a whole organization.
+    return issuers.flatMap((issuer) =>
+      (issuer.roles ?? [])
+        .filter(({ spiffeId }) => !spiffeId.includes("{"))
+        .map(({ name }) => `role:${qualifiedName(issuer)}:${name}`),
+    );
   };
   const listGroups = async (tenant: string) => {
     const policies = await listPolicies(caller.isSuperuser ? tenant : "", { signal });
@@ -52,7 +57,7 @@ export async function suggestSubjects(caller: Caller, path: string, signal: Abor
   };
   const listLogins = async () => {
     const { records } = await api.query({ operation: "login", outcome: "done", limit: RECENT_LOGINS }, { signal });
-    return records.flatMap((record) => record.login || []);
+    return records.flatMap((record) => record.login?.replace(/:repo:([^:/]+\/[^:]+):.*/, ":$1") || []);
   };
   const results = await Promise.allSettled([
     caller.groups.map((group) => `group:${group}`),

@@ -15,7 +15,7 @@ export interface Deletions {
   unchecked: string[];
 }
 
-export async function loadDeletions(prefix: string, signal: AbortSignal): Promise<Deletions> {
+export async function loadDeletions(prefix: string, signal?: AbortSignal): Promise<Deletions> {
   const steps: Step[] = [];
   const unchecked: string[] = [];
   let after: string | undefined;
@@ -37,6 +37,13 @@ export async function loadDeletions(prefix: string, signal: AbortSignal): Promis
     .sort((a, b) => sequence(b.latest) - sequence(a.latest))
     .filter((each, i) => i === 0 || each.steps.some(({ status }) => status === "ready" || status === "needs-pilot"));
   return { deletions, unchecked };
+}
+
+/** Check-and-set cannot tell that a secret was undeleted and deleted again while its preview was open. */
+export async function keepUnchanged(prefix: string, steps: Step[]): Promise<Step[]> {
+  const { deletions } = await loadDeletions(prefix);
+  const latest = new Map(deletions.flatMap((each) => each.steps).map((step) => [step.path, step.before]));
+  return steps.filter((step) => latest.get(step.path) === step.before);
 }
 
 /** Skips a secret that has changed since the plan; the next plan shows why. */

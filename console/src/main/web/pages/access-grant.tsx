@@ -46,7 +46,8 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
             "A person": <Example text="ann@example.org" hint="or sso:ann@example.org" />,
             "A team": <Example text="group:sso:payments" hint="issuer and group" />,
             "A pod": <Example text="serviceaccount:shop:web" hint="namespace and service account" />,
-            "A CI job": <Example text="role:github:deploy" hint="issuer and login role" />,
+            "A CI job": <Example text="github:acme/shop" hint="issuer and repository; any branch" />,
+            "A login role": <Example text="role:github:deploy" hint="everything that logs in with it" />,
             "A workload": <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID" />,
           }}
         />

@@ -71,7 +71,14 @@ function AccessList({ path }: { path: string }) {
         actions={
           path &&
           may("policy put") && (
-            <button type="button" class="primary" onClick={() => setGranting(true)}>
+            <button
+              type="button"
+              class="primary"
+              onClick={() => {
+                setGranted(undefined);
+                setGranting(true);
+              }}
+            >
               Give access
             </button>
           )

@@ -8,11 +8,12 @@ import { loadCapabilities, useCaller } from "../lib/caller";
 import { useAction, useLoad } from "../lib/load";
 import { REFRESH } from "../lib/route";
 import { count, sentence, showSpaces } from "../lib/text";
-import { type Deletion, loadDeletions, type Step, undelete } from "../lib/undo";
+import { type Deletion, keepUnchanged, loadDeletions, type Step, undelete } from "../lib/undo";
 
 export function UndoDeletion({ prefix }: { prefix: string }) {
   const { isAuditor } = useCaller();
   const [isOpen, setOpen] = useState(false);
+  const [restored, setRestored] = useState(0);
   // A deleted folder is not listed, so its editors must find this in a parent on which they have no permission.
   const isOffered = useLoad(prefix, async (signal) => {
     if (isAuditor || !prefix || prefix === "tenants/") return !isAuditor;
@@ -21,17 +22,18 @@ export function UndoDeletion({ prefix }: { prefix: string }) {
   }).data;
   return (
     <>
+      {restored > 0 && !isOpen && <span role="status">Restored {count(restored, "secret")}.</span>}
       {isOffered && (
         <button type="button" onClick={() => setOpen(true)}>
           Undo a deletion
         </button>
       )}
-      {isOpen && <UndoDialog prefix={prefix} onClose={() => setOpen(false)} />}
+      {isOpen && <UndoDialog prefix={prefix} onDone={setRestored} onClose={() => setOpen(false)} />}
     </>
   );
 }
 
-function UndoDialog({ prefix, onClose }: { prefix: string; onClose(): void }) {
+function UndoDialog({ prefix, onDone, onClose }: { prefix: string; onDone(restored: number): void; onClose(): void }) {
   const load = useLoad(prefix, (signal) => loadDeletions(prefix, signal));
   const action = useAction();
   const [id, setId] = useState<string>();
@@ -40,12 +42,15 @@ function UndoDialog({ prefix, onClose }: { prefix: string; onClose(): void }) {
   const ready = selected?.steps.filter((step) => step.status === "ready") ?? [];
   const run = async () => {
     setId(selected?.latest.deletion);
-    const restored = await undelete(ready).finally(() => dispatchEvent(new Event(REFRESH)));
+    const restored = await undelete(await keepUnchanged(prefix, ready)).finally(() =>
+      dispatchEvent(new Event(REFRESH)),
+    );
     if (restored < ready.length) {
       throw new Error(
         `restored ${restored} of ${count(ready.length, "secret")}; the others have changed since the preview`,
       );
     }
+    onDone(restored);
     onClose();
   };
   return (

@@ -43,7 +43,7 @@ class AccessCommandsIT {
     createTeam("shop");
     assertThat(access.run(0, "access grant Ann@shop.test tenants/shop/ --as reader")).contains(
         "shop:ann@shop.test is now reader of 1 secret in tenants/shop/",
-        "no login of Ann@shop.test is recorded", "'spike tenant close shop' would end this access");
+        "no login of Ann@shop.test is recorded", "only its pilot can now close it");
     assertThat(access.run(0, "access grant spiffe://spike.ist/shop/ann@shop.test tenants/shop/ --as reader"))
         .contains("is already reader");
     assertThat(access.runAsPilot("shop", 0, "policy list -f json")).containsOnlyOnce("\"version\": 1");
@@ -439,9 +439,25 @@ class AccessCommandsIT {
         "did you mean");
     assertThat(access.run(0, "access grant ann@hints.test tenants/hints/app/ --as reader"))
         .contains("also has editor on tenants/hints/ as group:hints:dev");
-    access.apply(access
-        .issuer("name: git, roles: [{name: default, spiffeId: '/git/{repository_owner}/{repository|basename}'}]"));
-    assertThat(access.run(1, "access grant git:acme/web tenants/hints/ --as reader"))
-        .contains("spiffe://spike.ist/git/acme/web").doesNotContain("role:");
+  }
+
+  @Test
+  void repositoryStandsForItsJobsOnly() throws Exception {
+    access.put("repository/db");
+    access.apply(
+        access.issuer("name: git, roles: [{name: default, spiffeId: '/git/{repository_owner}/{repository|basename}'}]"),
+        access.issuer("name: flat, roles: [{name: default, spiffeId: '/flat/{repository|basename}'}]"));
+    access.run(1, "access grant flat:acme/web repository/ --as reader");
+    assertThat(access.run(1, "access grant git:repo:acme/web:ref:main repository/ --as reader"))
+        .contains("as git:acme/web");
+    assertThat(access.run(0, "access grant git:acme/web repository/ --as reader")).contains("check its spelling");
+    for (String repository : List.of("acme/web", "acme/web2", "other/web")) {
+      String job = access.logIn("", "git", "default", Map.of("sub", "repo:" + repository + ":ref:main", "repository",
+          repository, "repository_owner", repository.split("/", -1)[0]));
+      assertThat(access.canRead(job, "repository/db")).as(repository).isEqualTo(repository.equals("acme/web"));
+    }
+    assertThat(access.run(0, "access revoke git:acme/web repository/")).contains("has read 1 secret");
+    assertThat(access.run(0, "audit query --actor git:acme/web")).contains("repository/db").doesNotContain("web2");
+    assertThat(access.run(1, "incident open git:acme/web")).contains("several logins");
   }
 }

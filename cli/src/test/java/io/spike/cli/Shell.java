@@ -15,8 +15,10 @@ import io.spike.identity.dev.HeldPorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,6 +41,8 @@ final class Shell {
   final Map<String, String> environment = new HashMap<>();
   final AtomicInteger connections = new AtomicInteger();
   byte[] input = new byte[0];
+  /** Runs when a command first reads its input, as while a person looks at a prompt. */
+  Runnable beforeInput = () -> {};
   boolean terminal;
   /** Simulates a closed pipe on standard output. */
   boolean stdoutClosed;
@@ -123,7 +127,15 @@ final class Shell {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     PrintStream outStream = new PrintStream(stdoutClosed ? closed() : out, false, UTF_8);
-    Console console = new Console(new ByteArrayInputStream(input), outStream, new PrintStream(err, true, UTF_8),
+    InputStream pause = new InputStream() {
+      @Override
+      public int read() {
+        beforeInput.run();
+        return -1;
+      }
+    };
+    Console console = new Console(new SequenceInputStream(pause, new ByteArrayInputStream(input)), outStream,
+        new PrintStream(err, true, UTF_8),
         environment, directory, terminal, connector);
     int exitCode = Spike.run(arguments, console);
     outStream.flush();

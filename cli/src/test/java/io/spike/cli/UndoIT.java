@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.ListNamesRequest;
@@ -394,5 +395,17 @@ class UndoIT {
     nexus.run("secret put " + path + " k=bad", "secret delete " + path,
         "tenant restore tenants/undo-hidden/ --yes --as-of " + before);
     assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").body()).contains("good");
+  }
+
+  @Test
+  void secretThatIsDeletedAgainDuringThePromptStaysDeleted() {
+    nexus.run("secret put " + folder + "db k=v", "secret put " + folder + "mail k=v",
+        "secret delete -r " + folder + " --yes");
+    editor.input = "y\n".getBytes(UTF_8);
+    editor.beforeInput = () -> nexus.run("secret undelete " + folder + "db", "secret delete " + folder + "db");
+
+    assertThat(editor.run("secret undelete -r " + folder).exitCode()).isEqualTo(5);
+    assertThat(nexus.sendVault("GET", "secret/data/" + folder + "db", "", "").statusCode()).isEqualTo(404);
+    assertThat(nexus.sendVault("GET", "secret/data/" + folder + "mail", "", "").statusCode()).isEqualTo(200);
   }
 }

@@ -10,9 +10,10 @@ public final class AccessCommands {
         ann@example.org           a person
         group:sso:payments        a team: the group payments of the issuer sso
         serviceaccount:web:shop   a pod: the Kubernetes service account shop in the namespace web
-        role:github:deploy        a CI job, or whatever else logs in with the role deploy of the issuer github
+        github:acme/shop          CI: the jobs of the repository acme/shop, on any branch, at the issuer github
+        role:github:deploy        everything that logs in with the role deploy of the issuer github
         approle:web               a login: ISSUER:SUBJECT, or ISSUER:ROLE for AppRole
-        spiffe://example.org/web  a SPIFFE ID; the jobs of one GitHub repository have .../workload/ISSUER/OWNER/REPOSITORY
+        spiffe://example.org/web  a SPIFFE ID
       Write a tenant's own issuer as tenants/TENANT/ISSUER.
 
       PATH is a secret (tenants/shop/db), a folder with everything below it (tenants/shop/), or a transit key

@@ -43,10 +43,10 @@ record AuditSubject(String text) {
     return new ResolveSubjectResponse(own.actor(), own.login() + login, null);
   }
 
-  /** An issuer can record a person under another name than the address. */
+  /** An issuer can record a person or a repository under another name. */
   private ResolveSubjectResponse resolveLogin(SpikeClient client) {
     try {
-      if (text.contains("@") && !text.contains("*"))
+      if (text.matches("[^:*]+:[^:*]+[@/][^:*]+"))
         return client.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest(text));
     } catch (SpikeException e) {
       // Nodes up to 0.3.0 do not have this route.

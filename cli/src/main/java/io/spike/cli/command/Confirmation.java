@@ -9,7 +9,7 @@ import java.io.IOException;
 /** A yes/no confirmation prompt, answered on standard input or skipped with {@code --yes}. */
 public final class Confirmation {
 
-  private static final String YES = "--yes";
+  public static final String YES = "--yes";
   private static final int MAX_REPLY_LENGTH = 100;
 
   private Confirmation() {}

@@ -4,6 +4,7 @@ import io.spike.api.DeletionId;
 import io.spike.api.EscapedIds;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.ShellWord;
+import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoStep;
 import io.spike.api.UndoStep.Status;
 import io.spike.cli.command.Confirmation;
@@ -36,7 +37,8 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
             FolderOperations.DRY_RUN));
   }
 
-  int run(UndoPlan plan) throws CommandException {
+  /** @param prefixes with {@code selection}, what the plan was fetched for */
+  int run(UndoPlan plan, List<String> prefixes, UndoPlanRequest selection) throws CommandException {
     UndoPlan open = plan.filter(step -> step.status() != Status.DONE);
     preview(open);
     List<UndoStep> ready = open.steps(Status.READY);
@@ -47,7 +49,7 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
       if (!Confirmation.confirm(parsed, console,
           "Undo the changes to " + FolderOperations.formatSecretCount(ready.size()) + "?"))
         return ExitCode.OK;
-      undone = applyAll(ready);
+      undone = applyAll(keepUnchanged(ready, prefixes, selection));
       console.out().println("Undid the changes to " + undone + " of "
           + FolderOperations.formatSecretCount(open.steps().size()) + ".");
       ExposureWarnings.ofRestoredSecrets(client, ready.stream().map(UndoStep::path).collect(Collectors.toSet()))
@@ -92,6 +94,17 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
         ? ""
         : action + (versions.size() == 1 ? " version " : " versions ")
             + versions.stream().map(String::valueOf).collect(Collectors.joining(", "));
+  }
+
+  /** Check-and-set cannot tell that a secret was undeleted and deleted again while the prompt was open. */
+  private List<UndoStep> keepUnchanged(List<UndoStep> steps, List<String> prefixes, UndoPlanRequest selection)
+      throws CommandException {
+    if (parsed.has(Confirmation.YES) || steps.stream().allMatch(step -> step.undelete().isEmpty()))
+      return steps;
+    Set<UndoStep> current = Set.copyOf(UndoPlan.fetch(client, prefixes, selection).steps());
+    steps.stream().filter(step -> !current.contains(step))
+        .forEach(step -> console.notice("skipping " + step.path() + ": it has changed since the preview"));
+    return steps.stream().filter(current::contains).toList();
   }
 
   /** Returns how many steps were applied. */

@@ -82,7 +82,7 @@ final class GrantPlanner {
             new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(), draft.permissions(),
                 OptionalLong.empty(), draft.excludePatterns()),
             isChange, existing.map(grant -> grant.level().wire()).orElse(""), describeReach(target),
-            notes(target, tenant, grantee, existing), findAmbiguity(request.subject(), subject, grantee)
+            notes(target, tenant, grantee), findAmbiguity(request.subject(), subject, grantee)
                 .orElseGet(() -> findObstacle(target, subject, grantee, policy)),
             null));
   }
@@ -166,7 +166,7 @@ final class GrantPlanner {
     };
   }
 
-  private List<String> notes(GrantTarget target, String tenant, Grantee grantee, Optional<GrantPolicy> replaced) {
+  private List<String> notes(GrantTarget target, String tenant, Grantee grantee) {
     List<String> notes = new ArrayList<>();
     if (!targets.exists(target)) {
       notes.add("nothing is stored at " + target + " yet; check its spelling"
@@ -175,16 +175,19 @@ final class GrantPlanner {
     if (!grantee.caveat().isEmpty()) {
       notes.add(grantee.caveat());
     }
-    if (replaced.isEmpty() && !target.tenant().isEmpty() && !targets.isClosed(target)) {
-      boolean endsWithClosing = tenant.isEmpty() || grantee.example().isFromSystemIssuer();
-      boolean isByOperator = !tenant.isEmpty() && call.principal().scope().isEmpty();
-      String command = "'spike tenant close " + target.tenant() + "'";
-      if (endsWithClosing || isByOperator) {
-        notes.add("if the tenant should later lock operators out: " + command + " would "
-            + (endsWithClosing ? "end" : "keep") + " this access"
-            + (isByOperator ? ", and now needs the tenant's pilot" : ""));
-      }
+    if (isFirstGrantIn(target.tenant(), tenant) && !target.tenant().isEmpty() && !targets.isClosed(target)) {
+      notes.add("if you later hide this tenant from superusers with 'spike tenant close', " + (tenant.isEmpty()
+          ? "this grant ends"
+          : "its grants stay in force, except for logins at system issuers"
+              + (call.principal().scope().isEmpty() ? "; because of that, only its pilot can now close it" : "")));
     }
     return notes;
+  }
+
+  /** Repeated with every grant, the note about closing would hide the warnings. */
+  private boolean isFirstGrantIn(String targetTenant, String storingTenant) {
+    return view.tenantNumber(storingTenant).stream().flatMap(number -> view.policies(number).stream())
+        .flatMap(policy -> GrantPolicy.of(policy).stream())
+        .noneMatch(grant -> grant.target().tenant().equals(targetTenant));
   }
 }

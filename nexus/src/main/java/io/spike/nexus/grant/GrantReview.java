@@ -10,6 +10,7 @@ import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.store.policy.GroupGrantee;
+import io.spike.store.policy.Literals;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,20 +33,27 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
             .limit(MAX_NAMED).map(entry -> entry.path().isEmpty()
                 ? "the subject also has access there through another administrator's policy"
                 : "the subject also has " + entry.level() + " on " + entry.path() + " as " + entry.subject());
-        return Stream.concat(checkSpelling(call, grant.subject(), listing.knownCallers()).stream(), others).toList();
+        return Stream.concat(checkSpelling(call, grant, listing.knownCallers()).stream(), others).toList();
       }).value();
     } catch (Failure e) {
       return List.of("the subject's spelling and other access were not checked: " + e.message());
     }
   }
 
-  /** Only a caller who sees all logins can conclude that a group has no member. */
-  private static Optional<String> checkSpelling(Call call, String subject, List<Principal> known) {
+  /** Only a caller who sees all logins can conclude that a name is unused. */
+  private static Optional<String> checkSpelling(Call call, GrantAccessResponse grant, List<Principal> known) {
+    String pattern = grant.policy().spiffeIdPattern();
+    String subject = Literals.findExact(pattern).map(EscapedIds::toReadable).orElse(pattern);
     List<String> similar = known.stream().flatMap(caller -> caller.grantees().stream()).map(EscapedIds::toReadable)
         .filter(subject::equalsIgnoreCase).toList();
     if (similar.isEmpty()) {
-      return Optional.of("no member of this group is known to have logged in; check its spelling")
-          .filter(_ -> GroupGrantee.isGroup(subject) && call.principal().mayAudit(""));
+      // A role is known to exist, and an address has a check of its own.
+      boolean isUnchecked = GroupGrantee.isGroup(subject)
+          || grant.subject().matches("(?!role:|spiffe:)[^:]+:[^@]+[:/][^@]+");
+      return Optional
+          .of((GroupGrantee.isGroup(subject) ? "no member of this group" : "no such workload")
+              + " is known to have logged in; check its spelling")
+          .filter(_ -> isUnchecked && call.principal().mayAudit(""));
     }
     return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.getFirst() + "?")
         .filter(_ -> !similar.contains(subject));

@@ -76,13 +76,19 @@ record Subjects(EventStore store, EntryNames names) {
 
   /** An issuer can record a person under another name than the address. */
   private static String recordedLogin(String login, Resolver resolver) throws Exception {
+    String recorded;
     try {
-      String recorded = login.contains("@") ? resolver.resolve(login).login() : login;
-      return IndexedRecord.subjectOf(recorded).equals(IndexedRecord.subjectOf(login)) ? login : recorded;
+      recorded = login.matches("[^:]+:[^:]+[@/][^:]+") ? resolver.resolve(login).login() : login;
     } catch (Failure _) {
       // A lagging audit index must not delay a block. The scan reports a login that no record names.
       return login;
     }
+    if (recorded.contains("*")) {
+      throw Failure.badRequest(
+          "a repository has several logins; name one of them or their SPIFFE ID, as 'spike audit query --actor " + login
+              + "' shows them");
+    }
+    return IndexedRecord.subjectOf(recorded).equals(IndexedRecord.subjectOf(login)) ? login : recorded;
   }
 
   private static String parseId(String text) throws Failure {

@@ -99,9 +99,14 @@ public final class RoleView {
     return binding.template().distinguishes(claim) || boundClaims().anyMatch(Map.entry(claim, List.of(value))::equals);
   }
 
+  /** Whether its ID contains this claim, or the claim's last segment. */
+  public boolean buildsIdFrom(String claim) {
+    return binding.template().uses(claim);
+  }
+
   /** Whether its ID or its conditions depend on this claim. */
   public boolean dependsOn(String claim) {
-    return binding.template().uses(claim) || boundClaims().anyMatch(bound -> bound.getKey().equals(claim));
+    return buildsIdFrom(claim) || boundClaims().anyMatch(bound -> bound.getKey().equals(claim));
   }
 
   /** Whether the role, as opposed to its issuer, binds any other claim than these. */

@@ -27,6 +27,10 @@ public record AuditSubjects(VisibleIssuers issuers, RecordedLogins recorded) {
   }
 
   private ResolveSubjectResponse ofName(List<IssuerView> candidates, String issuerPattern, String name) throws Failure {
+    if (candidates.stream().anyMatch(issuer -> LoginClaims.isRepository(issuer, name)
+        && issuer.subjectClaim().equals(LoginClaims.ACCOUNT) && recorded.spellingsOf(issuer, name).isEmpty())) {
+      return login(issuerPattern + ":repo:" + name + ":*");
+    }
     List<String> spellings = candidates.stream().flatMap(issuer -> recorded.spellingsOf(issuer, name).stream())
         .toList();
     // Where the issuer's subject is another claim, only the ID shows the name.

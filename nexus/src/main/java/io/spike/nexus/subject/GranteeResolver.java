@@ -160,14 +160,10 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
           ? "which only a login reveals; have the person log in once, or grant to a group"
           : "and this name has changed hands or was given up; name the SPIFFE ID that 'spike whoami' shows the person");
     }
-    Optional<String> repository = admitting.stream()
-        .filter(role -> role.isDefault() && role.dependsOn("repository") && login.name().matches("[\\w.-]+/[\\w.-]+"))
-        .flatMap(role -> role
-            .idsFor(Map.of("repository", login.name(), "repository_owner", login.name().split("/", -1)[0])).stream()
-            .filter(ids -> ids.isSingle() && !role.ids().isSingle()))
-        .map(IdShape::example).findFirst();
-    if (repository.isPresent()) {
-      return "a repository has many logins; for the jobs of all its branches, grant to " + repository.get();
+    String repository = login.name().replaceFirst("^repo:([^:]+):.*", "$1");
+    if (!repository.equals(login.name()) && LoginClaims.isRepository(claims.issuer(), repository)) {
+      return "other branches share this job's ID; grant to all of them as " + claims.issuer().qualify(repository)
+          + ", or to a role that binds the branch";
     }
     return login
         + " has no ID of its own: its roles build the ID from other claims, so other logins can share it; name the role or the SPIFFE ID"

@@ -17,6 +17,8 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
 
   static final String ACCOUNT = "sub";
   private static final String EMAIL = "email";
+  private static final String REPOSITORY = "repository";
+  private static final String REPOSITORY_OWNER = "repository_owner";
   private static final String NAMESPACE = "/kubernetes.io/namespace";
   private static final String SERVICE_ACCOUNT = "/kubernetes.io/serviceaccount/name";
   private static final Pattern SERVICE_ACCOUNT_SUBJECT = Pattern
@@ -58,7 +60,15 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
       return new LoginClaims(issuer,
           Map.of(ACCOUNT, name, NAMESPACE, account.group(1), SERVICE_ACCOUNT, account.group(2)));
     }
+    if (isRepository(issuer, name)) {
+      return new LoginClaims(issuer, Map.of(REPOSITORY, name, REPOSITORY_OWNER, name.substring(0, name.indexOf('/'))));
+    }
     return isAddress(name) && separatesByEmail(issuer) ? ofEmail(issuer, name) : ofSubject(issuer, name);
+  }
+
+  /** Whether the name stands for all jobs of a GitHub repository, whose subjects differ by branch. */
+  static boolean isRepository(IssuerView issuer, String name) {
+    return name.matches("[\\w.-]+/[\\w.-]+") && issuer.roles().stream().anyMatch(role -> role.dependsOn(REPOSITORY));
   }
 
   static LoginClaims ofEmail(IssuerView issuer, String address) {
@@ -87,11 +97,15 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
   /** The ID that the role gives to this login and to no other; empty if there is none, or it depends on an unknown claim. */
   Optional<String> ownId(RoleView role) {
     boolean isSeparate = Stream
-        .of(Set.of(issuer.subjectClaim()), Set.of(ACCOUNT), Set.of(EMAIL), Set.of(NAMESPACE, SERVICE_ACCOUNT))
+        .of(Set.of(issuer.subjectClaim()), Set.of(ACCOUNT), Set.of(EMAIL), Set.of(REPOSITORY),
+            Set.of(NAMESPACE, SERVICE_ACCOUNT))
         .filter(claims -> !claims.equals(Set.of(NAMESPACE)) && !claims.equals(Set.of(SERVICE_ACCOUNT)))
         .anyMatch(claims -> values.keySet().containsAll(claims)
             && claims.stream().allMatch(claim -> role.separates(claim, values.getOrDefault(claim, ""))));
-    return role.idsFor(values).filter(ids -> isSeparate && ids.isSingle()).map(IdShape::example)
+    // The owner and the last segment of a repository make up its name.
+    boolean isOwnRepository = values.containsKey(REPOSITORY) && role.buildsIdFrom(REPOSITORY)
+        && role.separates(REPOSITORY_OWNER, values.getOrDefault(REPOSITORY_OWNER, ""));
+    return role.idsFor(values).filter(ids -> (isSeparate || isOwnRepository) && ids.isSingle()).map(IdShape::example)
         .filter(role.ids()::contains);
   }
 }
