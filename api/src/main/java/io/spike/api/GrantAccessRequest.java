@@ -8,6 +8,6 @@ package io.spike.api;
  * @param path a secret, a folder with a slash at its end, or {@code transit:KEY}; each can start with {@code tenants/TENANT/}
  * @param level replaces the level of an earlier grant to this subject on this path
  */
-@Json(strict = "a grant")
+@Json
 public record GrantAccessRequest(String subject, String path,
     @JsonField(oneOf = {"reader", "editor", "encrypter", "user", "owner", "rotator"}) String level) {}

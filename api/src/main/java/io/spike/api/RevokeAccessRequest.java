@@ -6,5 +6,5 @@ package io.spike.api;
  * @param subject as in {@link GrantAccessRequest}
  * @param path as in {@link GrantAccessRequest}
  */
-@Json(strict = "a revocation")
+@Json
 public record RevokeAccessRequest(String subject, String path) {}
