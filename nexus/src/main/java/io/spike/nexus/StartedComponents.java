@@ -1,5 +1,6 @@
 package io.spike.nexus;
 
+import io.spike.nexus.task.RunningTask;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -16,6 +17,12 @@ final class StartedComponents implements AutoCloseable {
   <T extends AutoCloseable> T add(T component) {
     components.push(component);
     return component;
+  }
+
+  /** Takes ownership of a running task and returns it. */
+  RunningTask addTask(RunningTask task) {
+    components.push(task::stop);
+    return task;
   }
 
   /** Closes all components, newest first, even if some fail. Idempotent. */

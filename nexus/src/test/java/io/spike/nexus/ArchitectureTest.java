@@ -187,7 +187,9 @@ class ArchitectureTest {
   /** Every class counts as a service, except the APIs and the classes that connect them to the services. */
   private static GivenClassesConjunction noServices() {
     return noClasses().that().resideOutsideOfPackages(APIS, HTTP, "io.spike.nexus.feature")
-        .and().doNotBelongToAnyOf(NexusMain.class, NexusNode.class);
+        .and().doNotBelongToAnyOf(NexusMain.class, NexusNode.class, Startup.class, StoragePhase.class,
+            ServicePhase.class,
+            StatusPhase.class, MetricsPhase.class, ListenerPhase.class, ListenerTls.class);
   }
 
   /** Loads a class that need not be public. Fails after a rename, which would otherwise disable the rule. */

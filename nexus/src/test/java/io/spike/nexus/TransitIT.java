@@ -321,8 +321,7 @@ class TransitIT {
     NexusNode node = cluster.node(cluster.follower());
     InstantSource clock = InstantSource.system();
     LogReader reader = new LogReader(node.store(), node.raft()::confirmRead, clock);
-    LogWriter writer = new LogWriter(node.store(), node.raft()::submit, clock);
-    writer.setGate(gate);
+    LogWriter writer = new LogWriter(node.store(), node.raft()::submit, clock, _ -> {}, gate, _ -> Optional.empty());
     return new TransitCipher(node.store(), new Tenants(node.store(), reader, writer, false), reader, writer,
         InstantSource.offset(clock, clockOffset), meanEncryptions, "spiffe://spike.ist/spike/nexus/1");
   }

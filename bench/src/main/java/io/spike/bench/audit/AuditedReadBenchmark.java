@@ -148,7 +148,7 @@ final class AuditedReadBenchmark implements AutoCloseable {
         new Authorizer(Roles.from(java.util.Map.of()), inProcess.store().policies()::findAllowingPolicy,
             inProcess.store().tenants()::number),
         audit, _ -> {},
-        new NodeState(self, List.of(self), inProcess.store(), InstantSource.system(), "", ""), reader::catchUp);
+        NodeState.standalone(self, inProcess.store()), reader::catchUp);
   }
 
   /**

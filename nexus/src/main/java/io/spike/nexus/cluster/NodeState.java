@@ -5,7 +5,6 @@ import io.spike.api.NodeRole;
 import io.spike.api.ProblemCode;
 import io.spike.api.Reason;
 import io.spike.api.SealState;
-import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperReport;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.config.ClusterMember;
@@ -27,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -45,28 +44,25 @@ public final class NodeState {
   private final Map<String, URI> configuredAddresses;
   private final EventStore store;
   private final InstantSource clock;
-  private final String version;
-  private final String zone;
-  private volatile int maxFeatureLevel = FeatureLevel.NEWEST;
-  private volatile boolean upgradeHold;
-  private volatile LongSupplier secondsUntilFull = () -> -1;
-  private volatile Optional<DiskReserveTask> diskReserve = Optional.empty();
-  private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
-  private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
-  private volatile Supplier<Optional<String>> historyConflict = Optional::empty;
-  private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
-  private volatile Supplier<Optional<String>> catchUpProgress = Optional::empty;
-  private volatile NodeProgress storage = NodeProgress.UNWATCHED;
-  private volatile Supplier<String> members = () -> "";
-  private volatile Supplier<List<NodeProblem>> checks = () -> List.of(NodeProblem.unknown("the node is starting"));
-  private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
-      Optional::empty, List::of, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
-      Map::of, () -> 0);
+  private final Settings settings;
+  private final Supplier<Optional<String>> identityProblem;
+  private final CompletableFuture<Replication> startedReplication;
+  private final CompletableFuture<Components> startedComponents;
 
   /**
-   * The components that start after the store.
+   * The fixed part of the status.
    *
-   * @param raft the Raft status; empty before Raft runs
+   * @param zone this node's zone; empty for none
+   */
+  public record Settings(String version, String zone, int maxFeatureLevel, boolean upgradeHold) {}
+
+  /** The components that start with Raft. */
+  public record Replication(RaftNode raft, PeerStatusCache peers, DiskReserveTask diskReserve) {}
+
+  /**
+   * The components that start after Raft.
+   *
+   * @param raft the Raft status; empty while the node starts
    * @param sealedReason why the node is still sealed
    * @param restoreProgress the progress of a restore that this node leads
    * @param pendingErasureReason why the node must not serve although it is unsealed
@@ -76,100 +72,85 @@ public final class NodeState {
    * @param freeDiskBytes usable disk space in bytes; -1 if unknown
    * @param clockOffsets each voter's clock offset from the median, by name; empty except on the leader
    * @param voterCount the number of voters in the Raft configuration; 0 if unknown
+   * @param checks problems that, unlike warnings, do not affect the choice of a leader
    */
   public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> sealedReason,
       Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason,
       Supplier<List<NodeProblem>> warnings,
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
       LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets,
-      IntSupplier voterCount) {}
+      IntSupplier voterCount, LongSupplier secondsUntilFull, NodeProgress progress,
+      Supplier<List<NodeProblem>> checks) {
+
+    private static final Components STARTING = new Components(Optional::empty, Optional::empty, Optional::empty,
+        Optional::empty, List::of, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1, Map::of, () -> 0,
+        () -> -1, NodeProgress.UNWATCHED, () -> List.of(NodeProblem.unknown("the node is starting")));
+  }
+
+  /** The state of a store that runs without Raft or any other component. */
+  public static NodeState standalone(ClusterMember self, EventStore store) {
+    return new NodeState(self, List.of(self), store, InstantSource.system(),
+        new Settings("", "", FeatureLevel.NEWEST, false), Optional::empty, new CompletableFuture<>(),
+        new CompletableFuture<>());
+  }
 
   /**
    * Creates the state of node {@code self}.
    *
    * @param members the configured members, whose addresses are used until each reports its own
-   * @param zone this node's zone; empty for none
+   * @param identityProblem why this node's SVID is unusable, if it is
    */
   public NodeState(ClusterMember self, List<ClusterMember> members, EventStore store, InstantSource clock,
-      String version, String zone) {
+      Settings settings, Supplier<Optional<String>> identityProblem, CompletableFuture<Replication> startedReplication,
+      CompletableFuture<Components> startedComponents) {
     this.self = self;
     this.clock = clock;
     this.configuredAddresses = members.stream().collect(Collectors.toMap(ClusterMember::name, ClusterMember::address));
     this.store = store;
-    this.version = version;
-    this.zone = zone;
+    this.settings = settings;
+    this.identityProblem = identityProblem;
+    this.startedReplication = startedReplication;
+    this.startedComponents = startedComponents;
   }
 
-  /** Call before Raft starts: a single report without the hold would let the leader raise the level. */
-  public void setUpgradeSettings(int supportedLevel, boolean hold) {
-    maxFeatureLevel = supportedLevel;
-    upgradeHold = hold;
+  private Components components() {
+    return startedComponents.getNow(Components.STARTING);
   }
 
-  public void attach(Components running) {
-    components = running;
+  private Optional<Replication> replication() {
+    return startedReplication.isDone() ? Optional.of(startedReplication.resultNow()) : Optional.empty();
   }
 
-  /** From now on, asks Raft whether the cluster already has data and whether this node's log conflicts with it. */
-  public void useHistory(RaftNode raft) {
-    history = () -> Optional.of(raft.historyStatus());
-    historyConflict = raft::findHistoryConflict;
+  private Optional<DiskReserveTask> diskReserve() {
+    return replication().map(Replication::diskReserve);
   }
 
-  /** From now on, a node that is not serving reports how far it has caught up. */
-  public void useCatchUpProgress(Supplier<Optional<String>> progress) {
-    catchUpProgress = progress;
+  private Optional<HistoryStatus> history() {
+    return replication().map(started -> started.raft.historyStatus());
   }
 
-  /** From now on, this node is not serving while its storage hangs or lags. */
-  public void useNodeProgress(NodeProgress progress) {
-    storage = progress;
+  private Optional<String> historyConflict() {
+    return replication().flatMap(started -> started.raft.findHistoryConflict());
   }
 
   /** Why requests that need this node's disk are refused; empty unless it hangs and other nodes can serve. */
   public Optional<Failure> stallFailure() {
-    return storage.refusalReason().map(why -> Failure.notReady(Reason.LAGGING, why));
-  }
-
-  /** From now on, this node is not serving while its SVID is unusable. */
-  public void useIdentity(SvidSource identity) {
-    identityProblem = () -> identity.current().problem();
-  }
-
-  /** Reports this disk's forecast to peers from now on. */
-  public void useDiskForecast(DiskSpaceTask disk) {
-    secondsUntilFull = disk::secondsUntilFull;
-  }
-
-  /** Reports these problems to peers from now on. Unlike warnings, they do not affect the choice of a leader. */
-  public void useChecks(Supplier<List<NodeProblem>> results) {
-    checks = results;
-  }
-
-  /** Reports and enforces the disk reserve from now on. */
-  public void useDiskReserve(DiskReserveTask reserve) {
-    diskReserve = Optional.of(reserve);
+    return components().progress.refusalReason().map(why -> Failure.notReady(Reason.LAGGING, why));
   }
 
   /** Why requests that need disk space are refused. The node is then not ready, but serves the other requests. */
   public Optional<Failure> diskFullFailure() {
-    return diskReserve.flatMap(DiskReserveTask::failure);
+    return diskReserve().flatMap(DiskReserveTask::failure);
   }
 
   /** The disk space that a quorum has. */
   public DiskSpace quorumDiskSpace() {
-    return diskReserve.map(DiskReserveTask::quorumSpace).orElse(DiskSpace.AMPLE);
-  }
-
-  /** Uses {@code peers} to look up the nodes' client addresses from now on. */
-  public void usePeerAddresses(PeerStatusCache peers) {
-    peerAddress = peers::address;
-    members = peers::addresses;
+    return diskReserve().map(DiskReserveTask::quorumSpace).orElse(DiskSpace.AMPLE);
   }
 
   /** The client addresses of all members, comma-separated; empty while unknown. */
   public String memberAddresses() {
-    return members.get();
+    return replication().map(started -> started.peers.addresses()).orElse("");
   }
 
   public String name() {
@@ -177,7 +158,7 @@ public final class NodeState {
   }
 
   public String version() {
-    return version;
+    return settings.version;
   }
 
   public LogState logState() {
@@ -188,19 +169,19 @@ public final class NodeState {
     return store.sealManager().skippedEntries();
   }
 
-  /** The Raft status; empty before Raft runs. */
+  /** The Raft status; empty while the node starts. */
   public Optional<RaftStatus> raft() {
-    return components.raft.get();
+    return components().raft.get();
   }
 
   /** Each voter's clock offset from the median, by name; empty except on the leader. */
   public Map<String, Duration> clockOffsets() {
-    return components.clockOffsets.get();
+    return components().clockOffsets.get();
   }
 
   /** The number of voters in the Raft configuration; 0 if unknown. */
   public int voterCount() {
-    return components.voterCount.getAsInt();
+    return components().voterCount.getAsInt();
   }
 
   /** The leader's name, as far as this node knows. */
@@ -213,7 +194,8 @@ public final class NodeState {
   }
 
   public Optional<URI> address(String name) {
-    return peerAddress.apply(name).or(() -> Optional.ofNullable(configuredAddresses.get(name)));
+    return replication().flatMap(started -> started.peers.address(name))
+        .or(() -> Optional.ofNullable(configuredAddresses.get(name)));
   }
 
   public NodeRole role() {
@@ -233,7 +215,7 @@ public final class NodeState {
     Cluster cluster = store.state().cluster();
     if (cluster == null) {
       // After a crash or a join, the store is empty until a leader says which entries are committed.
-      return history.get().filter(HistoryStatus::initialized).isPresent() ? SealState.SEALED : SealState.UNINITIALIZED;
+      return history().filter(HistoryStatus::initialized).isPresent() ? SealState.SEALED : SealState.UNINITIALIZED;
     }
     if (!cluster.shardsDistributed()) {
       return SealState.INITIALIZING;
@@ -256,34 +238,35 @@ public final class NodeState {
   public String notServingReason() {
     String reason = describeObstacle();
     // A stalled node is behind, but not catching up.
-    return reason.isEmpty() || storage.warning().isPresent()
+    return reason.isEmpty() || components().progress.warning().isPresent()
         ? reason
-        : catchUpProgress.get().map(progress -> progress + "; " + reason).orElse(reason);
+        : replication().flatMap(started -> started.raft.catchUpProgress()).map(progress -> progress + "; " + reason)
+            .orElse(reason);
   }
 
   private String describeObstacle() {
-    Optional<String> problem = identityProblem.get().or(historyConflict).or(storage::refusalReason);
+    Optional<String> problem = identityProblem.get().or(this::historyConflict).or(components().progress::refusalReason);
     if (problem.isPresent()) {
       return problem.get();
     }
     return switch (sealState()) {
       case UNSEALED -> leaderName().isEmpty()
           ? "no leader is known"
-          : components.pendingErasureReason.get().or(storage::unreadyReason).orElse("");
+          : components().pendingErasureReason.get().or(components().progress::unreadyReason).orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator shards submit'"
-          + components.restoreProgress.get().map(how -> "; " + how).orElse("");
+          + components().restoreProgress.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN -> store.state().cluster() == null
           ? "waiting for a leader to bring this node's store up to date; if this persists, run 'spike status'"
-          : components.restoreProgress.get().or(components.sealedReason)
+          : components().restoreProgress.get().or(components().sealedReason)
               .orElse("collecting root key shards from the Keepers");
     };
   }
 
   /** Why an unsealed node must not serve. */
   private Optional<String> obstacle() {
-    return historyConflict.get().or(storage::refusalReason).or(components.pendingErasureReason);
+    return historyConflict().or(components().progress::refusalReason).or(components().pendingErasureReason);
   }
 
   /** Like {@link #notServingReason()}, plus warnings that apply while serving. */
@@ -293,11 +276,11 @@ public final class NodeState {
         : Optional.empty();
     List<NodeProblem> found = new ArrayList<>();
     NodeProblem.of(ProblemCode.NODE_NOT_SERVING, Optional.of(notServingReason())).ifPresent(found::add);
-    NodeProblem.of(ProblemCode.STORAGE_STALLED, storage.warning()).ifPresent(found::add);
-    NodeProblem.of(ProblemCode.HISTORY_CONFLICT, history.get().map(HistoryStatus::problem)).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.STORAGE_STALLED, components().progress.warning()).ifPresent(found::add);
+    NodeProblem.of(ProblemCode.HISTORY_CONFLICT, history().map(HistoryStatus::problem)).ifPresent(found::add);
     NodeProblem.of(diskFullFailure().isPresent() ? ProblemCode.DISK_FULL : ProblemCode.WRITES_REFUSED,
-        diskReserve.flatMap(DiskReserveTask::warning)).ifPresent(found::add);
-    found.addAll(components.warnings.get());
+        diskReserve().flatMap(DiskReserveTask::warning)).ifPresent(found::add);
+    found.addAll(components().warnings.get());
     NodeProblem.of(ProblemCode.CLOCK_BEHIND, pausedClock).ifPresent(found::add);
     return found;
   }
@@ -307,16 +290,16 @@ public final class NodeState {
    * first query.
    */
   public List<KeeperReport> keepers() {
-    return components.keepers.get().orElse(List.of());
+    return components().keepers.get().orElse(List.of());
   }
 
   public Journal.Backlog journalBacklog() {
-    return components.journalBacklog.get();
+    return components().journalBacklog.get();
   }
 
   /** How many requests the audit stream has dropped since this node started. */
   public long droppedAuditLines() {
-    return components.droppedAuditLines.getAsLong();
+    return components().droppedAuditLines.getAsLong();
   }
 
   public NodeStatus status() {
@@ -324,17 +307,19 @@ public final class NodeState {
     List<KeeperState> keepers = reports.stream().map(KeeperReport::state).toList();
     List<NodeProblem> warnings = reasonAndWarnings();
     String summary = warnings.stream().map(NodeProblem::detail).distinct().collect(Collectors.joining("; "));
-    return new NodeStatus(sealState(), self.address().toString(), version, summary, keepers,
+    return new NodeStatus(sealState(), self.address().toString(), settings.version, summary, keepers,
         store.sealManager().isUnsealed(),
-        maxFeatureLevel, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
-        diskReserve.map(DiskReserveTask::nodeSpace).orElse(DiskSpace.AMPLE),
-        reports.stream().map(KeeperReport::storage).toList(), upgradeHold,
-        Stream.concat(warnings.stream(), checks.get().stream()).toList());
+        settings.maxFeatureLevel, settings.zone, components().freeDiskBytes.getAsLong(),
+        components().secondsUntilFull.getAsLong(),
+        diskReserve().map(DiskReserveTask::nodeSpace).orElse(DiskSpace.AMPLE),
+        reports.stream().map(KeeperReport::storage).toList(), settings.upgradeHold,
+        Stream.concat(warnings.stream(), components().checks.get().stream()).toList());
   }
 
   public boolean isServing() {
     return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
-        && identityProblem.get().isEmpty() && storage.unreadyReason().isEmpty() && diskFullFailure().isEmpty();
+        && identityProblem.get().isEmpty() && components().progress.unreadyReason().isEmpty()
+        && diskFullFailure().isEmpty();
   }
 
   public Instant now() {

@@ -36,7 +36,7 @@ public final class LogReader {
   private final Function<Instant, CompletableFuture<@Nullable Void>> readIndexBarrier;
   private final InstantSource clock;
   private final LongAdder quorumRounds = new LongAdder();
-  private volatile BackupBarrier backupBarrier = BackupBarrier.NONE;
+  private final BackupBarrier backupBarrier;
 
   /** A read operation on one view. */
   @FunctionalInterface
@@ -52,6 +52,13 @@ public final class LogReader {
    */
   public LogReader(EventStore store, Function<Instant, CompletableFuture<@Nullable Void>> readIndexBarrier,
       InstantSource clock) {
+    this(store, readIndexBarrier, clock, BackupBarrier.NONE);
+  }
+
+  /** Creates a reader for a node that may have a continuous backup. */
+  public LogReader(EventStore store, Function<Instant, CompletableFuture<@Nullable Void>> readIndexBarrier,
+      InstantSource clock, BackupBarrier backupBarrier) {
+    this.backupBarrier = backupBarrier;
     this.store = store;
     this.readIndexBarrier = readIndexBarrier;
     this.clock = clock;
@@ -129,10 +136,6 @@ public final class LogReader {
     if (RequestScope.markCaughtUp()) {
       quorumRounds.increment();
     }
-  }
-
-  public void setBackupBarrier(BackupBarrier next) {
-    backupBarrier = next;
   }
 
   public BackupBarrier backupBarrier() {

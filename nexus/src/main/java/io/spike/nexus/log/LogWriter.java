@@ -52,8 +52,8 @@ public final class LogWriter {
   private final TenantNumberAllocator tenantNumbers;
   private final MetadataQuota quota;
   private final CatchUp catchUp;
-  private volatile WriteGate gate = WriteGate.OPEN;
-  private volatile IntFunction<Optional<String>> requiredUpgradeAction = _ -> Optional.empty();
+  private final WriteGate gate;
+  private final IntFunction<Optional<String>> requiredUpgradeAction;
 
   /** Catches this node up with the cluster. */
   @FunctionalInterface
@@ -88,12 +88,19 @@ public final class LogWriter {
    */
   public LogWriter(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       InstantSource clock) {
-    this(store, submission, clock, _ -> {});
+    this(store, submission, clock, _ -> {}, WriteGate.OPEN, _ -> Optional.empty());
   }
 
-  /** Creates a writer for a store that may lag behind the cluster. */
+  /**
+   * Creates a writer for a store that may lag behind the cluster.
+   *
+   * @param gate admits the writes of requests
+   * @param requiredUpgradeAction what an operator must do for a feature level; a write that needs it then fails at once
+   */
   public LogWriter(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
-      InstantSource clock, CatchUp catchUp) {
+      InstantSource clock, CatchUp catchUp, WriteGate gate, IntFunction<Optional<String>> requiredUpgradeAction) {
+    this.gate = gate;
+    this.requiredUpgradeAction = requiredUpgradeAction;
     this.quota = new MetadataQuota(store, catchUp);
     this.catchUp = catchUp;
     this.store = store;
@@ -180,16 +187,6 @@ public final class LogWriter {
   private Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline) throws Exception {
     return quota.submit(tenant, mutations, proposal, deadline,
         () -> Outcome.decode(Await.on(submission.apply(proposal, deadline))));
-  }
-
-  /** From now on, the writes of requests must pass {@code next}. */
-  public void setGate(WriteGate next) {
-    gate = next;
-  }
-
-  /** From now on, a write fails at once if {@code action} says what an operator must do for its feature level. */
-  public void setRequiredUpgradeAction(IntFunction<Optional<String>> action) {
-    requiredUpgradeAction = action;
   }
 
   /**

@@ -64,7 +64,7 @@ public final class Upgrades {
   private Duration tick(Caller caller) throws Exception {
     int before = level();
     if (before < FeatureLevel.NEWEST) {
-      UpgradeProgress progress = progress(queryPeers());
+      UpgradeProgress progress = progress(store, raft, queryPeers());
       if (progress.canRiseAutomatically()) {
         raise(caller, progress.level() + 1, Instant.now().plus(COMMIT_TIMEOUT));
       }
@@ -81,7 +81,7 @@ public final class Upgrades {
 
   /** The status at this node's position; the cluster must be initialized. */
   public UpgradeStatus localStatus(List<PeerReport> peers) {
-    UpgradeStatus status = progress(peers).status();
+    UpgradeStatus status = progress(store, raft, peers).status();
     return level() < FeatureLevel.REHEARSALS && store.log().origin().restoreSequence() != 0
         ? new UpgradeStatus(status.featureLevel(), status.targetLevel(), status.state(), status.summary()
             + "; WARNING: this cluster was restored, and a rollback would start its waiting rotation rules and end its isolation from the original",
@@ -90,15 +90,15 @@ public final class Upgrades {
   }
 
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
-  public Optional<String> requiredAction(int needed, List<PeerReport> peers) {
-    return store.state().cluster() == null ? Optional.empty() : progress(peers).requiredAction(needed);
+  public static Optional<String> requiredAction(EventStore store, RaftNode raft, int needed, List<PeerReport> peers) {
+    return store.state().cluster() == null ? Optional.empty() : progress(store, raft, peers).requiredAction(needed);
   }
 
   /** Raises the level to the one that all members support, whether or not it is held. */
   public Result<UpgradeStatus> finalizeUpgrade(Call call) throws Exception {
     reader.catchUp(call.deadline());
     List<PeerReport> peers = queryPeers();
-    UpgradeProgress progress = progress(peers);
+    UpgradeProgress progress = progress(store, raft, peers);
     int target = progress.targetLevel();
     if (progress.level() < target && !progress.isSupportedByAll(target)) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
@@ -135,7 +135,7 @@ public final class Upgrades {
     return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
-  private UpgradeProgress progress(List<PeerReport> peers) {
+  private static UpgradeProgress progress(EventStore store, RaftNode raft, List<PeerReport> peers) {
     Map<String, UpgradeNode> nodes = new TreeMap<>();
     for (String member : raft.members()) {
       nodes.put(member, describe(member, NodeStatus.UNKNOWN));
@@ -144,12 +144,13 @@ public final class Upgrades {
       nodes.put(peer.id(),
           describe(peer.id(), peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN));
     }
-    return new UpgradeProgress(level(), Math.max(BootstrapLevel.read(store), rehearsalLevel()),
+    return new UpgradeProgress(store.state().requireCluster().featureLevel(),
+        Math.max(BootstrapLevel.read(store), rehearsalLevel(store)),
         List.copyOf(nodes.values()));
   }
 
   /** A rehearsal is not held below this level, because a rollback would connect it to production's systems. */
-  private int rehearsalLevel() {
+  private static int rehearsalLevel(EventStore store) {
     try {
       return store.log().origin().isRehearsal() ? FeatureLevel.REHEARSALS : 0;
     } catch (IllegalStateException _) {

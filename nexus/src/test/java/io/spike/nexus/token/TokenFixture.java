@@ -30,6 +30,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RequestScope;
+import io.spike.nexus.log.WriteGate;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
@@ -79,6 +80,7 @@ public final class TokenFixture implements AutoCloseable {
 
   private final LogReader reader;
   private final LogWriter writer;
+  private WriteGate gate = WriteGate.OPEN;
   private final IssuerRegistry registry;
   private final List<Change> missedChanges = new ArrayList<>();
   private Instant leaderTime = Instant.parse("2020-01-01T00:00:00Z");
@@ -103,7 +105,8 @@ public final class TokenFixture implements AutoCloseable {
     for (int level = store.state().requireCluster().featureLevel(); level < featureLevel; level++) {
       apply(store.controlProposals().raiseFeatureLevel(NODE));
     }
-    writer = new LogWriter(store, (proposal, _) -> contactLeader().thenApply(_ -> apply(proposal)), this::now);
+    writer = new LogWriter(store, (proposal, _) -> contactLeader().thenApply(_ -> apply(proposal)), this::now, _ -> {},
+        (write, attempt) -> gate.pass(write, attempt), _ -> Optional.empty());
     reader = new LogReader(store, _ -> contactLeader(), this::now);
     registry = new IssuerRegistry(store, ROLES, this::now);
     tokens = new Tokens(store, reader, writer, registry, this::now, DEFAULT_TTL);
@@ -213,10 +216,10 @@ public final class TokenFixture implements AutoCloseable {
   /** Runs a request, and returns its writes as admission control sees them. */
   List<LogWriter.Authorized> writesOf(Change request) {
     List<LogWriter.Authorized> writes = new ArrayList<>();
-    writer.setGate((write, attempt) -> {
+    gate = (write, attempt) -> {
       writes.add(write.authorized());
       return attempt.call();
-    });
+    };
     return RequestScope.run(() -> {
       RequestScope.setAccess(call().permissions().access());
       assertThatCode(request::commit).doesNotThrowAnyException();

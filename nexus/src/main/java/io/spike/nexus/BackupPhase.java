@@ -1,0 +1,29 @@
+package io.spike.nexus;
+
+import io.spike.nexus.backup.BackupSpool;
+import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.freeze.ClaimConfirmation;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import java.io.IOException;
+
+/** Starts scheduled backups. Continuous backup starts with Raft, because it must outlive every writer. */
+final class BackupPhase {
+
+  final BackupSpool spool;
+  final BackupTask task;
+
+  BackupPhase(Startup startup, StoragePhase storage, ReplicationPhase replication) throws IOException {
+    StartedComponents components = startup.components();
+    EventStore store = storage.store;
+    RaftNode raft = replication.raft;
+
+    spool = BackupSpool.open(startup.directory("backup"), store,
+        Math.max(startup.raftSettings().freeSpaceMin(), replication.reserve.bytes()));
+    task = components
+        .add(new BackupTask(store, raft, spool, startup.config().backups(), startup.directory("known-backups"),
+            replication.continuous));
+
+    components.addTask(ClaimConfirmation.start(store, raft, task));
+  }
+}
