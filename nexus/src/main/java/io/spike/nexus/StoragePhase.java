@@ -45,7 +45,7 @@ final class StoragePhase {
             .open(new StoreFiles(startup.directory("store"))));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(startup.raftSettings(), damage));
     requireFreePorts(config);
-    archive = AuditArchives.open(config);
+    archive = AuditArchives.open(config.auditStorage().archive(), config.backups());
     archive.ifPresent(store.auditLog()::useArchive);
     index = components
         .add(store.auditIndex(startup.directory("audit"), AllowingPolicyFinder.policyOwners(store)));

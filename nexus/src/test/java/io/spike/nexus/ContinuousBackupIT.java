@@ -7,6 +7,7 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.Routes;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.BackupTask;
@@ -14,7 +15,6 @@ import io.spike.nexus.backup.ChainReplay;
 import io.spike.nexus.backup.Increments;
 import io.spike.nexus.backup.Shipping;
 import io.spike.nexus.backup.TargetHistory;
-import io.spike.nexus.config.NexusConfig;
 import io.spike.store.EventStore;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
@@ -272,7 +272,7 @@ class ContinuousBackupIT {
       }
     };
     EventStore store = cluster.leaderStore();
-    NexusConfig.Backups settings = new NexusConfig.Backups(Files.createDirectory(data.resolve("target")).toString(),
+    BackupSettings settings = new BackupSettings(Files.createDirectory(data.resolve("target")).toString(),
         Duration.ofDays(1), 1, "us-east-1", "", "", "auto");
     try (BackupTask _ = new BackupTask(store, cluster.node(0).raft(), BackupSpool.open(data.resolve("spool"), store, 0),
         settings, data.resolve("known"), alwaysBroken)) {

@@ -8,6 +8,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.kind.AuditStorageWarnings;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -15,7 +16,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -55,7 +55,7 @@ public final class AuditStorageCommand extends ClusterVerb {
           + SIZE_LIMIT + ", " + ARCHIVE.on() + " or " + ARCHIVE.off() + " to change them.");
     return client -> {
       AuditStorageResponse current = client.audit().storage();
-      List<String> effects = irreversibleEffects(current, Objects.requireNonNullElse(sizeLimit, current.sizeLimit()),
+      List<String> effects = AuditStorageWarnings.irreversibleEffects(current, Objects.requireNonNullElse(sizeLimit, current.sizeLimit()),
           Objects.requireNonNullElse(archive, current.archive()));
       effects.forEach(console::notice);
       if (!effects.isEmpty() && !Confirmation.confirm(parsed, console, "Continue?"))
@@ -74,17 +74,6 @@ public final class AuditStorageCommand extends ClusterVerb {
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(SIZE_LIMIT + ": " + e.getMessage() + ".");
     }
-  }
-
-  public static List<String> irreversibleEffects(AuditStorageResponse current, long sizeLimit, boolean archive) {
-    List<String> effects = new ArrayList<>();
-    if (!current.enabled())
-      effects
-          .add("compaction cannot be turned off again, and earlier versions cannot verify the entries that it writes");
-    if (sizeLimit > 0 && !archive && (current.archive() || current.sizeLimit() == 0 || sizeLimit < current.sizeLimit()))
-      effects.add("the oldest access and denial records beyond " + ByteSize.format(sizeLimit)
-          + " will be permanently deleted, in all tenants");
-    return effects;
   }
 
   private static int print(AuditStorageResponse storage, Console console, Format format) {

@@ -10,15 +10,14 @@ import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Durations;
+import io.spike.cli.config.kind.RotationRules;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The {@code spike secret rotation set} command. Flags that are not given keep the values of an existing rule. */
 public final class RotationSet extends ClusterVerb {
@@ -34,8 +33,6 @@ public final class RotationSet extends ClusterVerb {
   private static final String WINDOW = "--window";
   private static final String DERIVE = "--derive";
   private static final String REMOVE_DERIVED = "--remove-derived";
-  public static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
-      Duration.ofDays(1).toSeconds());
 
   public RotationSet() {
     super(/* write= */ true);
@@ -77,13 +74,13 @@ public final class RotationSet extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    withFlags(DEFAULTS, parsed, List.of());
+    withFlags(RotationRules.DEFAULTS, parsed, List.of());
     List<DerivedKey> added = derivedKeys(parsed, DERIVE, path);
     List<DerivedKey> removed = derivedKeys(parsed, REMOVE_DERIVED, path);
     return client -> {
       SecretDetails details = client.details(path);
       Rotation old = details.rotation();
-      RotationRule rule = withFlags(old == null ? DEFAULTS : old.rule(), parsed, added);
+      RotationRule rule = withFlags(old == null ? RotationRules.DEFAULTS : old.rule(), parsed, added);
       List<String> keys = details.versions().stream().filter(each -> each.number() == details.currentVersion())
           .flatMap(each -> each.keys().stream()).toList();
       for (String key : rule.keys()) {
@@ -93,7 +90,7 @@ public final class RotationSet extends ClusterVerb {
       }
       RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed))
           .orElseThrow().rule();
-      requireStored(rule, stored);
+      RotationRules.requireStored(rule, stored);
       console.out().println("OK");
       if (rule.target().isEmpty()
           && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
@@ -119,14 +116,6 @@ public final class RotationSet extends ClusterVerb {
         console.notice("test the rule with 'spike secret rotate " + ShellWord.of(path) + "'");
       return ExitCode.OK;
     };
-  }
-
-  /** An older node ignores the fields that it does not know. */
-  public static void requireStored(RotationRule sent, RotationRule stored) throws CommandException {
-    if (!stored.derivedKeys().containsAll(sent.derivedKeys())
-        || (stored.window() == null && !Objects.toString(sent.window(), "").isEmpty()))
-      throw new CommandException(ExitCode.UNAVAILABLE,
-          "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
   }
 
   private static RotationRule withFlags(RotationRule base, ParsedArguments parsed, List<DerivedKey> added)

@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.config.NexusConfig;
 import io.spike.store.history.SegmentArchive;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,14 +17,13 @@ public final class AuditArchives {
   private AuditArchives() {}
 
   /** Connects to nothing yet; empty if no archive is configured. */
-  public static Optional<SegmentArchive> open(NexusConfig config) {
-    String target = config.auditStorage().archive();
+  public static Optional<SegmentArchive> open(String target, BackupSettings backups) {
     if (target.isEmpty()) {
       return Optional.empty();
     }
     SegmentArchive archive = target.startsWith("/")
         ? new DirectoryArchive(Path.of(target))
-        : new BucketArchive(config.backups().withTarget(target));
+        : new BucketArchive(backups.withTarget(target));
     return Optional.of(new TimeLimitedArchive(archive, DOWNLOAD_TIMEOUT));
   }
 

@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.config.NexusConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
@@ -17,7 +16,7 @@ import java.util.function.UnaryOperator;
 public interface BackupTarget {
 
   /** Empty if none is configured. Connects to nothing yet. */
-  static Optional<BackupTarget> of(NexusConfig.Backups settings) {
+  static Optional<BackupTarget> of(BackupSettings settings) {
     return Optional.of(settings.target()).filter(location -> !location.isEmpty())
         .map(
             location -> location.startsWith("/") ? new DirectoryTarget(Path.of(location)) : new BucketTarget(settings));
@@ -29,7 +28,7 @@ public interface BackupTarget {
    * @throws IllegalArgumentException if the location or the addressing is invalid
    */
   static BackupTarget at(String location, UnaryOperator<String> environment) {
-    return of(NexusConfig.Backups.at(location, environment)).orElseThrow();
+    return of(BackupSettings.at(location, environment)).orElseThrow();
   }
 
   /** A failure as a clause. The file system's exceptions often have only a path as their message. */

@@ -5,7 +5,6 @@ import io.spike.api.SealState;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeStatus;
-import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.task.PeriodicTask;
@@ -52,7 +51,7 @@ public final class BackupTask implements AutoCloseable {
   private final EventStore store;
   private final RaftNode raft;
   private final BackupSpool spool;
-  private final NexusConfig.Backups settings;
+  private final BackupSettings settings;
   private final Optional<BackupTarget> target;
   private final Duration listingInterval;
   private final RetrySchedule retries;
@@ -80,7 +79,7 @@ public final class BackupTask implements AutoCloseable {
    *
    * @param knownBackups the file in which this node remembers the backups that it has seen
    */
-  public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings,
+  public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, BackupSettings settings,
       Path knownBackups, Shipping shipping) {
     this.shipping = shipping;
     this.known = new KnownBackups(knownBackups, settings.target());

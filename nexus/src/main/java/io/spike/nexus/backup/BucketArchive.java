@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.config.NexusConfig;
 import io.spike.store.history.SegmentArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +13,7 @@ final class BucketArchive implements SegmentArchive {
 
   private final BucketTarget target;
 
-  BucketArchive(NexusConfig.Backups settings) {
+  BucketArchive(BackupSettings settings) {
     target = new BucketTarget(settings, Long.MAX_VALUE, READ_TIMEOUT);
   }
 

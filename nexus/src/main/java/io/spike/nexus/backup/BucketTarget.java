@@ -1,7 +1,6 @@
 package io.spike.nexus.backup;
 
 import io.spike.nexus.config.BucketAddress;
-import io.spike.nexus.config.NexusConfig;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,12 +47,12 @@ final class BucketTarget implements BackupTarget {
   /** Whether a deletion has left a delete marker. */
   private volatile boolean versioned;
 
-  BucketTarget(NexusConfig.Backups settings) {
+  BucketTarget(BackupSettings settings) {
     this(settings, PART_BYTES, READ_TIMEOUT);
   }
 
   /** @param partBytes larger files go in parts of this size; stores take none below 5 MiB but the last */
-  BucketTarget(NexusConfig.Backups settings, long partBytes, Duration readTimeout) {
+  BucketTarget(BackupSettings settings, long partBytes, Duration readTimeout) {
     BucketAddress address = settings.bucket();
     this.client = new BucketClient(address, file(settings.credentials()), file(settings.ca()), readTimeout);
     this.bucket = address.bucket();

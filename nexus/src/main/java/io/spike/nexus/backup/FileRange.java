@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.call.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,8 +26,14 @@ record FileRange(FileChannel file, long startOffset, long length) {
 
   /** Needs no closing. */
   InputStream open() {
-    return new BulkInputStream() {
+    return new InputStream() {
       private long position = startOffset;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+      }
 
       @Override
       public int read(byte[] to, int offset, int requested) throws IOException {

@@ -4,6 +4,7 @@ import io.spike.api.AuditStorageRequest;
 import io.spike.api.ByteSize;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
+import io.spike.nexus.backup.BackupSettings;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 public record AuditStorageConfig(String archive, String sizeLimit) {
 
-  static AuditStorageConfig read(Sources sources, NexusConfig.Backups backups) throws ConfigException {
+  static AuditStorageConfig read(Sources sources, BackupSettings backups) throws ConfigException {
     AuditStorageConfig config = new AuditStorageConfig(
         Objects.requireNonNullElse(sources.get(Setting.AUDIT_ARCHIVE), ""),
         Objects.requireNonNullElse(sources.get(Setting.AUDIT_SIZE_LIMIT), ""));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String bucket, String folder, String region) {
 
   /** The values of the addressing setting. */
-  static final List<String> ADDRESSING = List.of("auto", "path", "virtual-host");
+  public static final List<String> ADDRESSING = List.of("auto", "path", "virtual-host");
 
   private static final String BUCKET = "[a-z0-9][a-z0-9.-]+";
   /** Plain HTTP is allowed only where it cannot be intercepted. */

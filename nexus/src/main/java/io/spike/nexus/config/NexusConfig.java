@@ -9,6 +9,7 @@ import io.spike.api.config.Sources;
 import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
 import io.spike.identity.ServerCertificate;
+import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;
@@ -24,11 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +66,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     RaftLog raftLog, Duration rootRotationInterval, Duration tenantRotationInterval, Duration erasureInterval,
     Duration pruningDelay,
     Comparison comparison,
-    Backups backups,
+    BackupSettings backups,
     Zones zones, boolean auditResources, AuditStorageConfig auditStorage,
     @Nullable StatefulSetConfig statefulSet, boolean upgradeHold, Set<ProblemCode> acceptedProblems) {
 
@@ -185,55 +183,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   }
 
   /**
-   * Scheduled backups.
-   *
-   * @param target an absolute directory or a bucket's HTTPS address; empty to disable
-   * @param interval the maximum age of the newest verified backup
-   * @param keep how many verified backups are kept
-   * @param credentials file with the bucket's access key, secret key and optional session token; empty for the AWS
-   *     default chain
-   * @param ca file with the certificate authorities of the bucket's endpoint; empty for this machine's
-   * @param addressing see {@link BucketAddress#parse}
-   */
-  public record Backups(String target, Duration interval, int keep, String region, String credentials, String ca,
-      String addressing, boolean continuous) {
-
-    /** Without continuous backup. */
-    public Backups(String target, Duration interval, int keep, String region, String credentials, String ca,
-        String addressing) {
-      this(target, interval, keep, region, credentials, ca, addressing, false);
-    }
-
-    /** With this machine's certificate authorities, and automatic addressing. */
-    public Backups(String target, Duration interval, int keep, String region, String credentials) {
-      this(target, interval, keep, region, credentials, "", "auto");
-    }
-
-    /** The same region, credentials and trust for another directory or bucket. */
-    public Backups withTarget(String other) {
-      return new Backups(other, interval, keep, region, credentials, ca, addressing);
-    }
-
-    /** A target with the bucket settings of an environment, which returns an unset variable as empty. */
-    public static Backups at(String target, UnaryOperator<String> environment) {
-      Function<ServerSetting, String> value = setting -> Optional.of(environment.apply(setting.variable()))
-          .filter(text -> !text.isEmpty()).orElse(Objects.requireNonNullElse(setting.fallback(), ""));
-      if (!BucketAddress.ADDRESSING.contains(value.apply(Setting.BACKUP_ADDRESSING))) {
-        throw new IllegalArgumentException(
-            Setting.BACKUP_ADDRESSING.variable() + " must be one of " + String.join(", ", BucketAddress.ADDRESSING));
-      }
-      return new Backups(target, Duration.ZERO, 1, value.apply(Setting.BACKUP_REGION),
-          value.apply(Setting.BACKUP_CREDENTIALS),
-          value.apply(Setting.BACKUP_CA), value.apply(Setting.BACKUP_ADDRESSING));
-    }
-
-    /** The target as a bucket; throws {@link IllegalArgumentException} if it is not one. */
-    public BucketAddress bucket() {
-      return BucketAddress.parse(target, addressing, region);
-    }
-  }
-
-  /**
    * The zones (failure domains) of nodes and Keepers.
    *
    * @param own this node's zone; empty for none
@@ -281,17 +230,17 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return Set.copyOf(accepted);
   }
 
-  private static Backups backups(Sources sources) throws ConfigException {
+  private static BackupSettings backups(Sources sources) throws ConfigException {
     String target = Objects.requireNonNullElse(sources.get(Setting.BACKUP_TARGET), "");
-    String credentials = Objects.requireNonNullElse(sources.get(Setting.BACKUP_CREDENTIALS), "");
-    String addressing = sources.required(Setting.BACKUP_ADDRESSING);
+    String credentials = Objects.requireNonNullElse(sources.get(BackupSettings.CREDENTIALS), "");
+    String addressing = sources.required(BackupSettings.ADDRESSING);
     if (!BucketAddress.ADDRESSING.contains(addressing)) {
-      throw new ConfigException(Setting.BACKUP_ADDRESSING.variable() + " is '" + addressing + "', not one of "
+      throw new ConfigException(BackupSettings.ADDRESSING.variable() + " is '" + addressing + "', not one of "
           + String.join(", ", BucketAddress.ADDRESSING));
     }
-    Backups backups = new Backups(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
-        number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials,
-        Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing,
+    BackupSettings backups = new BackupSettings(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
+        number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(BackupSettings.REGION), credentials,
+        Objects.requireNonNullElse(sources.get(BackupSettings.CA), ""), addressing,
         sources.isTrue(Setting.BACKUP_CONTINUOUS));
     if (backups.continuous() && target.isEmpty()) {
       throw new ConfigException(
@@ -301,7 +250,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return backups;
   }
 
-  static void requireValidTarget(ServerSetting setting, Backups backups) throws ConfigException {
+  static void requireValidTarget(ServerSetting setting, BackupSettings backups) throws ConfigException {
     String target = backups.target();
     if (!target.isEmpty() && !target.startsWith("/")) {
       try {

@@ -1,6 +1,7 @@
 package io.spike.nexus.config;
 
 import io.spike.api.config.Sources;
+import io.spike.nexus.backup.BackupSettings;
 import io.spike.server.ServerSetting;
 import java.util.List;
 
@@ -112,15 +113,6 @@ final class Setting {
       "24h");
   /** How many verified backups are kept. */
   static final ServerSetting BACKUP_KEEP = new ServerSetting("SPIKE_NEXUS_BACKUP_KEEP", "--backup-keep", "7");
-  static final ServerSetting BACKUP_REGION = new ServerSetting("SPIKE_NEXUS_BACKUP_REGION", "--backup-region",
-      "us-east-1");
-  static final ServerSetting BACKUP_CREDENTIALS = new ServerSetting("SPIKE_NEXUS_BACKUP_CREDENTIALS",
-      "--backup-credentials", null);
-  /** File with the certificate authorities of the bucket's endpoint; unset: this machine's. */
-  static final ServerSetting BACKUP_CA = new ServerSetting("SPIKE_NEXUS_BACKUP_CA", "--backup-ca", null);
-  /** Whether the bucket's name is in the host or the path of the target. */
-  static final ServerSetting BACKUP_ADDRESSING = new ServerSetting("SPIKE_NEXUS_BACKUP_ADDRESSING",
-      "--backup-addressing", "auto");
   /** Without the usual prefix, under which 0.2.0 rejects unknown variables after a rollback. */
   static final ServerSetting BACKUP_CONTINUOUS = new ServerSetting("SPIKE_BACKUP_CONTINUOUS", "--backup-continuous",
       "false");
@@ -153,7 +145,7 @@ final class Setting {
       KEPT_ENTRIES, SEGMENT_BYTES, STALL_TIMEOUT,
       ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
-      BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
+      BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BackupSettings.REGION, BackupSettings.CREDENTIALS, BackupSettings.CA, BackupSettings.ADDRESSING,
       BACKUP_CONTINUOUS, ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
       AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT, UPGRADE_HOLD, ACCEPTED_PROBLEMS),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));

@@ -4,6 +4,7 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.LoginBlock;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.restore.IssuerEditor;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Header;
@@ -19,16 +20,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Narrows the issuers of a temporary store, by the rules that {@link Issuers} applies to requests. */
-public final class OfflineIssuers {
+public final class OfflineIssuers implements IssuerEditor {
 
-  private OfflineIssuers() {}
-
-  public static Issuer read(EventStore store, long sequence) {
+  @Override
+  public Issuer read(EventStore store, long sequence) {
     return IssuerRegistry.decode(store.issuers().definition(sequence));
   }
 
-  /** Whether a write of {@code next} provably gives nobody more access. */
-  public static boolean onlyRevokes(Issuer old, Issuer next) {
+  @Override
+  public boolean onlyRevokes(Issuer old, Issuer next) {
     try {
       return IssuerNarrowing.onlyRevokes(old, Issuers.withRoleIds(next, old));
     } catch (Failure | IllegalArgumentException _) {
@@ -37,31 +37,29 @@ public final class OfflineIssuers {
     }
   }
 
-  /** The settings for which {@link #onlyRevokes} has no rule. */
-  public static Issuer fixedFields(Issuer issuer) {
+  @Override
+  public Issuer fixedFields(Issuer issuer) {
     return IssuerNarrowing.fixedFields(issuer);
   }
 
-  /** Whether the issuer already rejects all that this block does. */
-  public static boolean covers(Issuer issuer, LoginBlock block) {
+  @Override
+  public boolean covers(Issuer issuer, LoginBlock block) {
     return new BlockedLogins(issuer.blocks()).isRevoked(block.subject(),
         Objects.requireNonNullElse(block.unblockedAt(), Instant.MAX));
   }
 
-  public static LoginLinks linksOf(Issuer issuer) {
+  @Override
+  public LoginLinks linksOf(Issuer issuer) {
     return AccountDirectory.linksOf(issuer);
   }
 
-  /** Invalidates the role's tokens and secret IDs. */
-  public static IssuerRole withNewId(IssuerRole role) {
+  @Override
+  public IssuerRole withNewId(IssuerRole role) {
     return role.withId(Issuers.newRoleId());
   }
 
-  /**
-   * @param original the discarded entry that this repeats
-   * @param change its blocks are added to the stored ones
-   */
-  public static void narrow(LocalWriter writer, Header original, UnaryOperator<Issuer> change)
+  @Override
+  public void narrow(LocalWriter writer, Header original, UnaryOperator<Issuer> change)
       throws IOException, NotWrittenException {
     IssuerHead head = writer.store().log().issuer(original.tenant(), original.stream());
     Issuer old = read(writer.store(), head.lastSequence());

@@ -3,7 +3,6 @@ package io.spike.nexus.restore;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.LoginBlock;
-import io.spike.nexus.issuer.OfflineIssuers;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.issuer.IssuerHead;
@@ -28,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares an issuer part by part, so that a block is reapplied even if a role was widened beside it. Use once. */
 final class IssuerRevocations {
 
+  private static final IssuerEditor ISSUERS = IssuerEditor.load();
+
   private final Rollback rollback;
   private final Timeline timeline;
   private final Issuer before;
@@ -37,7 +38,7 @@ final class IssuerRevocations {
   IssuerRevocations(Rollback rollback, Timeline timeline, IssuerHead earlierHead) {
     this.rollback = rollback;
     this.timeline = timeline;
-    this.before = OfflineIssuers.read(rollback.earlier(), earlierHead.lastSequence());
+    this.before = ISSUERS.read(rollback.earlier(), earlierHead.lastSequence());
     this.label = "issuer " + before.name() + " of " + rollback.describeTenant(timeline.tenant()) + ": ";
   }
 
@@ -50,7 +51,7 @@ final class IssuerRevocations {
     compareField("bound claims", Issuer::boundClaims, Issuer.Builder::boundClaims);
     compareField("expiry claim", Issuer::expireAtWarnAfter, Issuer.Builder::expireAtWarnAfter);
     compareField("acceptance of JWTs without iss", Issuer::allowMissingIss, Issuer.Builder::allowMissingIss);
-    changes(issuer -> Map.of("provider or client settings", OfflineIssuers.fixedFields(issuer)))
+    changes(issuer -> Map.of("provider or client settings", ISSUERS.fixedFields(issuer)))
         .forEach(change -> addManual(change.entry(), change.key()));
     return found;
   }
@@ -91,28 +92,28 @@ final class IssuerRevocations {
   }
 
   private void findRegrant(String part, List<Header> entries, Function<Header, Optional<Issuer>> stateAfter) {
-    Regrants.find(label + part + ": ", before, entries, stateAfter, OfflineIssuers::onlyRevokes).ifPresent(found::add);
+    Regrants.find(label + part + ": ", before, entries, stateAfter, ISSUERS::onlyRevokes).ifPresent(found::add);
   }
 
   private Issuer definitionAt(Header entry) {
-    return OfflineIssuers.read(rollback.latest(), entry.sequence());
+    return ISSUERS.read(rollback.latest(), entry.sequence());
   }
 
   private void compareBlock(Timeline.PartChange<String, LoginBlock> change) {
     LoginBlock block = change.after();
-    if (block == null || OfflineIssuers.covers(before, block)) {
+    if (block == null || ISSUERS.covers(before, block)) {
       return;
     }
     Header entry = change.entry();
     String text = label + "login " + block.subject()
         + (block.unblockedAt() == null ? " blocked" : " unblocked, with its older credentials revoked");
-    LoginLinks links = OfflineIssuers.linksOf(before);
-    if (!links.equals(OfflineIssuers.linksOf(definitionAt(entry)))) {
+    LoginLinks links = ISSUERS.linksOf(before);
+    if (!links.equals(ISSUERS.linksOf(definitionAt(entry)))) {
       found.add(Revocation.manual(entry, text + ", but under another provider or subject claim"));
       return;
     }
     found.add(new Revocation(entry, text, writer -> {
-      OfflineIssuers.narrow(writer, entry, issuer -> issuer.withBlocks(List.of(block)));
+      ISSUERS.narrow(writer, entry, issuer -> issuer.withBlocks(List.of(block)));
       // Without its links, the account could evade the block under a new name.
       for (String account : copyLinks(writer, entry, RecordKind.SUBJECT_ACCOUNTS, links.subjectKey(block.subject()))) {
         copyLinks(writer, entry, RecordKind.ACCOUNT_SUBJECTS, links.accountKey(account));
@@ -146,7 +147,7 @@ final class IssuerRevocations {
     if (next.id() != old.id()) {
       add(change.entry(),
           "role " + name + " replaced, which revoked its tokens" + (before.isAppRole() ? " and secret IDs" : ""),
-          issuer -> withRole(issuer, name, OfflineIssuers::withNewId));
+          issuer -> withRole(issuer, name, ISSUERS::withNewId));
     }
   }
 
@@ -171,10 +172,10 @@ final class IssuerRevocations {
 
   private void compare(Header entry, String part, UnaryOperator<Issuer> change) {
     Issuer after = change.apply(before);
-    if (OfflineIssuers.onlyRevokes(after, before)) {
+    if (ISSUERS.onlyRevokes(after, before)) {
       return;
     }
-    if (OfflineIssuers.onlyRevokes(before, after)) {
+    if (ISSUERS.onlyRevokes(before, after)) {
       add(entry, part + " narrowed", change);
     } else {
       addManual(entry, part);
@@ -182,7 +183,7 @@ final class IssuerRevocations {
   }
 
   private void add(Header entry, String text, UnaryOperator<Issuer> change) {
-    found.add(new Revocation(entry, label + text, writer -> OfflineIssuers.narrow(writer, entry, change)));
+    found.add(new Revocation(entry, label + text, writer -> ISSUERS.narrow(writer, entry, change)));
   }
 
   private void addManual(Header entry, String part) {

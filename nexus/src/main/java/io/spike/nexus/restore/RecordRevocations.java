@@ -5,8 +5,6 @@ import io.spike.api.MountType;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.TransitPaths;
-import io.spike.nexus.log.Clocks;
-import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;
@@ -22,7 +20,7 @@ import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.restore.Rollback;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +38,7 @@ final class RecordRevocations {
 
   private final Rollback rollback;
   private final Timeline timeline;
-  private final Instant now;
+  private final long nowNanos;
   private final int tenant;
   private final Header last;
   private final RecordKind<?> recordKind;
@@ -50,7 +48,7 @@ final class RecordRevocations {
   RecordRevocations(Rollback rollback, Timeline timeline, Instant now) {
     this.rollback = rollback;
     this.timeline = timeline;
-    this.now = now;
+    this.nowNanos = ChronoUnit.NANOS.between(Instant.EPOCH, now);
     this.tenant = timeline.tenant();
     this.last = timeline.included().getLast();
     String name = Rollback.nameAt(rollback.latest(), last.sequence());
@@ -99,7 +97,7 @@ final class RecordRevocations {
 
   /** A new cutoff, because the later one would admit the tokens that were issued under it. */
   private void repeatCutoff(RecordKind<TokenCutoff> kind) {
-    TokenCutoff next = contentAt(kind, timeline.entries().getLast()).next(Clocks.nanos(now));
+    TokenCutoff next = contentAt(kind, timeline.entries().getLast()).next(nowNanos);
     add(last, label("tokens of " + key) + "revoked", kind, lifetimeOfLast(), _ -> next);
   }
 
@@ -120,7 +118,7 @@ final class RecordRevocations {
       if (after != null && after.cutoff().revokes(old == null ? TokenCutoff.NONE : old.cutoff())) {
         addPart(change, label("login " + key) + "lost role " + after.role(), RecordKind.LOGIN_ROLES, RoleStatus::role,
             new RoleStatus(after.role(), after.isLost() || (old != null && old.isLost()), after.changedAt(),
-                after.lostAt(), after.cutoff().next(Clocks.nanos(now))));
+                after.lostAt(), after.cutoff().next(nowNanos)));
       }
     }
   }
@@ -156,7 +154,7 @@ final class RecordRevocations {
       StoredSecretId.Details after = change.after();
       if (old != null
           && Objects.requireNonNullElse(old.details().expiresAt(), Instant.MAX)
-              .isAfter(Clocks.instant(rollback.backupTime()))
+              .isAfter(Instant.ofEpochSecond(0, rollback.backupTime()))
           && (after == null || after.usesLeft() < old.details().usesLeft())) {
         addPart(change,
             label("secret ID " + change.key() + " of role " + StoredSecretId.roleOf(key))
@@ -184,7 +182,7 @@ final class RecordRevocations {
     if (rollback.earlier().secrets().find(tenant, key).isEmpty()) {
       return;
     }
-    MetadataFields fields = stored(RecordKind.SECRET_METADATA).value().orElse(MetadataFields.NONE);
+    MetadataFields fields = earlierMetadata(key);
     SecretAttributes before = fields.attributes();
     String label = label("secret " + key);
     forLastChange(before, each -> List.of(each.type(), each.spiffeId()), (entry, after) -> {
@@ -193,7 +191,7 @@ final class RecordRevocations {
             _ -> fields
                 .withAttributes(new SecretAttributes(after.type(), after.spiffeId(), before.labels(),
                     before.annotations(), before.notBefore(), before.expirationDate()))
-                .withUpdateTime(Clocks.nanos(now)));
+                .withUpdateTime(nowNanos));
         if (fields.rotation().isPresent() || hasManagedKeys()) {
           found.add(Revocation.manual(entry, label + "a rotation rule manages its keys again, and fails if the "
               + "workload binding is reapplied; remove the secret from the rule, or remove the binding"));
@@ -209,8 +207,11 @@ final class RecordRevocations {
 
   private boolean hasManagedKeys() {
     String tenantName = tenant == 0 ? "" : rollback.earlier().tenants().name(tenant).orElseThrow();
-    return !new MetadataReader(rollback.earlier(), InstantSource.fixed(now)).latest().secretWithoutVersions(tenant, key)
-        .managedKeys(new TenantPath(tenantName, key).fullPath()).isEmpty();
+    return !earlierMetadata(key).managedKeys(new TenantPath(tenantName, key).fullPath(), this::earlierMetadata).isEmpty();
+  }
+
+  private MetadataFields earlierMetadata(String path) {
+    return rollback.earlier().metadata().read(tenant, RecordKind.SECRET_METADATA, path).value().orElse(MetadataFields.NONE);
   }
 
   private void forLastChange(SecretAttributes before, Function<SecretAttributes, Object> part,

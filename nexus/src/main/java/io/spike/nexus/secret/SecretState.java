@@ -8,16 +8,13 @@ import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
-import io.spike.store.metadata.StoredRotation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,17 +128,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The keys that rotation rules write in this secret, each with the full path of the secret that has the rule. */
   public SortedMap<String, String> managedKeys(String fullPath) {
-    SortedMap<String, String> keys = new TreeMap<>();
-    for (String source : metadata.derivedFrom()) {
-      TenantPath at = TenantPath.parse(fullPath);
-      related.secret(source).metadata().rotation().ifPresent(rule -> rule.rule().derivedKeysIn(at.path())
-          .forEach(derived -> keys.put(derived.key(), new TenantPath(at.tenant(), source).fullPath())));
-    }
-    metadata.rotation().map(StoredRotation::rule).ifPresent(rule -> {
-      rule.credentialKeys().forEach(key -> keys.put(key, fullPath));
-      rule.derivedKeysIn("").forEach(derived -> keys.put(derived.key(), fullPath));
-    });
-    return keys;
+    return metadata.managedKeys(fullPath, source -> related.secret(source).metadata());
   }
 
   public boolean casRequired() {

@@ -1,6 +1,6 @@
 package io.spike.nexus.shipping;
 
-import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.backup.BackupSettings;
 import io.spike.store.log.LogStore;
 import io.spike.store.proto.AppliedBatch;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class BatchBuffer implements LogStore.ApplyListener {
   }
 
   /** Call it before Raft starts, so that it gets the batches that are applied again after a crash. */
-  public static BatchBuffer attach(LogStore log, NexusConfig.Backups settings) {
+  public static BatchBuffer attach(LogStore log, BackupSettings settings) {
     BatchBuffer buffer = new BatchBuffer(() -> log.state().sequence(), System::nanoTime,
         Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 8));
     if (settings.continuous()) {

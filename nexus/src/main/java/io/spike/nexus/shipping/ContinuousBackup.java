@@ -4,9 +4,9 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.Position;
 import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.Shipping;
-import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.BackupBarrier;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
@@ -42,7 +42,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
 
   private final EventStore store;
   private final RaftNode raft;
-  private final NexusConfig.Backups settings;
+  private final BackupSettings settings;
   private final Optional<BackupTarget> target;
   private final BatchBuffer buffer;
   private final RunCondition isLeader;
@@ -59,7 +59,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
   /** The entry of that wait. Nothing is gained by making each later use of its key wait too. */
   private volatile long overdueEntry;
 
-  public ContinuousBackup(EventStore store, RaftNode raft, NexusConfig.Backups settings, BatchBuffer buffer) {
+  public ContinuousBackup(EventStore store, RaftNode raft, BackupSettings settings, BatchBuffer buffer) {
     this.store = store;
     this.raft = raft;
     this.settings = settings;

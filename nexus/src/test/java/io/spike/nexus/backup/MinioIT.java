@@ -8,7 +8,6 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.IssuedSvid;
 import io.spike.nexus.TestCluster;
-import io.spike.nexus.config.NexusConfig;
 import io.spike.store.log.LogPosition;
 import io.spike.testkit.MinioServer;
 import java.io.IOException;
@@ -79,8 +78,8 @@ class MinioIT {
         + "\n-----END " + type + "-----\n");
   }
 
-  private static NexusConfig.Backups settings(String bucket, Path credentials, String trusted) {
-    return new NexusConfig.Backups(endpoint + "/" + bucket + "/spike", Duration.ofDays(1), 1, "us-east-1",
+  private static BackupSettings settings(String bucket, Path credentials, String trusted) {
+    return new BackupSettings(endpoint + "/" + bucket + "/spike", Duration.ofDays(1), 1, "us-east-1",
         credentials.toString(), trusted, "auto");
   }
 

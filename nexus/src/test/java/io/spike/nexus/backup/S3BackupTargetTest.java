@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.BoundarySizes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,7 +79,7 @@ class S3BackupTargetTest {
   }
 
   private BucketTarget bucket(Duration readTimeout) {
-    return new BucketTarget(new NexusConfig.Backups("http://127.0.0.1:" + server.getAddress().getPort() + "/bucket/f/",
+    return new BucketTarget(new BackupSettings("http://127.0.0.1:" + server.getAddress().getPort() + "/bucket/f/",
         Duration.ofDays(1), 1, "us-east-1", directory.resolve("keys").toString()), PART, readTimeout);
   }
 

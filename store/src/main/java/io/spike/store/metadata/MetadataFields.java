@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.api.SecretAttributes;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.SecretTerms;
+import io.spike.store.tenant.TenantPath;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +115,25 @@ public final class MetadataFields {
   /** Whether a lifetime or an expiry time was ever set. */
   public boolean canExpire() {
     return message.getLifetimesCount() > 0 || message.getEndsCount() > 0;
+  }
+
+  /**
+   * The keys that rotation rules write in this secret, each with the full path of the secret that has the rule.
+   *
+   * @param metadataByPath reads the metadata of another secret of the same tenant
+   */
+  public SortedMap<String, String> managedKeys(String fullPath, Function<String, MetadataFields> metadataByPath) {
+    SortedMap<String, String> keys = new TreeMap<>();
+    for (String source : derivedFrom()) {
+      TenantPath at = TenantPath.parse(fullPath);
+      metadataByPath.apply(source).rotation().ifPresent(rule -> rule.rule().derivedKeysIn(at.path())
+          .forEach(derived -> keys.put(derived.key(), new TenantPath(at.tenant(), source).fullPath())));
+    }
+    rotation().map(StoredRotation::rule).ifPresent(rule -> {
+      rule.credentialKeys().forEach(key -> keys.put(key, fullPath));
+      rule.derivedKeysIn("").forEach(derived -> keys.put(derived.key(), fullPath));
+    });
+    return keys;
   }
 
   public SortedMap<String, String> customMetadata() {

@@ -2,7 +2,6 @@ package io.spike.cli.config.kind;
 
 import io.spike.api.AuditStorageRequest;
 import io.spike.api.AuditStorageResponse;
-import io.spike.cli.audit.AuditStorageCommand;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.FieldType;
 import io.spike.cli.config.model.ObjectChange;
@@ -52,7 +51,7 @@ final class AuditStorageKind implements ObjectKind {
   public Step prepareWrite(Cluster cluster, ObjectChange change) {
     long limit = change.after().number(SIZE_LIMIT);
     boolean archive = change.after().isTrue(ARCHIVE);
-    List<String> effects = AuditStorageCommand.irreversibleEffects(cluster.client().audit().storage(), limit, archive);
+    List<String> effects = AuditStorageWarnings.irreversibleEffects(cluster.client().audit().storage(), limit, archive);
     return Step.of(change, () -> cluster.client().audit().setStorage(limit, archive)).wideningIf(false)
         .withEffectIf(!effects.isEmpty(), Step.Impact.IRREVERSIBLE, String.join("; ", effects));
   }

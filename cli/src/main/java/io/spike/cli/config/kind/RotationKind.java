@@ -16,8 +16,6 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.secret.RotationDelete;
-import io.spike.cli.secret.RotationSet;
 import io.spike.client.SpikeException;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +32,7 @@ final class RotationKind implements ObjectKind {
 
   @Override
   public ObjectType type() {
-    RotationRule defaults = RotationSet.DEFAULTS;
+    RotationRule defaults = RotationRules.DEFAULTS;
     ObjectType derivedKey = ObjectType.EMPTY.optional(FieldType.TEXT, "path").required(FieldType.TEXT, "key",
         "template");
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, "target")
@@ -99,7 +97,7 @@ final class RotationKind implements ObjectKind {
         .toList();
     SetRotationRequest request = new SetRotationRequest(path, sent, false, removed);
     return new Step(change,
-        () -> RotationSet.requireStored(sent, cluster.client().rotations().set(request).orElseThrow().rule()), true,
+        () -> RotationRules.requireStored(sent, cluster.client().rotations().set(request).orElseThrow().rule()), true,
         missing);
   }
 
@@ -147,7 +145,7 @@ final class RotationKind implements ObjectKind {
 
   @Override
   public Step prepareRemoval(Cluster cluster, ObjectChange change) throws CommandException {
-    List<Step.Effect> notes = RotationDelete.notices(rule(change.before())).stream()
+    List<Step.Effect> notes = RotationRules.removalNotices(rule(change.before())).stream()
         .map(text -> new Step.Effect(Step.Impact.NOTE, text)).toList();
     return new Step(change, () -> cluster.client().rotations().set(new SetRotationRequest(path(change), null, false)),
         true, notes);
