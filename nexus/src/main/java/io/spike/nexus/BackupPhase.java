@@ -1,7 +1,7 @@
 package io.spike.nexus;
 
-import io.spike.nexus.backup.BackupSpool;
-import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.backupservice.BackupSpool;
+import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.freeze.ClaimConfirmation;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;

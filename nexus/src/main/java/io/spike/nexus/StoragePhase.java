@@ -5,7 +5,7 @@ import io.spike.identity.http.PlainServer;
 import io.spike.nexus.admission.TenantGrowth;
 import io.spike.nexus.api.probe.ProbeHandler;
 import io.spike.nexus.backup.AuditArchives;
-import io.spike.nexus.backup.BackupSpool;
+import io.spike.nexus.backupservice.BackupSpool;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.inspect.access.AllowingPolicyFinder;
 import io.spike.nexus.shipping.BatchBuffer;

@@ -4,6 +4,7 @@ import io.spike.api.Mount;
 import io.spike.api.MountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.CommandTable;
+import io.spike.cli.config.kind.MountWarnings;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;

@@ -5,6 +5,7 @@ import io.spike.api.MountRequest;
 import io.spike.api.endpoint.MountEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.config.kind.MountWarnings;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -8,6 +8,7 @@ import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;

@@ -2,6 +2,7 @@ package io.spike.cli.secret;
 
 import io.spike.api.ListKeysResponse;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;

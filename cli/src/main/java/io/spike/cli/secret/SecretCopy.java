@@ -7,6 +7,7 @@ import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

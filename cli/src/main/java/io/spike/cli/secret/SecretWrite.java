@@ -9,6 +9,7 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;

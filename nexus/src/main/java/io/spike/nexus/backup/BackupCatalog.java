@@ -36,7 +36,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
 
   /** Verifies a backup read back from the target. */
   @FunctionalInterface
-  interface Verifier {
+  public interface Verifier {
     /** Closes {@code copy}; throws if it is not a valid backup. */
     void verify(InputStream copy) throws IOException;
   }
@@ -51,7 +51,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     }
 
     /** The verified backups that are not dated after {@code now}. */
-    VerifiedBackups verifiedUpTo(Instant now) {
+    public VerifiedBackups verifiedUpTo(Instant now) {
       return new VerifiedBackups(verified().stream().filter(name -> !name.time().isAfter(now)).toList());
     }
   }
@@ -90,7 +90,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
   }
 
   /** Only the bootstrapped cluster has the first epoch. Two restores of one backup share any later one. */
-  boolean isOwn(String candidate) {
+  public boolean isOwn(String candidate) {
     return candidate.equals(history) || (epoch == 1 && candidate.equals(BackupName.unnamedHistory(1)));
   }
 
@@ -99,7 +99,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
    *
    * @return the backup's name
    */
-  BackupName add(Instant time, LogPosition position, Path file, Verifier verifier)
+  public BackupName add(Instant time, LogPosition position, Path file, Verifier verifier)
       throws IOException, InterruptedException {
     BackupName name = BackupName.of(cluster, history, time, position);
     Listing before = list();
@@ -149,7 +149,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
    *
    * @param interval the time between scheduled backups
    */
-  boolean prune(BackupName name, Duration interval) throws IOException, InterruptedException {
+  public boolean prune(BackupName name, Duration interval) throws IOException, InterruptedException {
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
     for (BackupName old : list().verified().stream().filter(other -> !other.file().equals(name.file()))
         .skip(retainedCount - 1L).toList()) {
@@ -163,7 +163,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
   }
 
   /** Returns false if the target retains versions of the deleted files. */
-  boolean delete(OtherHistory other) throws IOException, InterruptedException {
+  public boolean delete(OtherHistory other) throws IOException, InterruptedException {
     // The backups go last, because only they show that the history exists.
     boolean hasPurgedIncrements = new Increments(target, cluster, other.id()).deleteUpTo(Long.MAX_VALUE, Instant.MAX);
     new MoveMarkers(target, cluster, other.id()).removeAll();

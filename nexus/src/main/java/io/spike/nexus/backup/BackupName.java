@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 public record BackupName(String file, String history, Instant time, LogPosition position) {
 
   /** By position first, because clocks may have been wrong. */
-  static final Comparator<BackupName> NEWEST_FIRST = Comparator
+  public static final Comparator<BackupName> NEWEST_FIRST = Comparator
       .comparingLong((BackupName name) -> name.position.sequence()).thenComparing(BackupName::time)
       .thenComparing(BackupName::file).reversed();
-  static final Pattern HISTORY = Pattern.compile("[0-9a-f]{16}|epoch-\\d{1,18}");
+  public static final Pattern HISTORY = Pattern.compile("[0-9a-f]{16}|epoch-\\d{1,18}");
 
   private static final String SUFFIX = ".backup";
   static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
@@ -38,7 +38,7 @@ public record BackupName(String file, String history, Instant time, LogPosition 
   }
 
   /** Empty for a file that no node has written. */
-  static Optional<BackupName> parse(String file) {
+  public static Optional<BackupName> parse(String file) {
     Matcher fields = FORMAT.matcher(file);
     if (!fields.matches()) {
       return Optional.empty();

@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.config.BucketAddress;
 import io.spike.server.ServerSetting;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.spike.nexus.backup;
 
-import io.spike.nexus.config.BucketAddress;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

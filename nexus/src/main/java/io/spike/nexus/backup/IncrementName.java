@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public record IncrementName(String file, String cluster, String history, long first, long last, Instant time) {
 
-  static final String FOLDER = "increments/";
+  public static final String FOLDER = "increments/";
   static final Comparator<IncrementName> IN_LOG_ORDER = Comparator.comparingLong(IncrementName::first)
       .thenComparingLong(IncrementName::last).thenComparing(IncrementName::file);
   private static final String SUFFIX = ".increment";

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  *
  * @param location the target's setting; what was seen at another one is forgotten
  */
-record KnownBackups(Path file, String location) {
+public record KnownBackups(Path file, String location) {
 
   /** Records a listing, and returns the backups that it lacks although retention would have kept them, newest first. */
-  List<BackupName> findMissing(BackupCatalog catalog, List<BackupName> verified) throws IOException {
+  public List<BackupName> findMissing(BackupCatalog catalog, List<BackupName> verified) throws IOException {
     String scope = catalog.history() + " " + location + "\n";
     // Decodes leniently: a damaged file must not stop backups.
     String stored = Files.exists(file) ? UTF_8.decode(ByteBuffer.wrap(Files.readAllBytes(file))).toString() : "";

@@ -12,12 +12,12 @@ import java.util.Optional;
  *
  * @param files never empty
  * @param mayBeOwn whether their names have this cluster's epoch and no history, so that either may have written them
- * @param concurrentIncrementTime when it last shipped entries beside this cluster, if {@link ConcurrentWrites} found any
+ * @param concurrentIncrementTime when it last shipped entries beside this cluster, if {@code ConcurrentWrites} found any
  */
 public record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn,
     Optional<Instant> concurrentIncrementTime) {
 
-  Instant newestTime() {
+  public Instant newestTime() {
     return files.stream().map(BackupName::time).max(Comparator.naturalOrder()).orElseThrow();
   }
 
@@ -27,18 +27,18 @@ public record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn,
   }
 
   /** Whether it has certainly run beside the history that began at {@code start}. */
-  boolean isConcurrent(Instant start) {
+  public boolean isConcurrent(Instant start) {
     return concurrentIncrementTime.isPresent() || (!mayBeOwn && newestTime().isAfter(start));
   }
 
   /** Whether its cluster has written since {@code start}, or has not yet missed a backup. Its interval may be the default. */
-  boolean mayBeRunning(Instant start, Duration interval) {
+  public boolean mayBeRunning(Instant start, Duration interval) {
     return newestTime().isAfter(start)
         || Instant.now().isBefore(start.plus(Collections.max(List.of(interval.multipliedBy(2), Duration.ofDays(1)))));
   }
 
   /** The clause for {@code spike status}. */
-  String describe(long epoch, Instant start, Duration interval) {
+  public String describe(long epoch, Instant start, Duration interval) {
     String summary = id + " (backups: " + files.stream().filter(BackupName::isBackup).count() + ", newest "
         + newestTime() + concurrentIncrementTime.map(time -> "; increments until " + time).orElse("") + ")";
     return isConcurrent(start)

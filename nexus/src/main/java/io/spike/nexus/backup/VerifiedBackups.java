@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries newest first
  */
-record VerifiedBackups(List<BackupName> entries) {
+public record VerifiedBackups(List<BackupName> entries) {
 
-  static final VerifiedBackups NONE = new VerifiedBackups(List.of());
+  public static final VerifiedBackups NONE = new VerifiedBackups(List.of());
 
   /**
    * The time of the newest backup that valid recovery shards can decrypt. The old shards stay valid until a rotation
    * completes.
    */
-  Optional<Instant> newestRestorableTime(@Nullable Cluster cluster) {
+  public Optional<Instant> newestRestorableTime(@Nullable Cluster cluster) {
     if (cluster == null) {
       return Optional.empty();
     }
@@ -35,21 +35,21 @@ record VerifiedBackups(List<BackupName> entries) {
   }
 
   /** Adds those of {@code earlier} that were taken after {@code since}, whether or not the target still has them. */
-  VerifiedBackups including(VerifiedBackups earlier, Instant since) {
+  public VerifiedBackups including(VerifiedBackups earlier, Instant since) {
     return new VerifiedBackups(
         Stream.concat(entries.stream(), earlier.entries.stream().filter(backup -> backup.time().isAfter(since)))
             .distinct().sorted(BackupName.NEWEST_FIRST).toList());
   }
 
   /** Backs off from the third backup within an interval, because each one displaces the oldest. */
-  boolean allowsExtraBackup(Instant now, Duration interval) {
+  public boolean allowsExtraBackup(Instant now, Duration interval) {
     long recent = entries.stream().filter(backup -> backup.time().isAfter(now.minus(interval))).count();
     return recent < 3
         || !now.isBefore(entries.getFirst().time().plus(interval.dividedBy(8L << (2 * Math.max(0, 6 - recent)))));
   }
 
   /** The summary that {@code spike status} shows. */
-  String describe(@Nullable Cluster cluster) {
+  public String describe(@Nullable Cluster cluster) {
     if (cluster == null || entries.isEmpty()) {
       return "no verified backup";
     }

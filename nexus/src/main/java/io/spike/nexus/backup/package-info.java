@@ -1,4 +1,4 @@
-/** On-demand and scheduled backups, their verification, and restore into an empty cluster. */
+/** Backup targets and the files in them, for both the server and the CLI. */
 @NullMarked
 package io.spike.nexus.backup;
 

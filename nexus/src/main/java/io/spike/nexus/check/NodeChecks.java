@@ -10,7 +10,7 @@ import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.KeeperReport;
-import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ZoneTask;

@@ -10,6 +10,7 @@ import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
 import io.spike.identity.ServerCertificate;
 import io.spike.nexus.backup.BackupSettings;
+import io.spike.nexus.backup.BucketAddress;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;

@@ -1,7 +1,7 @@
 package io.spike.nexus.freeze;
 
 import io.spike.nexus.backup.BackupCatalog;
-import io.spike.nexus.backup.BackupTask;
+import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;

@@ -2,7 +2,7 @@ package io.spike.nexus.metrics;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.spike.nexus.backup.BackupHealth;
+import io.spike.nexus.backupservice.BackupHealth;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -13,7 +13,7 @@ import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.ProblemCode;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
-import io.spike.nexus.backup.BackupHealth;
+import io.spike.nexus.backupservice.BackupHealth;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.task.BoundedRead;
 import io.spike.store.EventStore;

@@ -6,7 +6,7 @@ import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;
-import io.spike.nexus.backup.Shipping;
+import io.spike.nexus.backupservice.Shipping;
 import io.spike.nexus.log.BackupBarrier;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;

@@ -3,6 +3,7 @@ package io.spike.nexus.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.nexus.backupservice.BackupSpool;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
@@ -34,7 +35,7 @@ public final class TestChain implements AutoCloseable {
   public final BackupCatalog catalog;
   public final BackupName base;
   public final Path increment;
-  final BackupSpool spool;
+  public final BackupSpool spool;
 
   public TestChain(Path directory) throws Exception {
     Path target = Files.createDirectory(directory.resolve("target"));
@@ -67,7 +68,7 @@ public final class TestChain implements AutoCloseable {
     store.replica().apply(new RaftPosition(1, store.state().sequence()), BatchFrame.encode(TIME, List.of(proposal)));
   }
 
-  BackupName backUp() throws Exception {
+  public BackupName backUp() throws Exception {
     try (BackupSpool.SpooledBackup spooled = spool.create()) {
       return catalog.add(Instant.EPOCH, spooled.backup().position(), spooled.file(), InputStream::close);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.spike.api.ContinuousBackupStatus;
-import io.spike.nexus.backup.BackupHealth;
+import io.spike.nexus.backupservice.BackupHealth;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,6 @@ import io.spike.cli.config.model.Step;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.mount.MountWarnings;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;

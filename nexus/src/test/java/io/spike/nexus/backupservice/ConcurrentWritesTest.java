@@ -1,7 +1,10 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.nexus.backup.BackupCatalog;
+import io.spike.nexus.backup.Increments;
+import io.spike.nexus.backup.TestChain;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

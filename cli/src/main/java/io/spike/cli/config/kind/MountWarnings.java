@@ -1,4 +1,4 @@
-package io.spike.cli.mount;
+package io.spike.cli.config.kind;
 
 import io.spike.api.Mount;
 import io.spike.api.MountAccess;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes what a change of a mount alias means for clients and for access. */
 public final class MountWarnings {
-  static final String DEFAULT_MOUNT = "secret/";
+  public static final String DEFAULT_MOUNT = "secret/";
 
   private MountWarnings() {}
 
@@ -62,7 +62,7 @@ public final class MountWarnings {
     return folder.equals("/") ? "the whole tenant" : "the folder " + folder;
   }
 
-  static String withSlash(String path) {
+  public static String withSlash(String path) {
     return path.endsWith("/") ? path : path + "/";
   }
 }

@@ -1,4 +1,4 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
@@ -49,7 +49,7 @@ public final class BackupSpool {
   }
 
   /** A backup on disk; the caller deletes {@code file}. */
-  record SpooledBackup(Path file, Backup backup) implements AutoCloseable {
+  public record SpooledBackup(Path file, Backup backup) implements AutoCloseable {
 
     /** Opens the backup; closing the stream deletes the file. */
     InputStream openAndDeleteOnClose() throws IOException {
@@ -67,7 +67,7 @@ public final class BackupSpool {
    *
    * @throws Failure not ready, if that would leave too little disk space
    */
-  SpooledBackup create() throws Failure, IOException, InterruptedException {
+  public SpooledBackup create() throws Failure, IOException, InterruptedException {
     requireFreeSpace(store.log().databaseLoad().map(LogStore.DatabaseLoad::bytes).orElse(0L));
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     boolean created = false;

@@ -1,5 +1,9 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
+import io.spike.nexus.backup.BackupCatalog;
+import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.ChainReplay;
+import io.spike.nexus.backup.IncrementName;
 import io.spike.store.backup.RootKeySource;
 import io.spike.store.backup.RowHash;
 import io.spike.store.files.DamagedException;

@@ -1,4 +1,4 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;

@@ -1,4 +1,4 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import java.time.Instant;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.spike.nexus.config;
+package io.spike.nexus.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,7 +1,10 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.IncrementName;
+import io.spike.nexus.backup.TestChain;
 import io.spike.store.EventStore;
 import io.spike.store.backup.Increment;
 import io.spike.store.backup.RowHash;

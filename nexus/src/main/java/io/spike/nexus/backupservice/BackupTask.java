@@ -1,7 +1,14 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
+import io.spike.nexus.backup.BackupCatalog;
+import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.BackupSettings;
+import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.KnownBackups;
+import io.spike.nexus.backup.OtherHistory;
+import io.spike.nexus.backup.VerifiedBackups;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeStatus;

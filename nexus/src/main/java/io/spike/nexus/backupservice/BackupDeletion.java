@@ -1,9 +1,13 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
 import io.spike.api.DeleteBackupsRequest;
 import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
+import io.spike.nexus.backup.BackupCatalog;
+import io.spike.nexus.backup.BackupName;
+import io.spike.nexus.backup.Increments;
+import io.spike.nexus.backup.OtherHistory;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;

@@ -1,5 +1,11 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
+import io.spike.nexus.backup.BackupCatalog;
+import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.IncrementName;
+import io.spike.nexus.backup.Increments;
+import io.spike.nexus.backup.MoveMarkers;
+import io.spike.nexus.backup.OtherHistory;
 import io.spike.store.backup.Increment;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.DataChanges;

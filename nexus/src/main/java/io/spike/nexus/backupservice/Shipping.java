@@ -1,5 +1,6 @@
-package io.spike.nexus.backup;
+package io.spike.nexus.backupservice;
 
+import io.spike.nexus.backup.BackupName;
 import java.time.Instant;
 
 /** What scheduled backups need from continuous backup. */

@@ -1,10 +1,8 @@
-package io.spike.cli.secret;
+package io.spike.cli.command;
 
 import io.spike.api.ListNamesRequest;
 import io.spike.api.Position;
 import io.spike.api.ShellWord;
-import io.spike.cli.command.Console;
-import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -51,14 +49,14 @@ public final class UndoAdvice {
   }
 
   /** Call it right after the write of one version. */
-  static void printForLastWrite(SpikeClient client, String path, ParsedArguments parsed, Console console) {
+  public static void printForLastWrite(SpikeClient client, String path, ParsedArguments parsed, Console console) {
     Position written = client.position();
     if (written != null)
       print(parsed, console, rollback(List.of(path), new Position(written.epoch(), written.sequence() - 1), written));
   }
 
   /** The command must reach the same cluster. */
-  static void print(ParsedArguments parsed, Console console, String command) {
+  public static void print(ParsedArguments parsed, Console console, String command) {
     console.notice("to undo the changes to secrets, run: spike secret " + command
         + Stream.of(GlobalOptions.CONTEXT, GlobalOptions.ADDR)
             .flatMap(flag -> parsed.values(flag).stream().map(value -> " " + flag + " " + ShellWord.of(value)))

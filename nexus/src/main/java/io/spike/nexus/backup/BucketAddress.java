@@ -1,4 +1,4 @@
-package io.spike.nexus.config;
+package io.spike.nexus.backup;
 
 import java.net.URI;
 import java.util.List;
