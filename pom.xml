@@ -25,7 +25,12 @@
     <module>keeper</module>
     <module>raft</module>
     <module>console</module>
+    <module>backup</module>
+    <module>services</module>
+    <module>investigation</module>
     <module>nexus</module>
+    <module>cli-core</module>
+    <module>importers</module>
     <module>cli</module>
     <module>dev</module>
     <module>sync</module>
@@ -112,8 +117,13 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-investigation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-cli-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-importers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-sync</artifactId><version>${project.version}</version></dependency>

@@ -17,6 +17,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>runtime</scope></dependency>
     <!-- The development Workload API server needs the optional dependencies of identity. -->
     <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>runtime</scope></dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>spike-nexus</artifactId>
   <name>spike-nexus</name>
-  <description>The server: routes, authorization, node wiring</description>
+  <description>The server: APIs, request handling and node wiring</description>
   <properties>
     <test.forks>2</test.forks>
     <integration.test.gc>G1</integration.test.gc>
@@ -21,16 +21,14 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
-    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-services</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-investigation</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
-    <!-- Exchanges a web identity token (IRSA) for temporary credentials. -->
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
