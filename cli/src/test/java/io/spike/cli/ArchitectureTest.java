@@ -19,15 +19,18 @@ import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.crypto.SecretBytes;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
+@AnalyzeClasses(locations = ArchitectureTest.Modules.class)
 class ArchitectureTest {
 
   /** Selecting by package would search every jar on the class path. */
-  static final class ThisModule implements LocationProvider {
+  static final class Modules implements LocationProvider {
     @Override
     public Set<Location> get(Class<?> test) {
-      return Set.of(Location.of(Path.of("target/classes")));
+      return Stream.of("cli-core", "importers", "cli")
+          .map(module -> Location.of(Path.of("..", module, "target/classes"))).collect(Collectors.toSet());
     }
   }
 

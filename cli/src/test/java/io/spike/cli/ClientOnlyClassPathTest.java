@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class ClientOnlyClassPathTest {
 
   private static final Pattern SERVERS = Pattern
-      .compile(".*(/(store|server|raft|nexus|keeper)/target/|/spike-(store|server|raft|nexus|keeper)-).*");
+      .compile(
+          ".*(/(store|server|raft|backup|services|investigation|nexus|keeper)/target/|/spike-(store|server|raft|backup|services|investigation|nexus|keeper)-).*");
 
   @Test
   void commandTreeBuildsWithoutServerClasses() throws Exception {

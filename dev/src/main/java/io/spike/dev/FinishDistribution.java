@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class FinishDistribution {
 
-  /** Name prefixes of the jars in {@code lean.classpath}, in order. */
-  private static final List<String> CLI_JAR_PREFIXES = List.of("spike-cli-", "spike-client-", "spike-identity-",
-      "spike-api-",
-      "jackson-core-", "slf4j-api-", "snakeyaml-engine-", "re2j-", "spike-console-",
+  /** The artifacts in {@code lean.classpath}, in order. */
+  private static final List<String> CLI_ARTIFACTS = List.of("spike-cli", "spike-cli-core", "spike-client",
+      "spike-identity",
+      "spike-api", "jackson-core", "slf4j-api", "snakeyaml-engine", "re2j", "spike-importers", "spike-console",
       // Help and completion include the subcommands of spike dev.
-      "spike-dev-");
+      "spike-dev");
 
   private static final String NO_CACHES = "--no-caches";
   private static final String DEFER_CACHES = "--defer-caches";
@@ -82,17 +82,17 @@ public final class FinishDistribution {
 
   private static List<Path> cliJars(Path dist) throws IOException {
     List<Path> jars = new ArrayList<>();
-    for (String prefix : CLI_JAR_PREFIXES) {
-      jars.add(findJar(prefix, dist.resolve("lib")));
+    for (String artifact : CLI_ARTIFACTS) {
+      jars.add(findJar(artifact, dist.resolve("lib")));
     }
     return jars;
   }
 
-  private static Path findJar(String prefix, Path lib) throws IOException {
+  private static Path findJar(String artifact, Path lib) throws IOException {
     try (Stream<Path> files = Files.list(lib)) {
-      List<Path> matches = files.filter(file -> file.getFileName().toString().startsWith(prefix)).toList();
+      List<Path> matches = files.filter(file -> file.getFileName().toString().matches(artifact + "-[0-9].*")).toList();
       if (matches.size() != 1)
-        throw new IllegalStateException("the distribution has " + matches.size() + " jars named " + prefix + "*");
+        throw new IllegalStateException("the distribution has " + matches.size() + " jars of " + artifact);
       return matches.getFirst();
     }
   }

@@ -99,7 +99,9 @@ class CommandNamingTest {
   private static List<Path> filesWithAdvice() throws IOException {
     List<String> locations = new ArrayList<>(
         List.of("README.md", "docs", "deploy/monitoring", "deploy/helm/spike/templates/NOTES.txt"));
-    Stream.of("api", "cli", "client", "console", "dev", "keeper", "nexus", "raft", "rotator", "store", "sync")
+    Stream
+        .of("api", "backup", "cli", "cli-core", "client", "console", "dev", "importers", "investigation", "keeper",
+            "nexus", "raft", "rotator", "services", "store", "sync")
         .forEach(module -> locations.add(module + "/src/main"));
     List<Path> files = new ArrayList<>();
     for (String location : locations) {

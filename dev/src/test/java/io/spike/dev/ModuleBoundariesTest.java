@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,15 +23,18 @@ class ModuleBoundariesTest {
   /** A qualified class name. One in a string, such as the main class of a child process, is no dependency. */
   private static final Pattern REFERENCE = Pattern
       .compile("(?<![\"\\w.])((?:io\\.spike|org\\.apache\\.ratis)[a-z0-9.]*)\\.[A-Z*]");
-  private static final Map<String, String> MODULES_BY_PACKAGE = Map.of("spring", "spring-boot-starter", "chaos",
-      "chaos-tests");
 
+  private static final Map<String, Set<String>> MODULES_BY_PACKAGE = new HashMap<>();
   private static final List<Dependency> DEPENDENCIES = new ArrayList<>();
 
   private record Dependency(String module, Path file, String targetPackage) {
+    /** A package of generated classes belongs to the module of its parent. */
     String targetModule() {
-      String name = targetPackage.split("\\.", -1)[2];
-      return MODULES_BY_PACKAGE.getOrDefault(name, name);
+      String name = targetPackage;
+      while (!MODULES_BY_PACKAGE.containsKey(name)) {
+        name = name.substring(0, name.lastIndexOf('.'));
+      }
+      return MODULES_BY_PACKAGE.get(name).iterator().next();
     }
   }
 
@@ -39,6 +44,11 @@ class ModuleBoundariesTest {
       Path sources = ROOT.resolve(module).resolve(module.equals("testkit") ? "src/fixtures/java" : "src/main/java");
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String name = sources.relativize(file.getParent()).toString().replace('/', '.');
+          // A benchmark may join the package of the component that it measures.
+          if (!module.equals("bench") || name.startsWith("io.spike.bench")) {
+            MODULES_BY_PACKAGE.computeIfAbsent(name, _ -> new HashSet<>()).add(module);
+          }
           Files.readString(file).lines().filter(line -> line.contains("io.spike.") || line.contains(".ratis."))
               .flatMap(line -> REFERENCE.matcher(line).results())
               .forEach(match -> DEPENDENCIES.add(new Dependency(module, file, match.group(1))));
@@ -57,6 +67,18 @@ class ModuleBoundariesTest {
     assertThat(rows).containsOnlyKeys(modules());
     assertThat(dependenciesOn("io.spike.").filter(use -> !use.module().equals(use.targetModule()))
         .filter(use -> rows.getOrDefault(use.targetModule(), 0) <= rows.getOrDefault(use.module(), 0))).isEmpty();
+  }
+
+  @Test
+  void eachPackageIsInOneModule() {
+    MODULES_BY_PACKAGE.forEach((name, modules) -> assertThat(modules).as(name).hasSize(1));
+  }
+
+  @Test
+  void cliDoesNotDependOnServer() {
+    assertThat(dependenciesOn("io.spike.")
+        .filter(use -> List.of("cli", "importers", "cli-core", "backup").contains(use.module()))
+        .filter(use -> List.of("nexus", "investigation", "services").contains(use.targetModule()))).isEmpty();
   }
 
   /** The benchmarks measure Ratis alone, and BoringSSL comes in Ratis' jar of third-party libraries. */

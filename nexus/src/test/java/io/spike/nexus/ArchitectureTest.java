@@ -48,6 +48,8 @@ import io.spike.store.policy.Permission;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.KeyAgreement;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -58,14 +60,15 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * the caller, and only the pipeline runs handlers, audits and maps failures. An API has no other access to the store or
  * to a socket.
  */
-@AnalyzeClasses(locations = ArchitectureTest.ThisModule.class)
+@AnalyzeClasses(locations = ArchitectureTest.Modules.class)
 class ArchitectureTest {
 
   /** Selecting by package would search every jar on the class path. */
-  static final class ThisModule implements LocationProvider {
+  static final class Modules implements LocationProvider {
     @Override
     public Set<Location> get(Class<?> test) {
-      return Set.of(Location.of(Path.of("target/classes")));
+      return Stream.of("backup", "services", "investigation", "nexus")
+          .map(module -> Location.of(Path.of("..", module, "target/classes"))).collect(Collectors.toSet());
     }
   }
 

@@ -207,11 +207,13 @@ final class RecordRevocations {
 
   private boolean hasManagedKeys() {
     String tenantName = tenant == 0 ? "" : rollback.earlier().tenants().name(tenant).orElseThrow();
-    return !earlierMetadata(key).managedKeys(new TenantPath(tenantName, key).fullPath(), this::earlierMetadata).isEmpty();
+    return !earlierMetadata(key).managedKeys(new TenantPath(tenantName, key).fullPath(), this::earlierMetadata)
+        .isEmpty();
   }
 
   private MetadataFields earlierMetadata(String path) {
-    return rollback.earlier().metadata().read(tenant, RecordKind.SECRET_METADATA, path).value().orElse(MetadataFields.NONE);
+    return rollback.earlier().metadata().read(tenant, RecordKind.SECRET_METADATA, path).value()
+        .orElse(MetadataFields.NONE);
   }
 
   private void forLastChange(SecretAttributes before, Function<SecretAttributes, Object> part,

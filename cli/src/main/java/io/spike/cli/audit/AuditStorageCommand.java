@@ -55,7 +55,8 @@ public final class AuditStorageCommand extends ClusterVerb {
           + SIZE_LIMIT + ", " + ARCHIVE.on() + " or " + ARCHIVE.off() + " to change them.");
     return client -> {
       AuditStorageResponse current = client.audit().storage();
-      List<String> effects = AuditStorageWarnings.irreversibleEffects(current, Objects.requireNonNullElse(sizeLimit, current.sizeLimit()),
+      List<String> effects = AuditStorageWarnings.irreversibleEffects(current,
+          Objects.requireNonNullElse(sizeLimit, current.sizeLimit()),
           Objects.requireNonNullElse(archive, current.archive()));
       effects.forEach(console::notice);
       if (!effects.isEmpty() && !Confirmation.confirm(parsed, console, "Continue?"))

@@ -239,7 +239,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       throw new ConfigException(BackupSettings.ADDRESSING.variable() + " is '" + addressing + "', not one of "
           + String.join(", ", BucketAddress.ADDRESSING));
     }
-    BackupSettings backups = new BackupSettings(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
+    BackupSettings backups = new BackupSettings(target,
+        durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
         number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(BackupSettings.REGION), credentials,
         Objects.requireNonNullElse(sources.get(BackupSettings.CA), ""), addressing,
         sources.isTrue(Setting.BACKUP_CONTINUOUS));
