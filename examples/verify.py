@@ -13,7 +13,7 @@ cannot be fully recomputed. Needs Python 3.8 or newer and only the standard libr
 import base64, bisect, collections, datetime, fnmatch, hashlib, json, math, re, struct, sys
 
 KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "Sealed", 5: "Unsealed", 6: "RecoveryShardsGiven", 7: "RootRotationStarted",
-         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen", 16: "TenantCreated",
+         8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen", 15: "HolderShardsStored", 16: "TenantCreated",
          17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed", 20: "TenantKeyRetired", 21: "CipherKeyRotated", 22: "TenantChanged",
          23: "TenantErased", 24: "TenantKeysErased", 25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved", 32: "SecretWritten",
          33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed", 36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten",

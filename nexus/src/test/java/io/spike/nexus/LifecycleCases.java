@@ -191,6 +191,8 @@ final class LifecycleCases {
           Suspended.IN_EFFECT, "", "");
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
+      // It belongs to no tenant. ShardHoldersIT takes it through rotations and restores.
+      case RecordKind.ShardHolders _ -> null;
     };
   }
 

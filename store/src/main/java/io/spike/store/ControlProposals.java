@@ -84,6 +84,11 @@ public final class ControlProposals {
     return encrypt(caller, new ClusterEvent.RecoveryShardsGiven(sealManager.requireUnsealed().keys().root().epoch()));
   }
 
+  /** Refused unless {@code rootEpoch} is still the current one. */
+  public byte[] recordHolderShardsStored(Caller caller, int rootEpoch) {
+    return encrypt(caller, new ClusterEvent.HolderShardsStored(rootEpoch));
+  }
+
   /** Records that an operator adds or removes a voting member. */
   public byte[] recordMemberChange(Caller caller, boolean joins, String node) {
     return encrypt(caller, new ClusterEvent.MemberChanged(joins, node));

@@ -8,6 +8,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
+import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
@@ -114,6 +115,11 @@ public final class StoredMetadata {
     return value.isEmpty() && sequence(tenant, kind.name(key), upTo) != sequence
         ? read(tenant, kind, key, upTo)
         : new StoredRecord<>(kind, key, sequence, value);
+  }
+
+  /** The holders of recovery shards, for {@link HolderRegistration#of}. */
+  public StoredRecord<HolderRegistration> holders() {
+    return read(SYSTEM, RecordKind.SHARD_HOLDERS, "");
   }
 
   /** The entries of a permanent record after the one at {@code after}, oldest first. */

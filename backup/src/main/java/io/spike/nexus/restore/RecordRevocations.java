@@ -9,10 +9,12 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.GroupMembership;
+import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
+import io.spike.store.metadata.ShardHolder;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.StoredSecretId;
 import io.spike.store.metadata.TokenCutoff;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +72,7 @@ final class RecordRevocations {
       case RecordKind.SecretIds _ -> compareSecretIds();
       case RecordKind.SecretMetadata _ -> compareAttributes();
       case RecordKind.Mounts _ -> compareMounts();
+      case RecordKind.ShardHolders _ -> compareHolders();
       case RecordKind.Incident _ -> found.add(Revocation.manual(timeline.included().getFirst(), label("incident " + key)
           + (stored(RecordKind.INCIDENT).sequence() == 0
               ? "is lost; run 'spike incident open' again"
@@ -176,6 +180,33 @@ final class RecordRevocations {
             table -> table.orElse(MountTable.EMPTY).without(change.key()));
       }
     }
+  }
+
+  private void compareHolders() {
+    HolderRegistration before = HolderRegistration.of(stored(RecordKind.SHARD_HOLDERS));
+    Map<String, ShardHolder> holders = Timeline.byKey(before.holders(), ShardHolder::name);
+    for (var change : timeline.changes(holders,
+        entry -> Timeline.byKey(contentAt(RecordKind.SHARD_HOLDERS, entry).holders(), ShardHolder::name))) {
+      ShardHolder old = holders.get(change.key());
+      ShardHolder after = change.after();
+      if (old != null && (after == null || !after.key().isSameAs(old.key()))) {
+        addHolderChange(change.entry(), "shard holder " + old + (after == null ? ": removed" : ": key withdrawn"),
+            current -> current.without(List.of(old.name())));
+      }
+    }
+    for (var change : timeline.changes(Map.of(key, before.threshold()),
+        entry -> Map.of(key, contentAt(RecordKind.SHARD_HOLDERS, entry).threshold()))) {
+      int threshold = Objects.requireNonNull(change.after());
+      if (!holders.isEmpty() && threshold > before.threshold()) {
+        addHolderChange(change.entry(), "shard holders: threshold raised to " + threshold,
+            current -> current.withThreshold(threshold));
+      }
+    }
+  }
+
+  private void addHolderChange(Header entry, String text, UnaryOperator<HolderRegistration> change) {
+    add(entry, text, RecordKind.SHARD_HOLDERS, EntryLifetime.PERMANENT,
+        _ -> change.apply(HolderRegistration.of(stored(RecordKind.SHARD_HOLDERS))));
   }
 
   private void compareAttributes() {

@@ -16,6 +16,7 @@ public final class EntryKinds {
       Map.entry(7, "RootRotationStarted"), Map.entry(8, "KeysRewrapped"), Map.entry(9, "RootRotationClosed"),
       Map.entry(10, "MemberChanged"),
       Map.entry(12, "EpochStarted"), Map.entry(13, "Frozen"), Map.entry(14, "Unfrozen"),
+      Map.entry(15, "HolderShardsStored"),
       Map.entry(32, "SecretWritten"),
       Map.entry(33, "SecretDeleted"), Map.entry(34, "SecretUndeleted"), Map.entry(35, "SecretDestroyed"),
       Map.entry(36, "SecretImported"), Map.entry(37, "SecretPruned"), Map.entry(38, "SecretDestroyed"),

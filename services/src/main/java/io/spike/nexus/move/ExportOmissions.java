@@ -85,7 +85,7 @@ final class ExportOmissions {
       case RecordKind.SecretMetadata _,RecordKind.TenantDefaults _,RecordKind.TransitKeys _,RecordKind.TransitKeyNames _ ->
         List.of();
       // These mean nothing in another cluster.
-      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ ->
+      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _,RecordKind.ShardHolders _ ->
         List.of();
       // ManualItems lets the import compare the next two.
       case RecordKind.Mounts _ -> mounts.aliases().values().stream().map(ExportOmissions::omissionOf).toList();

@@ -2,8 +2,8 @@ package io.spike.store.cluster;
 
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.LogView;
 import java.nio.ByteBuffer;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSequence sequence of the newest cluster event in the log
  * @param lastRemovalSequence sequence of the newest entry that permanently removed a value or wrapped keys; 0 for none
  * @param sealed whether an operator sealed the cluster, so that no node may hold a key
- * @param recoveryShardsEpoch the latest root epoch for which recovery shards were issued, 0 for none
+ * @param recoveryShardsEpoch the latest root epoch whose recovery shards were exported or stored for holders; 0 for none
  * @param epochEndSequences for each cluster epoch from the second on, the sequence of the last entry that it inherited
  * @param frozenSequence sequence of the newest *Frozen* entry while a planned move stops all changes; otherwise 0
  */
@@ -78,7 +78,9 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
       case ClusterEvent.FeatureLevelRaised e -> requireInitialized(old).withFeatureLevel(header, e);
       case ClusterEvent.Sealed _ -> requireInitialized(old).withSealed(header, true);
       case ClusterEvent.Unsealed _ -> requireInitialized(old).withSealed(header, false);
-      case ClusterEvent.RecoveryShardsGiven e -> requireInitialized(old).withRecoveryShardsIssued(header, e);
+      case ClusterEvent.RecoveryShardsGiven e ->
+        requireInitialized(old).withRecoveryShardsIssued(header, e.rootEpoch());
+      case ClusterEvent.HolderShardsStored e -> requireInitialized(old).withRecoveryShardsIssued(header, e.rootEpoch());
       case ClusterEvent.RootRotationStarted e -> requireInitialized(old).withRotation(header, e, rows);
       case ClusterEvent.KeysRewrapped e -> requireInitialized(old).withRewrapped(header, e.entries().size());
       case ClusterEvent.RootRotationClosed _ -> requireInitialized(old).withRotationClosed(header);
@@ -130,7 +132,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return Stream.concat(Stream.of(root), Optional.ofNullable(rotation).map(Rotation::previousEpoch).stream()).toList();
   }
 
-  /** Whether recovery shards were exported for a root key that still decrypts this cluster. */
+  /** Whether recovery shards were issued for a root key that still decrypts this cluster. */
   public boolean hasRecoveryShards() {
     return validRootEpochs().stream().anyMatch(epoch -> epoch.number() == recoveryShardsEpoch);
   }
@@ -235,10 +237,10 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return withSealed(header, sealed);
   }
 
-  private Cluster withRecoveryShardsIssued(Header header, ClusterEvent.RecoveryShardsGiven event) {
+  private Cluster withRecoveryShardsIssued(Header header, int rootEpoch) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
         logPublicKey,
-        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, event.rootEpoch(), epochEndSequences,
+        sealPublicKey, header.sequence(), lastRemovalSequence, sealed, rootEpoch, epochEndSequences,
         frozenSequence);
   }
 

@@ -18,9 +18,8 @@ final class ClusterDecider {
       case ClusterEvent.FeatureLevelRaised e -> raiseFeatureLevel(Cluster.of(log), e, log.newestLevel());
       case ClusterEvent.Sealed e -> seal(Cluster.of(log), e);
       case ClusterEvent.Unsealed e -> unseal(Cluster.of(log), e);
-      case ClusterEvent.RecoveryShardsGiven e -> e.rootEpoch() == Cluster.of(log).rootEpoch()
-          ? Decision.accept(e)
-          : Decision.refuse(new Refusal.StaleEpoch());
+      case ClusterEvent.RecoveryShardsGiven e -> issueShards(Cluster.of(log), e, e.rootEpoch());
+      case ClusterEvent.HolderShardsStored e -> issueShards(Cluster.of(log), e, e.rootEpoch());
       case ClusterEvent.RootRotationStarted e -> RotationDecider.start(Cluster.of(log), e, log.rootEpoch(), log.keys());
       case ClusterEvent.KeysRewrapped e -> RotationDecider.rewrap(Cluster.of(log), e, log.keys(), log::keys);
       // Whether the membership change is safe was checked before it was proposed.
@@ -33,6 +32,10 @@ final class ClusterDecider {
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.NothingNew());
     };
+  }
+
+  private static Decision issueShards(Cluster cluster, ClusterEvent event, int rootEpoch) {
+    return rootEpoch == cluster.rootEpoch() ? Decision.accept(event) : Decision.refuse(new Refusal.StaleEpoch());
   }
 
   private static Decision distribute(Cluster cluster, ClusterEvent.ShardsDistributed event) {

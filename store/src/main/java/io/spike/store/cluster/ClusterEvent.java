@@ -1,7 +1,7 @@
 package io.spike.store.cluster;
 
-import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
 import com.google.protobuf.ByteString;
@@ -9,9 +9,9 @@ import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
+import io.spike.store.entry.MutableState;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
@@ -155,6 +155,24 @@ public sealed interface ClusterEvent extends Event, Command {
     @Override
     public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getGiveRecoveryShardsBuilder().setRootEpoch(rootEpoch);
+    }
+  }
+
+  /** Each confirmed holder's encrypted shard of {@code rootEpoch} was read back from the backup target. */
+  record HolderShardsStored(int rootEpoch) implements ClusterEvent {
+    @Override
+    public EntryKind kind() {
+      return EntryKind.HOLDER_SHARDS_STORED;
+    }
+
+    @Override
+    public byte[] encodeData() {
+      return ByteBuffer.allocate(4).putInt(rootEpoch).array();
+    }
+
+    @Override
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getStoreHolderShardsBuilder().setRootEpoch(rootEpoch);
     }
   }
 
@@ -373,7 +391,7 @@ public sealed interface ClusterEvent extends Event, Command {
           state.recountUsage();
         }
       }
-      case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _,Frozen _,Unfrozen _ ->
+      case ShardsDistributed _,RecoveryShardsGiven _,HolderShardsStored _,RootRotationStarted _,MemberChanged _,EpochStarted _,Frozen _,Unfrozen _ ->
         {
         }
     }
@@ -393,6 +411,7 @@ public sealed interface ClusterEvent extends Event, Command {
       case SEALED -> new Sealed();
       case UNSEALED -> new Unsealed(KeySource.of(Byte.toUnsignedInt(in.get())));
       case RECOVERY_SHARDS_GIVEN -> new RecoveryShardsGiven(in.getInt());
+      case HOLDER_SHARDS_STORED -> new HolderShardsStored(in.getInt());
       case ROOT_ROTATION_STARTED -> {
         int rootEpoch = in.getInt();
         int shares = Byte.toUnsignedInt(in.get());
@@ -429,6 +448,7 @@ public sealed interface ClusterEvent extends Event, Command {
       case SEAL -> new Sealed();
       case UNSEAL -> new Unsealed(KeySource.of(in.getUnseal().getSource()));
       case GIVE_RECOVERY_SHARDS -> new RecoveryShardsGiven(in.getGiveRecoveryShards().getRootEpoch());
+      case STORE_HOLDER_SHARDS -> new HolderShardsStored(in.getStoreHolderShards().getRootEpoch());
       case START_ROOT_ROTATION -> {
         var body = in.getStartRootRotation();
         yield new RootRotationStarted(body.getRootEpoch(), body.getShares(), body.getThreshold(),

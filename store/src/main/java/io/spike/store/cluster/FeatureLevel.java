@@ -95,6 +95,8 @@ public final class FeatureLevel {
   public static final int CONTINUOUS_BACKUP = 6;
   /** From this level on, the cluster records what each import wrote. */
   public static final int IMPORT_RECEIPTS = 6;
+  /** From this level on, recovery shards can be encrypted to registered holders. */
+  public static final int SHARD_HOLDERS = 7;
 
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;

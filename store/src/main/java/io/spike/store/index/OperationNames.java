@@ -74,6 +74,7 @@ public final class OperationNames {
       case MEMBER_CHANGED -> "members change";
       case EPOCH_STARTED -> "backup restore";
       case FROZEN -> "move start";
+      case HOLDER_SHARDS_STORED -> "holder shards stored";
       case UNFROZEN -> "move cancel";
       case TENANT_CREATED -> "tenant create";
       case CIPHER_KEY_IMPORTED -> "cipher key import";

@@ -12,7 +12,7 @@ public final class DataChanges {
 
   private static final Set<EntryKind> OPERATIONAL_KINDS = EnumSet.of(EntryKind.SEALED, EntryKind.UNSEALED,
       EntryKind.SHARDS_DISTRIBUTED, EntryKind.RECOVERY_SHARDS_GIVEN, EntryKind.MEMBER_CHANGED,
-      EntryKind.FEATURE_LEVEL_RAISED, EntryKind.RECORDS_REMOVED);
+      EntryKind.FEATURE_LEVEL_RAISED, EntryKind.RECORDS_REMOVED, EntryKind.HOLDER_SHARDS_STORED);
 
   private DataChanges() {}
 

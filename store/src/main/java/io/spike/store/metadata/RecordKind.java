@@ -51,11 +51,12 @@ public abstract sealed class RecordKind<T> {
   public static final AcknowledgedGaps ACKNOWLEDGED_GAPS = new AcknowledgedGaps();
   public static final ImportReceipts IMPORT_RECEIPTS = new ImportReceipts();
   public static final Pruning PRUNING = new Pruning();
+  public static final ShardHolders SHARD_HOLDERS = new ShardHolders();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
       TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, JWT_CUTOFF, LOGIN_ROLES,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
-      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING);
+      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING, SHARD_HOLDERS);
 
   /** The limits that a record counts toward. */
   public enum Quota {
@@ -310,6 +311,15 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
+  /** The holders of recovery shards. */
+  public static final class ShardHolders extends RecordKind<HolderRegistration> {
+    private ShardHolders() {
+      super("shard holders", "shard-holders", FeatureLevel.SHARD_HOLDERS, TOKEN_CHANGE, Quota.SYSTEM_TENANT,
+          Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.STAYS_IN_FORCE,
+          HolderRegistration::decode, HolderRegistration::encode);
+    }
+  }
+
   @FunctionalInterface
   private interface Decoder<T> {
     T decode(byte[] content) throws DecryptionException, IOException;
@@ -371,7 +381,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,JwtCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,JwtCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _,ShardHolders _ ->
         Optional.empty();
     };
   }

@@ -71,6 +71,7 @@ final class Examples {
       case MEMBER_CHANGED -> new ClusterEvent.MemberChanged(false, "nexus-4");
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
       case FROZEN -> new ClusterEvent.Frozen();
+      case HOLDER_SHARDS_STORED -> new ClusterEvent.HolderShardsStored(0x0506);
       case UNFROZEN -> new ClusterEvent.Unfrozen(0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantEvent.TenantKeyRotated(0x0304, 2);
@@ -135,6 +136,7 @@ final class Examples {
       case MEMBER_CHANGED -> new ClusterEvent.MemberChanged(true, "nexus-4");
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
       case FROZEN -> new ClusterEvent.Frozen();
+      case HOLDER_SHARDS_STORED -> new ClusterEvent.HolderShardsStored(0x0506);
       case UNFROZEN -> new ClusterEvent.Unfrozen(0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(0x0304);

@@ -163,6 +163,7 @@ final class HostileProposals implements AutoCloseable {
       case ROOT_ROTATION_CLOSED -> new ClusterEvent.RootRotationClosed(cluster().rootEpoch(), true);
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(cluster().clusterEpoch() + 1, store.state().sequence());
       case FROZEN -> new ClusterEvent.Frozen();
+      case HOLDER_SHARDS_STORED -> new ClusterEvent.HolderShardsStored(cluster().rootEpoch());
       case UNFROZEN -> new ClusterEvent.Unfrozen(cluster().frozenSequence());
       case TENANT_CREATED -> new TenantEvent.TenantCreated(cluster().largestTenant() + random.nextInt(3));
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(target);

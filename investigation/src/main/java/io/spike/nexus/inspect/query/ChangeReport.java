@@ -237,7 +237,7 @@ public final class ChangeReport {
   private static String subjectName(EntryKind kind) {
     return switch (kind) {
       case ROOT_ROTATION_STARTED, ROOT_ROTATION_CLOSED, RECOVERY_SHARDS_GIVEN, TENANT_KEY_ROTATED, CIPHER_KEY_ROTATED,
-          CIPHER_KEY_IMPORTED ->
+          CIPHER_KEY_IMPORTED, HOLDER_SHARDS_STORED ->
         "key";
       case MEMBER_CHANGED -> "member";
       default -> switch (kind.subject()) {

@@ -204,6 +204,7 @@ final class EntryDescriber {
         case RECOVERY_SHARDS -> "from recovery shards";
       };
       case ClusterEvent.MemberChanged e -> "node " + e.node() + (e.joins() ? " joins" : " leaves");
+      case ClusterEvent.HolderShardsStored e -> "root epoch " + Integer.toUnsignedString(e.rootEpoch());
       case ClusterEvent.RecoveryShardsGiven e -> "root epoch " + Integer.toUnsignedString(e.rootEpoch());
       case ClusterEvent.RootRotationStarted e ->
         "root epoch " + Integer.toUnsignedString(e.rootEpoch()) + ", " + e.threshold()

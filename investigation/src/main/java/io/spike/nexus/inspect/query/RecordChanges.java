@@ -69,6 +69,7 @@ final class RecordChanges {
       case RecordKind.TenantDefaults _ -> List.of(new Change("defaults", "", "", ""));
       case RecordKind.Incident _ -> incident(key, descriptor.reason());
       case RecordKind.AcknowledgedGaps _ -> List.of(new Change("gaps", "", "", "acknowledged"));
+      case RecordKind.ShardHolders _ -> List.of(compare("key", "shard holders", record, this::holders));
       // These are shown with their secret, key, secret ID or groups.
       case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _ ->
         List.of();
@@ -83,6 +84,13 @@ final class RecordChanges {
         _ -> new Ends(store.metadata().sequence(record.tenant, record.name, first),
             store.metadata().sequence(record.tenant, record.name, last)));
     return new Change(subject, name, describeEntry.apply(ends.first), describeEntry.apply(ends.last));
+  }
+
+  private String holders(long sequence) {
+    return read(RecordKind.SHARD_HOLDERS, sequence).filter(each -> !each.holders().isEmpty())
+        .map(each -> each.threshold() + " of " + each.holders().stream()
+            .map(holder -> holder + (holder.isConfirmed() ? "" : " unconfirmed")).collect(Collectors.joining(", ")))
+        .orElse("");
   }
 
   private String transitKey(long sequence) {
