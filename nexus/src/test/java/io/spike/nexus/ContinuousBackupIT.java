@@ -16,6 +16,7 @@ import io.spike.nexus.backupservice.BackupSpool;
 import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.backupservice.Shipping;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
 import io.spike.store.cluster.FeatureLevel;
@@ -134,7 +135,7 @@ class ContinuousBackupIT {
     transit("keys/orders/rotate", "{}");
     EventStore store = cluster.leaderStore();
     transit("keys/orders", "{}");
-    try (var slot = new StoredTransitKeys(store.metadata()).find(store.tenants().number("acme").orElseThrow(),
+    try (var slot = StoredTransitKeys.of(store).find(store.tenants().number("acme").orElseThrow(),
         "orders")) {
       return slot.sequence();
     }
@@ -191,12 +192,12 @@ class ContinuousBackupIT {
     long start = store.state().requireCluster().root().startSequence();
 
     assertThat(safe()).isBetween(before, start - 1);
-    assertThat(replay((_, _) -> Optional.of(store.rootRotation().rootKey(1)), base)).isBetween(before, start - 1);
+    assertThat(replay((_, _) -> Optional.of(RootKeyAccess.of(store).copy(1)), base)).isBetween(before, start - 1);
     assertThat(filesContaining(store.log().payload(start, PayloadType.KEYS).orElseThrow())).isEmpty();
 
     exportShards();
     awaitSafe(after);
-    assertThat(replay(store.backups().rootKeys(), base)).isGreaterThanOrEqualTo(after);
+    assertThat(replay(RootKeyAccess.of(store).source(), base)).isGreaterThanOrEqualTo(after);
 
     long beforeSeal = put("tenants/acme/sealed");
     admin().ok(Routes.OPERATOR_SEAL, "{}");

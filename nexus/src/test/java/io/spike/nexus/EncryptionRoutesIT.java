@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import java.util.Arrays;
@@ -250,7 +251,7 @@ class EncryptionRoutesIT {
     assertResponse(pilot.post(IMPORT, "{}"), 400, errorPrefix + "api_bad_request\"}");
     assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400,
         errorPrefix + "api_bad_request\"}");
-    byte[] root = cluster.node(0).store().keys().rootKey().copy();
+    byte[] root = RootKeyAccess.of(cluster.node(0).store()).current().copy();
     Response rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
     assertResponse(rootKeyImport, 400, errorPrefix + "api_bad_request\"}");
     assertThat(rootKeyImport.header("X-Spike-Message"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.log.LogState;
 import java.io.File;
@@ -65,7 +66,7 @@ class Invariant02SealedReplicaIT {
       assertThat(cluster.client(SEALED, TestCluster.OUTSIDER).post("/v1/audit/log", "{}").status()).isEqualTo(401);
 
       EventStore open = cluster.node(cluster.leader()).store();
-      assertThat(sealed.sealManager().unseal(open.keys().rootKey().duplicate())).isTrue();
+      assertThat(sealed.sealManager().unseal(RootKeyAccess.of(open).current().duplicate())).isTrue();
       assertThat(sealed.secrets().paths("", sealed.state())).hasSize(21)
           .isEqualTo(open.secrets().paths("", open.state()));
     }

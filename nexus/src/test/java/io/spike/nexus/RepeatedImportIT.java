@@ -8,6 +8,7 @@ import io.spike.api.TenantImportAnswer;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedSecret;
@@ -353,7 +354,7 @@ class RepeatedImportIT {
     to.importFile(file);
     assertThat(to.importFile(file)).contains(secret("db, dropped versions up to 1"));
     assertThat(to.prune(file, true)).isEmpty();
-    assertThat(store.secrets().value(leaked)).isEmpty();
+    assertThat(SecretValueAccess.of(store).value(leaked)).isEmpty();
   }
 
   @Test

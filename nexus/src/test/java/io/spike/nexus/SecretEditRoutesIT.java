@@ -17,6 +17,7 @@ import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretNames;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.log.LogPosition;
 import io.spike.store.policy.ReservedPaths;
 import java.time.Instant;
@@ -251,13 +252,14 @@ class SecretEditRoutesIT {
     NexusNode node = cluster.node(cluster.leader());
     AuditCaller auditor = new AuditCaller(cluster, TestCluster.SUPERUSER);
     assertCipherRejects(node, auditor.query("{'limit':1}").next());
-    String forged = Base64.getUrlEncoder().encodeToString(node.store().keys().cipherKeys(0).encrypt(new byte[20]));
+    String forged = Base64.getUrlEncoder()
+        .encodeToString(CipherKeyAccess.of(node.store()).keys(0).encrypt(new byte[20]));
     assertThat(auditor.post(AuditEndpoints.AUDIT_QUERY.target(), "{'after':'" + forged + "'}").status()).isEqualTo(400);
   }
 
   private static void assertCipherRejects(NexusNode node, String cursor) {
     assertThat(cursor).isNotEmpty();
-    assertThat(node.store().keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(cursor), 0)).isEmpty();
+    assertThat(CipherKeyAccess.of(node.store()).keys(0).decrypt(Base64.getUrlDecoder().decode(cursor), 0)).isEmpty();
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.spike.keeper.Shard;
 import io.spike.keeper.ShareSet;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
+import io.spike.store.TenantHeldKeyManager;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
@@ -124,7 +125,7 @@ class TenantManagedKeyIT {
         EventStore store = cluster.node(i).store();
         if (!store.sealManager().isUnsealed()
             || store.state().tenants().values().stream().noneMatch(Tenant::hasTenantHeldKey)
-            || !store.tenantHeldKeys().tenantsMissingKeys().isEmpty()) {
+            || !TenantHeldKeyManager.of(store).tenantsMissingKeys().isEmpty()) {
           return false;
         }
       }

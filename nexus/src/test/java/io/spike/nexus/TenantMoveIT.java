@@ -26,6 +26,7 @@ import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
 import io.spike.store.TenantChunks;
+import io.spike.store.TenantHeldKeyManager;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.metadata.MetadataFields;
@@ -287,7 +288,7 @@ class TenantMoveIT {
     }
     TestCluster.await("the tenant is open under its own key",
         () -> target.state().tenants().values().stream().anyMatch(Tenant::hasTenantHeldKey)
-            && target.tenantHeldKeys().tenantsMissingKeys().isEmpty());
+            && TenantHeldKeyManager.of(target).tenantsMissingKeys().isEmpty());
     post(to, "/v1/secrets/mounts", "{\"tenant\":\"retained\",\"path\":\"kv\",\"folder\":\"kv\"}");
     String back = line(from, "/v1/tenants/import-key");
     TenantExportAnswer last = exportChunk(to, "retained", back, "");

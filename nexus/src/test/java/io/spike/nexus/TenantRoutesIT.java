@@ -8,6 +8,7 @@ import io.spike.api.Routes;
 import io.spike.api.TenantDetails;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ class TenantRoutesIT {
       store.log().await(at).get();
       int number = store.tenants().number("locked").orElseThrow();
       assertThatThrownBy(() -> store.secrets().find(number, "db")).isInstanceOf(SealedException.class);
-      assertThatThrownBy(() -> store.keys().cipherKeys(number)).isInstanceOf(SealedException.class);
+      assertThatThrownBy(() -> CipherKeyAccess.of(store).keys(number)).isInstanceOf(SealedException.class);
       assertThat(store.secrets().paths("tenants/locked/", store.state())).isEmpty();
       assertThat(store.secrets().paths("tenants/open/", store.state())).hasSize(1);
     }

@@ -10,6 +10,7 @@ import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.IssuerAccess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +98,8 @@ class TerraformResourcesIT {
       call(admin, 204, "POST", "sys/auth/approle", "{\"type\":\"approle\"}");
       call(admin, 204, "POST", "auth/approle/role/web", "{" + EXPLICIT_LIMIT + "," + DEFAULT_POLICY + "}");
       var issuers = old.leaderStore().issuers();
-      Issuer stored = Codecs.of(Issuer.class).decode(issuers.definition(issuers.head(0, "approle").lastSequence()));
+      Issuer stored = Codecs.of(Issuer.class)
+          .decode(IssuerAccess.of(old.leaderStore()).definition(issuers.head(0, "approle").lastSequence()));
       assertThat(stored.roles().getFirst().maxTtlSeconds()).isEqualTo(3600);
       assertThat(call(admin, 200, "GET", "auth/approle/role/web", "").body()).doesNotContain(EXPLICIT_LIMIT,
           DEFAULT_POLICY);

@@ -9,6 +9,7 @@ import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Lines;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
+import io.spike.store.TenantHeldKeyManager;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
@@ -256,7 +257,7 @@ class WatchRouteIT {
     TestCluster.await("all nodes have the key", () -> IntStream.range(0, 3).allMatch(i -> {
       EventStore store = cluster.node(i).store();
       return store.state().tenants().values().stream().anyMatch(Tenant::hasTenantHeldKey)
-          && store.tenantHeldKeys().tenantsMissingKeys().isEmpty();
+          && TenantHeldKeyManager.of(store).tenantsMissingKeys().isEmpty();
     }));
   }
 

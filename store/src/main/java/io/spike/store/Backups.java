@@ -3,7 +3,6 @@ package io.spike.store;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.Increment;
-import io.spike.store.backup.RootKeySource;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
@@ -110,17 +109,6 @@ public final class Backups {
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
-  }
-
-  /** The root keys that this store still has. */
-  public RootKeySource rootKeys() {
-    return (_, epoch) -> {
-      try {
-        return Optional.of(unsealed.get().keys().roots().of(epoch.number()).key().duplicate());
-      } catch (DecryptionException _) {
-        return Optional.empty();
-      }
-    };
   }
 
   public void setCheckpointRecorder(CheckpointRecorder next) {

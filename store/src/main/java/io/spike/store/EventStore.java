@@ -17,6 +17,9 @@ import java.nio.file.Path;
 /**
  * One node's store: owns the replicated log and the components that read it and build proposals for it.
  *
+ * <p>None of these components returns a key or the value of a secret. Narrow classes such as {@link RootKeyAccess} do,
+ * and the build limits their users.
+ *
  * <p>Thread-safe. Components that need a key throw {@link SealedException} while the store is sealed, and for a tenant
  * that is unsealed in the log but whose keys this node does not have yet. A read is at least as new as any
  * {@link LogState} that {@link #state()} returned before it.
@@ -54,7 +57,8 @@ public final class EventStore implements AutoCloseable {
     this.projections = new Projections(log);
     this.secrets = new StoredSecrets(log, sealManager);
     this.policies = new StoredPolicies(log, sealManager);
-    this.keys = new StoredKeys(log, sealManager);
+    this.tenantHeldKeys = new TenantHeldKeyManager(log, sealManager);
+    this.keys = new StoredKeys(log, sealManager, tenantHeldKeys);
     this.tenants = new StoredTenants(log, sealManager);
     this.history = new LogHistory(log, sealManager, tenants, secrets, policies);
     this.requestProposals = new RequestProposals(log, sealManager);
@@ -66,7 +70,6 @@ public final class EventStore implements AutoCloseable {
     this.rootRotation = new RootRotation(log, sealManager::requireUnsealed);
     this.tenantRotation = new TenantRotation(log, sealManager::requireUnsealed);
     this.tenantErasure = new TenantErasure(log, sealManager::requireUnsealed);
-    this.tenantHeldKeys = new TenantHeldKeyManager(log, sealManager);
     this.prunableValues = new PrunableValues(log, sealManager::requireUnsealed);
     this.expiredRecords = new ExpiredRecords(log, sealManager::requireUnsealed);
     this.accessRecords = new AccessRecordCrypto(log, sealManager::requireUnsealed);
@@ -149,7 +152,7 @@ public final class EventStore implements AutoCloseable {
     return tenantErasure;
   }
 
-  public TenantHeldKeyManager tenantHeldKeys() {
+  TenantHeldKeyManager tenantHeldKeys() {
     return tenantHeldKeys;
   }
 
@@ -165,6 +168,10 @@ public final class EventStore implements AutoCloseable {
 
   public StoredMetadata metadata() {
     return metadata;
+  }
+
+  public TransitKeyCatalog transitKeys() {
+    return new TransitKeyCatalog(StoredTransitKeys.of(this));
   }
 
   public StoredIssuers issuers() {

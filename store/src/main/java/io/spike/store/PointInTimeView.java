@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * A read-only view of the store as of one entry. Thread-safe, and valid while the store is unsealed. Entries are
- * immutable, so results never change, except that a value may have been removed since ({@link StoredSecrets#value}).
+ * immutable, so results never change, except that a value may have been removed since ({@link SecretValueAccess#value}).
  */
 public final class PointInTimeView {
 

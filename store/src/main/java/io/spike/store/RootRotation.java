@@ -4,11 +4,11 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.cluster.RootEpoch;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
@@ -172,21 +172,12 @@ public final class RootRotation {
     return PriorRequest.NONE;
   }
 
-  /** The root key of an epoch, which the caller closes; {@link IllegalStateException} unless the epoch is open. */
-  public SecretBytes rootKey(int rootEpoch) {
-    try {
-      return unsealed.get().keys().roots().of(rootEpoch).key().duplicate();
-    } catch (DecryptionException e) {
-      throw new IllegalStateException(e.getMessage(), e);
-    }
-  }
-
   /**
    * The coefficients c1..c(k-1) of an open epoch's share set, 32 bytes each; the caller closes them.
    *
    * @throws IllegalStateException if the log has none or they cannot be decrypted
    */
-  public SecretBytes coefficients(int rootEpoch) {
+  SecretBytes coefficients(int rootEpoch) {
     UnsealedState unsealedState = unsealed.get();
     List<WrappedKey> shareSets = new ArrayList<>();
     log.scanWrappedKeys((sequence, stored) -> {

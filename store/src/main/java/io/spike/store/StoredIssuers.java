@@ -47,14 +47,14 @@ public final class StoredIssuers {
   }
 
   /** The definition in the entry at {@code sequence}: JSON text. */
-  public byte[] definition(long sequence) {
-    byte[] stored = metadata.readContent(sequence);
+  byte[] definition(long sequence) {
+    byte[] stored = metadata.decrypt(sequence);
     Deque<IssuerDifference> differences = new ArrayDeque<>();
     long at = sequence;
     for (var next = IssuerDifference.decode(stored); next.isPresent(); next = IssuerDifference.decode(stored)) {
       differences.push(next.get());
       at = log.requireEntry(at).header().previousSequence();
-      stored = metadata.readContent(at);
+      stored = metadata.decrypt(at);
     }
     for (IssuerDifference difference : differences) {
       stored = difference.applyTo(stored);
@@ -71,7 +71,7 @@ public final class StoredIssuers {
     }
     byte[] value = head.exists()
         ? IssuerDifference.encodeSmallest(definition(previous),
-            IssuerDifference.decode(metadata.readContent(previous)).map(IssuerDifference::cost).orElse(0), definition)
+            IssuerDifference.decode(metadata.decrypt(previous)).map(IssuerDifference::cost).orElse(0), definition)
         : definition;
     // A retry may have another difference, so the definition, which includes the name, identifies the request.
     return new Mutation.Planned(name, command, value, Crypto.sha256(definition), List.of());

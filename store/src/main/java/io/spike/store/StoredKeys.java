@@ -13,17 +13,19 @@ import io.spike.store.log.LogStore;
 import java.nio.ByteBuffer;
 
 /**
- * Gives access to the keys that this node holds. Thread-safe; except for {@link #isRootKey}, throws
+ * Operations with the keys that this node holds; none of them returns a key. Thread-safe; except for {@link #isRootKey}, throws
  * {@link SealedException} while sealed.
  */
 public final class StoredKeys {
 
   private final LogStore log;
   private final SealManager sealManager;
+  private final TenantHeldKeyManager tenantHeldKeys;
 
-  StoredKeys(LogStore log, SealManager sealManager) {
+  StoredKeys(LogStore log, SealManager sealManager, TenantHeldKeyManager tenantHeldKeys) {
     this.log = log;
     this.sealManager = sealManager;
+    this.tenantHeldKeys = tenantHeldKeys;
   }
 
   /** Whether {@code candidate} is a valid root key for the applied state; constant-time. */
@@ -31,11 +33,6 @@ public final class StoredKeys {
     Cluster cluster = log.state().requireCluster();
     return cluster.validRootEpochs().stream()
         .anyMatch(epoch -> RootKey.matches(candidate, cluster.clusterId(), epoch.number(), epoch.keyCheck()));
-  }
-
-  /** The root key while unsealed; still owned by the store. */
-  public SecretBytes rootKey() {
-    return sealManager.requireUnsealed().keys().root().key();
   }
 
   /** The log key's signature of an incident's report; 64 bytes. */
@@ -54,9 +51,14 @@ public final class StoredKeys {
   }
 
   /** The cipher keys of an existing tenant; still owned by the store. */
-  public CipherKeys cipherKeys(int tenant) {
+  CipherKeys cipherKeys(int tenant) {
     return sealManager.requireUnsealed().keys().cipherKeysOf(tenant)
         .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
+  }
+
+  /** Whether this node has a tenant's tenant-held key. */
+  public boolean hasTenantHeldKey(int tenant) {
+    return tenantHeldKeys.hasKey(tenant);
   }
 
   /**

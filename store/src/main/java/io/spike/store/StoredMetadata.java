@@ -9,6 +9,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.HolderRegistration;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads metadata records: named, encrypted documents in the log of a {@link RecordKind}.
- * Thread-safe; throws {@link SealedException} while sealed.
+ * Transit keys are such records too, but only {@link StoredTransitKeys} returns them. Thread-safe; throws {@link SealedException} while sealed.
  */
 public final class StoredMetadata {
 
@@ -71,10 +72,54 @@ public final class StoredMetadata {
     return next;
   }
 
-  /** The text of the metadata record in the entry at {@code sequence}. */
+  /**
+   * The text of the metadata record, or of the tenant's description, in the entry at {@code sequence}.
+   *
+   * @throws IllegalArgumentException if the entry holds something else, such as a secret or a transit key
+   */
   public byte[] readContent(long sequence) {
-    return findContent(sequence).orElseThrow(() -> new IllegalStateException(
-        "cannot decrypt the metadata in entry " + sequence + ": the payload was removed"));
+    Header header = header(sequence);
+    if (header.kind().subject() != Subject.TENANT) {
+      refuseTransitKey(recordName(header));
+    }
+    return decrypt(sequence);
+  }
+
+  /** Decodes an entry that the caller knows to hold a secret's metadata. Spares listings the decryption of its name. */
+  public MetadataFields readSecretMetadata(long sequence) {
+    return RecordKind.SECRET_METADATA.decode(decrypt(sequence));
+  }
+
+  private static void refuseTransitKey(String name) {
+    if (RecordKind.TRANSIT_KEY.keyOf(name).isPresent()) {
+      throw new IllegalArgumentException("a transit key can be read only through StoredTransitKeys");
+    }
+  }
+
+  Header header(long sequence) {
+    return log.entry(sequence).orElseThrow(() -> removed(sequence)).header();
+  }
+
+  String recordName(Header header) {
+    long sequence = header.sequence();
+    if (header.kind().subject() != Subject.NOTE) {
+      throw new IllegalArgumentException("entry " + sequence + " is not a metadata record");
+    }
+    try {
+      return sealManager.requireUnsealed().decryptor().descriptorWithSalt(header,
+          log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow(() -> removed(sequence))).path();
+    } catch (DecryptionException e) {
+      throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Decrypts the content of any entry, so the caller must know what the entry holds. */
+  byte[] decrypt(long sequence) {
+    return findContent(sequence).orElseThrow(() -> removed(sequence));
+  }
+
+  private static IllegalStateException removed(long sequence) {
+    return new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": the payload was removed");
   }
 
   private Optional<byte[]> findContent(long sequence) {
@@ -92,8 +137,9 @@ public final class StoredMetadata {
 
   /** The named record; empty if it was never written. */
   public Optional<VersionedRecord> find(int tenant, String name) {
+    refuseTransitKey(name);
     long sequence = sequence(tenant, name);
-    return sequence == 0 ? Optional.empty() : Optional.of(new VersionedRecord(sequence, readContent(sequence)));
+    return sequence == 0 ? Optional.empty() : Optional.of(new VersionedRecord(sequence, decrypt(sequence)));
   }
 
   /** The current record with this key, decoded. */
@@ -103,17 +149,22 @@ public final class StoredMetadata {
 
   /** The same as of the entry at {@code upTo}, which only the kinds that are kept permanently support. */
   public <T> StoredRecord<T> read(int tenant, RecordKind<T> kind, String key, long upTo) {
+    refuseTransitKey(kind.name(key));
+    return readAnyKind(tenant, kind, key, upTo);
+  }
+
+  <T> StoredRecord<T> readAnyKind(int tenant, RecordKind<T> kind, String key, long upTo) {
     long sequence = sequence(tenant, kind.name(key), upTo);
     if (sequence == 0) {
       return new StoredRecord<>(kind, key, 0, Optional.empty());
     }
     if (!kind.retention().allowsTemporaryEntries()) {
-      return new StoredRecord<>(kind, key, sequence, Optional.of(kind.decode(readContent(sequence))));
+      return new StoredRecord<>(kind, key, sequence, Optional.of(kind.decode(decrypt(sequence))));
     }
     // The content is gone if it has just been replaced and removed, or if a restore went back to such an entry.
     Optional<T> value = findContent(sequence).map(kind::decode);
     return value.isEmpty() && sequence(tenant, kind.name(key), upTo) != sequence
-        ? read(tenant, kind, key, upTo)
+        ? readAnyKind(tenant, kind, key, upTo)
         : new StoredRecord<>(kind, key, sequence, value);
   }
 
@@ -144,15 +195,5 @@ public final class StoredMetadata {
     BlindedName request = SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId);
     return recentEntries(tenant, name).takeWhile(header -> header.sequence() > after)
         .filter(header -> header.request().equals(request)).findFirst();
-  }
-
-  /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */
-  public byte[] tokenMac(byte[] claims) {
-    return SealManager.requireKeys(sealManager.requireUnsealed(), SYSTEM).tokenMac(claims);
-  }
-
-  /** A 32-byte MAC with which any node can continue an OIDC login. */
-  public byte[] oidcLoginMac(byte[] text) {
-    return SealManager.requireKeys(sealManager.requireUnsealed(), SYSTEM).oidcLoginMac(text);
   }
 }

@@ -1,11 +1,8 @@
 package io.spike.store;
 
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
-import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.SecretPathProjection;
@@ -17,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads the current state, values and paths of secrets. A full path starts with {@code tenants/<name>/}, unless it
+ * Reads the current state and paths of secrets. A full path starts with {@code tenants/<name>/}, unless it
  * belongs to the system tenant. Thread-safe; throws {@link SealedException} while sealed, and for a tenant whose keys
  * this node does not have yet. Listings that span tenants omit such a tenant.
  */
@@ -40,34 +37,6 @@ public final class StoredSecrets {
   /** Whether a version came from another deployment instead of being written here. */
   public boolean isImported(Secret.Version version) {
     return log.requireEntry(version.sequence()).header().kind() == EntryKind.SECRET_IMPORTED;
-  }
-
-  /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
-  public Optional<byte[]> value(Secret.Version version) {
-    UnsealedState unsealedState = sealManager.requireUnsealed();
-    return log.cachedValue(version.sequence()).map(stored -> decrypt(unsealedState, stored));
-  }
-
-  /** The same for a scan, which must not displace the cached values that applications read. */
-  public Optional<byte[]> uncachedValue(Secret.Version version) {
-    return log.payload(version.sequence(), PayloadType.VALUE)
-        .map(ciphertext -> decrypt(new StoredValue(log.requireEntry(version.sequence()).header(), ciphertext)));
-  }
-
-  /** The same for a value that was already read. */
-  public byte[] decrypt(StoredValue stored) {
-    return decrypt(sealManager.requireUnsealed(), stored);
-  }
-
-  private static byte[] decrypt(UnsealedState unsealedState, StoredValue stored) {
-    try {
-      return unsealedState.decryptor().value(stored.header(), stored.ciphertext());
-    } catch (DecryptionException e) {
-      // The keys may have been wiped meanwhile.
-      SealManager.requireKeys(unsealedState, stored.header().tenant());
-      throw new IllegalStateException(
-          "cannot decrypt the value in entry " + stored.header().sequence() + ": " + e.getMessage(), e);
-    }
   }
 
   /** The number of full paths that begin with {@code prefix} and sort before {@code end}, which must begin with it too. */

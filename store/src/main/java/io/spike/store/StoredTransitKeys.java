@@ -4,13 +4,11 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +19,13 @@ public final class StoredTransitKeys {
 
   private final StoredMetadata metadata;
 
-  public StoredTransitKeys(StoredMetadata metadata) {
+  private StoredTransitKeys(StoredMetadata metadata) {
     this.metadata = metadata;
+  }
+
+  /** Only the classes in {@code config/key-access.txt} may call this. Others use {@link TransitKeyCatalog}. */
+  public static StoredTransitKeys of(EventStore store) {
+    return new StoredTransitKeys(store.metadata());
   }
 
   /**
@@ -72,14 +75,17 @@ public final class StoredTransitKeys {
   }
 
   public Slot find(int tenant, String name) {
-    StoredRecord<Optional<TransitKey>> stored = metadata.read(tenant, RecordKind.TRANSIT_KEY, name);
+    StoredRecord<Optional<TransitKey>> stored = metadata.readAnyKind(tenant, RecordKind.TRANSIT_KEY, name,
+        Long.MAX_VALUE);
     return new Slot(name, stored.sequence(), stored.value().flatMap(key -> key).orElse(null));
   }
 
-  /** The full path of every action on the tenant's keys. */
-  public Stream<String> actionPaths(int tenant, String tenantName) {
-    return list(tenant).names().stream()
-        .flatMap(key -> Stream.of(TransitAction.values()).map(action -> action.fullPath(tenantName, key))).distinct();
+  /** The encoded key in the entry at {@code sequence}, which the caller wipes. */
+  public byte[] readContent(long sequence) {
+    if (RecordKind.TRANSIT_KEY.keyOf(metadata.recordName(metadata.header(sequence))).isEmpty()) {
+      throw new IllegalArgumentException("entry " + sequence + " does not hold a transit key");
+    }
+    return metadata.decrypt(sequence);
   }
 
   public KeyList list(int tenant) {

@@ -128,7 +128,7 @@ public final class TenantChunks {
    *
    * @throws DecryptionException if either fails; the message is one clause
    */
-  public TenantChunk decrypt(byte[] encrypted) throws DecryptionException {
+  TenantChunk decrypt(byte[] encrypted) throws DecryptionException {
     byte[] signed;
     try (SecretBytes key = unsealed.get().keys().sealTimeKey()) {
       signed = Hpke.decrypt(key, Labels.TENANT_PART.bytes(), encrypted);

@@ -38,6 +38,11 @@ public final class TenantHeldKeyManager {
     this.sealManager = sealManager;
   }
 
+  /** Only the classes in {@code config/key-access.txt} may call this. */
+  public static TenantHeldKeyManager of(EventStore store) {
+    return store.tenantHeldKeys();
+  }
+
   /**
    * Builds the mutation that wraps a tenant's keys with a key whose shards its key holders have. It is rejected as
    * {@link io.spike.store.proposal.Refusal.NothingNew} if the tenant's keys changed meanwhile; a new mutation may then

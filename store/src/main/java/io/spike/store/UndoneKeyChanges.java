@@ -142,7 +142,9 @@ public final class UndoneKeyChanges {
   }
 
   private @Nullable TransitKey read(long sequence) {
-    return sequence == 0 ? null : RecordKind.TRANSIT_KEY.decode(store.metadata().readContent(sequence)).orElse(null);
+    return sequence == 0
+        ? null
+        : RecordKind.TRANSIT_KEY.decode(StoredTransitKeys.of(store).readContent(sequence)).orElse(null);
   }
 
   private static List<Integer> versions(@Nullable TransitKey key, IntPredicate isSelected) {

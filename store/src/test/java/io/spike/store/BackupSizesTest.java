@@ -42,7 +42,7 @@ class BackupSizesTest {
       live.unseal(restored);
       for (int i = 0; i < values.size(); i++) {
         assertThat(restored.secrets().find(0, "s" + i).flatMap(secret -> secret.live(0))
-            .flatMap(restored.secrets()::value).orElseThrow())
+            .flatMap(SecretValueAccess.of(restored)::value).orElseThrow())
             .isEqualTo(values.get(i).getBytes(UTF_8));
       }
     }

@@ -289,7 +289,8 @@ class BackupsTest {
       live.unseal(back);
       assertThat(back.secrets().paths("", back.state())).containsExactly("a", "b");
       assertThat(back.secrets().find(0, "a").orElseThrow().live(0).orElseThrow().number()).isEqualTo(1);
-      assertThat(back.secrets().find(0, "b").flatMap(secret -> secret.live(0)).flatMap(back.secrets()::value))
+      assertThat(
+          back.secrets().find(0, "b").flatMap(secret -> secret.live(0)).flatMap(SecretValueAccess.of(back)::value))
           .isEmpty();
       assertThat(EventLogReplay.replay(back.log(), then + 1, directory.resolve("replay")).root())
           .isEqualTo(back.state().root());
@@ -304,7 +305,7 @@ class BackupsTest {
       live.put(erased, "a", "{}");
       long then = live.store.state().sequence();
       try (SecretBytes key = SecretBytes.copyOf(Crypto.random(32))) {
-        live.accept(live.encrypt(0, live.store.tenantHeldKeys().switchToTenantHeldKey(held, "held",
+        live.accept(live.encrypt(0, TenantHeldKeyManager.of(live.store).switchToTenantHeldKey(held, "held",
             ShareCommitments.of(live.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)),
             key)));
       }

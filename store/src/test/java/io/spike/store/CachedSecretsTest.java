@@ -34,7 +34,7 @@ class CachedSecretsTest {
     tenant = fixture.createTenant("acme");
     fixture.put(tenant, "db", "{\"v\":\"" + "x".repeat(VALUE_BYTES) + "\"}");
     version = fixture.store.secrets().find(tenant, "db").orElseThrow().live(1).orElseThrow();
-    assertThat(fixture.store.secrets().value(version)).isPresent();
+    assertThat(SecretValueAccess.of(fixture.store).value(version)).isPresent();
     assertThat(fixture.store.log().cachedBytes()).isGreaterThan(VALUE_BYTES);
   }
 
@@ -53,14 +53,14 @@ class CachedSecretsTest {
   void destroyWipesIt() {
     fixture.accept(fixture.encrypt(tenant, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
     assertThat(fixture.store.log().cachedBytes()).isLessThan(VALUE_BYTES);
-    assertThat(fixture.store.secrets().value(version)).isEmpty();
+    assertThat(SecretValueAccess.of(fixture.store).value(version)).isEmpty();
   }
 
   @Test
   void sealWipesIt() {
     fixture.store.sealManager().seal();
     assertThat(fixture.store.log().cachedBytes()).isZero();
-    assertThatThrownBy(() -> fixture.store.secrets().value(version)).isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> SecretValueAccess.of(fixture.store).value(version)).isInstanceOf(SealedException.class);
   }
 
   @Test

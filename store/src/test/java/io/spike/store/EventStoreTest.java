@@ -297,7 +297,7 @@ class EventStoreTest {
       Secret.Version first = f.store.secrets().find(0, "db").orElseThrow().version(1).orElseThrow();
       byte[] entry = f.store.log().entryBytes(first.sequence()).orElseThrow();
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
-      assertThat(f.store.secrets().value(first)).isEmpty();
+      assertThat(SecretValueAccess.of(f.store).value(first)).isEmpty();
       assertThat(f.store.log().payload(first.sequence(), PayloadType.DESCRIPTOR)).isPresent();
       assertThat(f.store.log().entryBytes(first.sequence())).contains(entry);
       assertThat(f.value(0, "db", 0)).isEqualTo("{\"v\":\"2\"}");

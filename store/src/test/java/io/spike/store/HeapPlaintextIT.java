@@ -43,7 +43,8 @@ class HeapPlaintextIT {
       f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)));
       Crypto.wipe(value);
       for (int i = 0; i < 3; i++) {
-        byte[] read = f.store.secrets().find(0, "a").flatMap(secret -> secret.live(0)).flatMap(f.store.secrets()::value)
+        byte[] read = f.store.secrets().find(0, "a").flatMap(secret -> secret.live(0))
+            .flatMap(SecretValueAccess.of(f.store)::value)
             .orElseThrow();
         assertThat(read).hasSize(length);
         Crypto.wipe(read);

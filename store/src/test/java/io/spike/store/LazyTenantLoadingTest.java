@@ -245,7 +245,7 @@ class LazyTenantLoadingTest {
           .forEach(each -> store.tenantRotation().proposeRetirement(each.number(), ALICE).ifPresent(running::apply));
       case 17 -> {
         apply(SYSTEM, new TenantMutation.RotateCipherKey(tenant, name, tenant(tenant).cipherEpoch() + 1));
-        ciphertexts.put(tenant, store.keys().cipherKeys(tenant).encrypt(name.getBytes(UTF_8)));
+        ciphertexts.put(tenant, CipherKeyAccess.of(store).keys(tenant).encrypt(name.getBytes(UTF_8)));
       }
       case 18 -> apply(SYSTEM, switchKeyWrapping(tenant));
       case 19 -> {
@@ -264,10 +264,10 @@ class LazyTenantLoadingTest {
       throw new SealedException("its keys cannot be rewrapped");
     }
     if (tenant(tenant).hasTenantHeldKey()) {
-      return running.store.tenantHeldKeys().switchToRootKey(tenant, "t" + tenant);
+      return TenantHeldKeyManager.of(running.store).switchToRootKey(tenant, "t" + tenant);
     }
     try (SecretBytes key = SecretBytes.copyOf(heldKey)) {
-      return running.store.tenantHeldKeys().switchToTenantHeldKey(tenant, "t" + tenant, ShareCommitments
+      return TenantHeldKeyManager.of(running.store).switchToTenantHeldKey(tenant, "t" + tenant, ShareCommitments
           .of(running.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)), key);
     }
   }
@@ -296,10 +296,10 @@ class LazyTenantLoadingTest {
         store -> store.secrets().paths("tenants/" + name + "/", store.state()),
         store -> store.secrets().paths("tenants/" + name, store.state()),
         store -> PATHS.stream().map(path -> store.secrets().find(tenant, path).flatMap(secret -> secret.live(0))
-            .flatMap(store.secrets()::value).map(value -> new String(value, UTF_8))).toList(),
+            .flatMap(SecretValueAccess.of(store)::value).map(value -> new String(value, UTF_8))).toList(),
         store -> store.scopes().list(tenant),
         store -> Optional.ofNullable(ciphertexts.get(tenant))
-            .flatMap(encrypted -> store.keys().cipherKeys(tenant).decrypt(encrypted, 0))
+            .flatMap(encrypted -> CipherKeyAccess.of(store).keys(tenant).decrypt(encrypted, 0))
             .map(text -> new String(text, UTF_8)));
   }
 
@@ -372,9 +372,9 @@ class LazyTenantLoadingTest {
   }
 
   private void supplyHeldKeys(EventStore store) {
-    for (Tenant tenant : store.tenantHeldKeys().tenantsMissingKeys()) {
+    for (Tenant tenant : TenantHeldKeyManager.of(store).tenantsMissingKeys()) {
       try (SecretBytes key = SecretBytes.copyOf(heldKey)) {
-        assertThat(store.tenantHeldKeys().supplyKey(tenant.number(), key)).isTrue();
+        assertThat(TenantHeldKeyManager.of(store).supplyKey(tenant.number(), key)).isTrue();
       }
     }
   }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.entry.Entry;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.secret.PastSecret;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.secret.PastSecret;
 import io.spike.store.testing.StoreFixture;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -146,7 +146,7 @@ class PointInTimeReadIT {
       for (long version = 0; version < 12; version++) {
         String then = seen.values().get(path + "@" + version);
         Optional<Secret.Version> found = past.version(0, path, version);
-        Optional<String> value = found.flatMap(f.store.secrets()::value)
+        Optional<String> value = found.flatMap(SecretValueAccess.of(f.store)::value)
             .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         if (found.isPresent() && value.isEmpty()) {
           assertThat(then).as("a value destroyed since").isNotEmpty();

@@ -83,11 +83,13 @@ class PrunableValuesTest {
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
       f.clock += PruneDecider.HISTORY_PERIOD_NANOS;
       put(f, 0, "other");
-      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isPresent();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(SecretValueAccess.of(f.store)::value))
+          .isPresent();
       f.prune();
       assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("the version was readable at that position")
           .isPresent();
-      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isEmpty();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(SecretValueAccess.of(f.store)::value))
+          .isEmpty();
     }
   }
 
@@ -123,7 +125,7 @@ class PrunableValuesTest {
       int pepsi = f.createTenant("pepsi");
       f.accept(secretIds(f, pepsi, "web"));
       long replacement = f.accept(secretIds(f, pepsi, "web")).sequence();
-      f.accept(f.encrypt(0, f.store.tenantHeldKeys().switchToTenantHeldKey(pepsi, "pepsi",
+      f.accept(f.encrypt(0, TenantHeldKeyManager.of(f.store).switchToTenantHeldKey(pepsi, "pepsi",
           ShareCommitments.of(f.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)),
           key)));
       f.store.sealManager().seal();
@@ -133,7 +135,7 @@ class PrunableValuesTest {
       assertThat(withoutKey.skippedTenants()).containsExactly(pepsi);
       assertThat(withoutKey.replacingEntries()).isEmpty();
 
-      assertThat(f.store.tenantHeldKeys().supplyKey(pepsi, key)).isTrue();
+      assertThat(TenantHeldKeyManager.of(f.store).supplyKey(pepsi, key)).isTrue();
       PrunableValues.ScanResult withKey = scanAfterHistoryPeriod(f);
       assertThat(withKey.skippedTenants()).isEmpty();
       assertThat(withKey.replacingEntries()).containsExactly(replacement);

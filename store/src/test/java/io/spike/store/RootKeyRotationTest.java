@@ -54,7 +54,7 @@ class RootKeyRotationTest {
     f.put(0, "a", "{\"v\":0}");
     f.put(pepsi, "b", "{\"v\":1}");
     f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", IMPORTED_KEY)));
-    encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
+    encrypted = CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT);
   }
 
   @AfterEach
@@ -317,13 +317,13 @@ class RootKeyRotationTest {
     assertThat(replica.sealManager().unseal(SecretBytes.copyOf(key))).isEqualTo(expected);
     for (EventStore store : expected ? List.of(f.store, replica) : List.of(f.store)) {
       int tenant = store.tenants().number("pepsi").orElseThrow();
-      assertThat(store.secrets().find(tenant, "b").flatMap(s -> s.live(0)).flatMap(store.secrets()::value))
+      assertThat(store.secrets().find(tenant, "b").flatMap(s -> s.live(0)).flatMap(SecretValueAccess.of(store)::value))
           .hasValue("{\"v\":1}".getBytes(UTF_8));
-      assertThat(store.keys().cipherKeys(tenant).decrypt(encrypted, 0)).hasValue(TEXT);
-      assertThat(store.keys().cipherKeys(tenant).hasImported(IMPORTED_KEY)).isTrue();
+      assertThat(CipherKeyAccess.of(store).keys(tenant).decrypt(encrypted, 0)).hasValue(TEXT);
+      assertThat(CipherKeyAccess.of(store).keys(tenant).hasImported(IMPORTED_KEY)).isTrue();
       store.controlProposals().checkpoint(StoreFixture.ALICE);
       for (RootEpoch epoch : cluster().validRootEpochs()) {
-        store.rootRotation().coefficients(epoch.number()).close();
+        RootKeyAccess.of(store).coefficients(epoch.number()).close();
       }
     }
     // Writes continue at every step, on the live store and on the replica that was unsealed later.

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
+import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
@@ -74,7 +74,7 @@ class TenantHeldKeyTest {
 
   private Mutation hold(byte[] holdersKey) {
     try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
-      return f.store.tenantHeldKeys().switchToTenantHeldKey(held, "held",
+      return TenantHeldKeyManager.of(f.store).switchToTenantHeldKey(held, "held",
           ShareCommitments.of(f.store.state().requireCluster().clusterId(),
               TenantHeldKey.EPOCH, 1, List.of(secret)),
           secret);
@@ -83,7 +83,7 @@ class TenantHeldKeyTest {
 
   private boolean provideKey(byte[] holdersKey) {
     try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
-      return f.store.tenantHeldKeys().supplyKey(held, secret);
+      return TenantHeldKeyManager.of(f.store).supplyKey(held, secret);
     }
   }
 
@@ -112,14 +112,14 @@ class TenantHeldKeyTest {
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
     assertThat(f.store.sealManager().skippedEntries()).isZero();
-    assertThat(f.store.tenantHeldKeys().tenantsMissingKeys()).extracting(Tenant::number).containsExactly(held);
+    assertThat(TenantHeldKeyManager.of(f.store).tenantsMissingKeys()).extracting(Tenant::number).containsExactly(held);
     assertThat(provideKey(Crypto.random(32))).isFalse();
     assertThat(provideKey(f.rootKey())).isFalse();
 
     assertThat(provideKey(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).hasSize(2);
-    assertThat(f.store.tenantHeldKeys().tenantsMissingKeys()).isEmpty();
+    assertThat(TenantHeldKeyManager.of(f.store).tenantsMissingKeys()).isEmpty();
   }
 
   @Test
@@ -240,7 +240,7 @@ class TenantHeldKeyTest {
     assertThat(provideKey(key)).isFalse();
     assertThat(provideKey(next)).isTrue();
 
-    f.accept(f.encrypt(SYSTEM, f.store.tenantHeldKeys().switchToRootKey(held, "held")));
+    f.accept(f.encrypt(SYSTEM, TenantHeldKeyManager.of(f.store).switchToRootKey(held, "held")));
     assertThat(tenant().hasTenantHeldKey()).isFalse();
     assertThat(provideKey(next)).isFalse();
     restart();
@@ -292,7 +292,7 @@ class TenantHeldKeyTest {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     provideKey(key);
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
-    f.accept(f.encrypt(SYSTEM, f.store.tenantHeldKeys().switchToRootKey(held, "held")));
+    f.accept(f.encrypt(SYSTEM, TenantHeldKeyManager.of(f.store).switchToRootKey(held, "held")));
     LogState state = f.store.state();
     assertThat(EventLogReplay.replay(f.store.log(), state.sequence(), directory.resolve("scratch")).digest())
         .isEqualTo(state.digest());

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
@@ -35,16 +35,16 @@ class TransitEncryptionKeysTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
-      byte[] encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
+      byte[] encrypted = CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT);
       assertThat(encrypted).hasSize(12 + TEXT.length + 16);
-      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce")
+      assertThat(CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce")
           .isNotEqualTo(encrypted);
       f.store.sealManager().seal();
-      assertThatThrownBy(() -> f.store.keys().cipherKeys(pepsi)).isInstanceOf(SealedException.class);
+      assertThatThrownBy(() -> CipherKeyAccess.of(f.store).keys(pepsi)).isInstanceOf(SealedException.class);
       f.unseal(f.store);
-      assertThat(f.store.keys().cipherKeys(pepsi).decrypt(encrypted, 0)).hasValue(TEXT);
-      assertThat(f.store.keys().cipherKeys(coke).decrypt(encrypted, 0)).isEmpty();
-      assertThat(f.store.keys().cipherKeys(0).decrypt(encrypted, 0)).isEmpty();
+      assertThat(CipherKeyAccess.of(f.store).keys(pepsi).decrypt(encrypted, 0)).hasValue(TEXT);
+      assertThat(CipherKeyAccess.of(f.store).keys(coke).decrypt(encrypted, 0)).isEmpty();
+      assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(encrypted, 0)).isEmpty();
     }
   }
 
@@ -52,8 +52,8 @@ class TransitEncryptionKeysTest {
   @Test
   void dataEncryptedWithRootKeyCannotBeDecrypted() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] underRoot = Crypto.encrypt(f.store.keys().rootKey(), new byte[0], TEXT);
-      assertThat(f.store.keys().cipherKeys(0).decrypt(underRoot, 0)).isEmpty();
+      byte[] underRoot = Crypto.encrypt(RootKeyAccess.of(f.store).current(), new byte[0], TEXT);
+      assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(underRoot, 0)).isEmpty();
     }
   }
 
@@ -67,16 +67,16 @@ class TransitEncryptionKeysTest {
       int pepsi = f.createTenant("pepsi");
       byte[] blob = Crypto.encrypt(key, new byte[0], TEXT);
       byte[] olderBlob = Crypto.encrypt(olderKey, new byte[0], TEXT);
-      assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).isEmpty();
+      assertThat(CipherKeyAccess.of(f.store).keys(pepsi).decrypt(blob, 0)).isEmpty();
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", older)));
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", imported)));
       for (int round = 0; round < 2; round++) {
-        assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
-        assertThat(f.store.keys().cipherKeys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
-        assertThat(f.store.keys().cipherKeys(pepsi).hasImported(imported)).isTrue();
-        assertThat(f.store.keys().cipherKeys(0).hasImported(imported)).isFalse();
-        assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
-        byte[] ours = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
+        assertThat(CipherKeyAccess.of(f.store).keys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
+        assertThat(CipherKeyAccess.of(f.store).keys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
+        assertThat(CipherKeyAccess.of(f.store).keys(pepsi).hasImported(imported)).isTrue();
+        assertThat(CipherKeyAccess.of(f.store).keys(0).hasImported(imported)).isFalse();
+        assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
+        byte[] ours = CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT);
         assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under the tenant's own key")
             .hasMessage("ciphertext cannot be decrypted with this key");
         f.store.sealManager().seal();
@@ -94,17 +94,17 @@ class TransitEncryptionKeysTest {
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", imported)));
       List<byte[]> blobs = new ArrayList<>(List.of(Crypto.encrypt(key, new byte[0], TEXT)));
       for (int epoch = 1; epoch <= 4; epoch++) {
-        blobs.add(f.store.keys().cipherKeys(pepsi).encrypt(TEXT));
+        blobs.add(CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT));
         assertThat(cipherEpochOf(f, pepsi, blobs.getLast())).isEqualTo(epoch);
         f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(pepsi, "pepsi", epoch + 1)));
       }
       for (int round = 0; round < 2; round++) {
         for (byte[] blob : blobs) {
-          assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
-          assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
+          assertThat(CipherKeyAccess.of(f.store).keys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
+          assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         }
-        assertThat(cipherEpochOf(f, pepsi, f.store.keys().cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
-        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT)))
+        assertThat(cipherEpochOf(f, pepsi, CipherKeyAccess.of(f.store).keys(pepsi).encrypt(TEXT))).isEqualTo(5);
+        assertThat(cipherEpochOf(f, 0, CipherKeyAccess.of(f.store).keys(0).encrypt(TEXT)))
             .as("another tenant's epoch is unchanged").isEqualTo(1);
         f.store.sealManager().seal();
         f.unseal(f.store);
@@ -115,9 +115,9 @@ class TransitEncryptionKeysTest {
   @Test
   void cipherKeysSurviveRootAndTenantKeyRotation() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] first = f.store.keys().cipherKeys(0).encrypt(TEXT);
+      byte[] first = CipherKeyAccess.of(f.store).keys(0).encrypt(TEXT);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 2)));
-      byte[] second = f.store.keys().cipherKeys(0).encrypt(TEXT);
+      byte[] second = CipherKeyAccess.of(f.store).keys(0).encrypt(TEXT);
       f.accept(f.encrypt(0, new TenantMutation.RotateTenantKey(0, "", 2)));
       for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeReencrypt(0, StoreFixture.ALICE, 500))
           .isPresent();) {
@@ -128,11 +128,11 @@ class TransitEncryptionKeysTest {
       f.store.sealManager().seal();
       RootKeyRotationTest.unsealWithNextKey(f.store);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 3)));
-      byte[] third = f.store.keys().cipherKeys(0).encrypt(TEXT);
+      byte[] third = CipherKeyAccess.of(f.store).keys(0).encrypt(TEXT);
       f.store.sealManager().seal();
       RootKeyRotationTest.unsealWithNextKey(f.store);
       assertThat(List.of(first, second, third)).allSatisfy(
-          blob -> assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).hasValue(TEXT));
+          blob -> assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(blob, 0)).hasValue(TEXT));
     }
   }
 
@@ -178,7 +178,7 @@ class TransitEncryptionKeysTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(imported)) {
       long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", imported))).sequence();
-      assertThat(f.store.keys().cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
+      assertThat(CipherKeyAccess.of(f.store).keys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
       assertThat(f.store.state().tenants()).extractingByKey(0).returns(sequence, Tenant::lastSequence);
       assertThat(f.store.history().descriptor(sequence)).hasValueSatisfying(
           descriptor -> assertThat(descriptor.actor()).isEqualTo(StoreFixture.ALICE.spiffeId()));

@@ -3,6 +3,7 @@ package io.spike.bench.replay;
 import io.spike.bench.alone.InProcessStore;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -139,11 +140,11 @@ public final class ReplayPhase {
     long instant = store.state().logTime() - SyntheticRaftLog.logDurationNanos(recent);
     Read live = i -> store.secrets().find(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i))
         .flatMap(s -> s.live(0))
-        .flatMap(store.secrets()::value);
+        .flatMap(SecretValueAccess.of(store)::value);
     Read readAtPosition = i -> past.version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0)
-        .flatMap(store.secrets()::value);
+        .flatMap(SecretValueAccess.of(store)::value);
     Read readAtTimestamp = i -> store.history().asOf(store.history().sequenceAt(instant, store.state()))
-        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(store.secrets()::value);
+        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(SecretValueAccess.of(store)::value);
     compare("position", live, readAtPosition, changed, secrets - recent);
     compare("instant", live, readAtTimestamp, changed, secrets - recent);
     compare("changed", live, readAtPosition, 0, changed);
@@ -152,7 +153,7 @@ public final class ReplayPhase {
     long half = Math.max(1, SyntheticRaftLog.logDurationNanos(secrets / 2));
     Read readAtRandomTimestamp = i -> store.history()
         .asOf(store.history().sequenceAt(instant - random.nextLong(half), store.state()))
-        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(store.secrets()::value);
+        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(SecretValueAccess.of(store)::value);
     compare("any-instant", live, readAtRandomTimestamp, 0, changed);
   }
 

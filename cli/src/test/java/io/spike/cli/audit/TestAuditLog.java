@@ -15,6 +15,7 @@ import io.spike.nexus.proof.Prover;
 import io.spike.nexus.proof.SpanBuilder;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
@@ -113,7 +114,7 @@ public final class TestAuditLog implements AutoCloseable {
     for (byte[] batch : batches.subList(0, batches.size() - 2)) {
       fork.apply(batch);
     }
-    fork.store.sealManager().unseal(store.keys().rootKey().duplicate());
+    fork.store.sealManager().unseal(RootKeyAccess.of(store).current().duplicate());
     fork.clock = clock;
     fork.count = count;
     for (String path : List.of("db/other", "db/another")) {

@@ -3,12 +3,11 @@ package io.spike.nexus.incident;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.TransitPaths;
 import io.spike.nexus.access.Operation;
-import io.spike.store.StoredTransitKeys;
+import io.spike.store.TransitKeyCatalog;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.Tenant;
-import io.spike.store.transit.TransitKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -75,15 +74,13 @@ record KeyStatus(ScanContext scan) {
           + " may have seen in plaintext, then confirm", scan.resolveCommand(item));
     }
     String detail = "it has this key from " + (isFromVault ? "Vault" : "a tenant export");
-    try (StoredTransitKeys.Slot slot = new StoredTransitKeys(scan.store().metadata()).find(tenant, key)) {
-      TransitKey current = slot.key();
-      return current != null && (current.created(current.latestVersion()) <= item.finding.last()
-          || (isFromVault && current.isImported(current.latestVersion())))
-              ? Status.exposed(name, detail, "vault write -f " + name + "/rotate")
-              : Status.of(State.UNKNOWN, name,
-                  detail + ", and can decrypt the ciphertexts of its old versions; rewrap them, then confirm",
-                  List.of(scan.resolveCommand(item)));
-    }
+    TransitKeyCatalog.Summary current = scan.store().transitKeys().find(tenant, key).orElse(null);
+    return current != null && (current.latestCreated() <= item.finding.last()
+        || (isFromVault && current.isLatestImported()))
+            ? Status.exposed(name, detail, "vault write -f " + name + "/rotate")
+            : Status.of(State.UNKNOWN, name,
+                detail + ", and can decrypt the ciphertexts of its old versions; rewrap them, then confirm",
+                List.of(scan.resolveCommand(item)));
   }
 
   Status ofCipher(Item item) {

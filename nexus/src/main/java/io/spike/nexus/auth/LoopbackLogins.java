@@ -11,6 +11,7 @@ import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.store.EventStore;
+import io.spike.store.TokenKeyAccess;
 import io.spike.store.crypto.Crypto;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -112,7 +113,7 @@ public final class LoopbackLogins {
     String text = Stream
         .of(purpose.name(), issuer.tenant(), issuer.name(), issuer.issuer(), issuer.clientId(), claims, clientNonce)
         .map(field -> encode(field.getBytes(UTF_8))).collect(Collectors.joining("."));
-    return encode(store.metadata().oidcLoginMac(text.getBytes(UTF_8)));
+    return encode(TokenKeyAccess.of(store).oidcLoginMac(text.getBytes(UTF_8)));
   }
 
   private static String encode(byte[] bytes) {

@@ -12,7 +12,6 @@ import io.spike.nexus.policy.GrantTarget;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.store.EventStore;
-import io.spike.store.StoredTransitKeys;
 import io.spike.store.policy.ReservedPaths;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +96,7 @@ record Targets(EventStore store, Call call, ReadView view) {
   boolean exists(GrantTarget target) {
     return target.kind() == GrantTarget.Kind.TRANSIT_KEY
         ? view.tenantNumber(target.tenant())
-            .filter(tenant -> new StoredTransitKeys(store.metadata()).list(tenant).names().contains(target.name()))
+            .filter(tenant -> store.transitKeys().names(tenant).contains(target.name()))
             .isPresent()
         : !secretsAt(target, 1).isEmpty();
   }

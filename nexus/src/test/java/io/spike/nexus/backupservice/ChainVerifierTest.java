@@ -6,6 +6,7 @@ import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.IncrementName;
 import io.spike.nexus.backup.TestChain;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.backup.Increment;
 import io.spike.store.backup.RowHash;
 import io.spike.store.entry.PayloadType;
@@ -29,12 +30,12 @@ class ChainVerifierTest {
       try (InputStream file = chain.catalog.target().get(next.file())) {
         rowHash = RowHash.ofBackup(file);
       }
-      ChainVerifier verifier = new ChainVerifier(chain.catalog, chain.spool, store.backups().rootKeys());
+      ChainVerifier verifier = new ChainVerifier(chain.catalog, chain.spool, RootKeyAccess.of(store).source());
       assertThat(verifier.findProblem(chain.base, next, rowHash)).isEmpty();
 
       String name = IncrementName.FOLDER + chain.increment.getFileName();
       byte[] batch = Increment.read(name, Files.readAllBytes(chain.increment), store.state().requireCluster())
-          .batches(store.backups().rootKeys()).orElseThrow().getFirst().toByteArray();
+          .batches(RootKeyAccess.of(store).source()).orElseThrow().getFirst().toByteArray();
       byte[] value = store.log().payload(next.position().sequence(), PayloadType.VALUE).orElseThrow();
       batch[new String(batch, StandardCharsets.ISO_8859_1)
           .indexOf(new String(value, value.length - 16, 16, StandardCharsets.ISO_8859_1))] ^= 1;

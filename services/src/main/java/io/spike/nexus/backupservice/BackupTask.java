@@ -21,6 +21,7 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.backup.RowHash;
 import java.io.IOException;
 import java.io.InputStream;
@@ -261,7 +262,7 @@ public final class BackupTask implements AutoCloseable {
     List<String> found = new ArrayList<>();
     try {
       if (previous.isPresent()) {
-        new ChainVerifier(catalog, spool, store.backups().rootKeys()).findProblem(previous.get(), name, rowHash)
+        new ChainVerifier(catalog, spool, RootKeyAccess.of(store).source()).findProblem(previous.get(), name, rowHash)
             .ifPresent(problem -> found.add("the test restore of the previous chain failed: " + problem));
       }
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.Tenants;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.CipherKeys;
 import io.spike.store.entry.EntryKind;
@@ -53,7 +54,8 @@ final class CallerCipherKeys {
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.getOrCreate(call, name);
     }
-    Result<T> encrypted = reader.read(call, _ -> work.apply(store.keys().cipherKeys(tenants.requireNumber(name))));
+    Result<T> encrypted = reader.read(call,
+        _ -> work.apply(CipherKeyAccess.of(store).keys(tenants.requireNumber(name))));
     onEncryption.accept(name);
     awaitBackup(call, tenants.requireNumber(name));
     return encrypted;
@@ -99,7 +101,7 @@ final class CallerCipherKeys {
   private <T> Result<Optional<T>> tryDecrypt(Call call, KeyOperation<Optional<T>> work) throws Exception {
     return reader.read(call, _ -> {
       Optional<Integer> tenant = store.tenants().number(call.principal().tenant());
-      return tenant.isEmpty() ? Optional.empty() : work.apply(store.keys().cipherKeys(tenant.get()));
+      return tenant.isEmpty() ? Optional.empty() : work.apply(CipherKeyAccess.of(store).keys(tenant.get()));
     });
   }
 }

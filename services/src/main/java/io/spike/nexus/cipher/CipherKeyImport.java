@@ -6,6 +6,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
@@ -46,7 +47,7 @@ public final class CipherKeyImport {
     }
     int tenant = tenants.getOrCreate(call, name);
     LogPosition before = store.state().position();
-    if (store.keys().cipherKeys(tenant).hasImported(key)) {
+    if (CipherKeyAccess.of(store).keys(tenant).hasImported(key)) {
       return new Result<>(false, before);
     }
     return new Result<>(true,

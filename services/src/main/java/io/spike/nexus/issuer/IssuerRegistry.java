@@ -9,6 +9,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
+import io.spike.store.IssuerAccess;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.tenant.Tenant;
@@ -115,7 +116,7 @@ public final class IssuerRegistry {
   /** The issuer as the entry at {@code sequence} wrote it. */
   TrustedIssuer loadFromEntry(long sequence) {
     return issuersByLogEntry.computeIfAbsent(sequence, _ -> {
-      Issuer stored = decode(store.issuers().definition(sequence));
+      Issuer stored = decode(IssuerAccess.of(store).definition(sequence));
       return new TrustedIssuer(stored.with(stored.roles(), sequence), keySource(stored), trustRoots);
     });
   }

@@ -6,6 +6,7 @@ import io.spike.api.AppRoleSettings;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.store.EventStore;
+import io.spike.store.IssuerAccess;
 import io.spike.store.crypto.Crypto;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class IssuerSummary {
     if (sequence == 0) {
       return "";
     }
-    Issuer issuer = IssuerRegistry.decode(store.issuers().definition(sequence));
+    Issuer issuer = IssuerRegistry.decode(IssuerAccess.of(store).definition(sequence));
     return "version " + sequence + ": "
         + (issuer.isAppRole() ? "AppRole" : issuer.issuer() + " for " + String.join(",", issuer.audiences()))
         + conditions(issuer.boundClaims())

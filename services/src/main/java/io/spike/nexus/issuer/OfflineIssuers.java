@@ -6,6 +6,7 @@ import io.spike.api.LoginBlock;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.restore.IssuerEditor;
 import io.spike.store.EventStore;
+import io.spike.store.IssuerAccess;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Header;
 import io.spike.store.issuer.IssuerHead;
@@ -24,7 +25,7 @@ public final class OfflineIssuers implements IssuerEditor {
 
   @Override
   public Issuer read(EventStore store, long sequence) {
-    return IssuerRegistry.decode(store.issuers().definition(sequence));
+    return IssuerRegistry.decode(IssuerAccess.of(store).definition(sequence));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.spike.api.wire.Codecs;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.store.EventStore;
+import io.spike.store.IssuerAccess;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +80,7 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
   }
 
   static StoredIssuer read(EventStore store, long sequence) {
-    return decode(store.issuers().definition(sequence));
+    return decode(IssuerAccess.of(store).definition(sequence));
   }
 
   static StoredIssuer decode(byte[] json) {

@@ -14,6 +14,7 @@ import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.StoredMetadata;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.audit.RetentionState;
@@ -285,7 +286,7 @@ public final class TenantExport {
 
     /** In their current state, so that a rotation during the export is included. */
     private Optional<Cursor> addKeys(String after) throws Exception {
-      StoredTransitKeys keys = new StoredTransitKeys(store.metadata());
+      StoredTransitKeys keys = StoredTransitKeys.of(store);
       for (String name : keys.list(tenant).names().tailSet(after, false)) {
         TransitKey key = keys.find(tenant, name).key();
         if (key != null) {
@@ -410,7 +411,7 @@ public final class TenantExport {
     }
 
     private MovedSecret.Version exportVersion(Secret.Version version) {
-      Optional<byte[]> value = version.hasValue() ? store.secrets().value(version) : Optional.empty();
+      Optional<byte[]> value = version.hasValue() ? SecretValueAccess.of(store).value(version) : Optional.empty();
       State state = value.isEmpty() ? State.GONE : version.softDeletedAt() == 0 ? State.LIVE : State.HIDDEN;
       return new MovedSecret.Version(version.number(), version.created(), state, value, version.sequence(),
           store.history().descriptor(version.sequence()).map(DecryptedDescriptor::actor).orElse(""));

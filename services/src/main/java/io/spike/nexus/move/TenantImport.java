@@ -12,6 +12,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.move.Inventory;
 import io.spike.store.move.TenantChunk;
@@ -93,7 +94,7 @@ public final class TenantImport {
 
   private TenantChunk decrypt(byte[] encrypted) throws Failure {
     try {
-      TenantChunk chunk = store.tenantChunks().decrypt(encrypted);
+      TenantChunk chunk = SecretValueAccess.of(store).decryptChunk(encrypted);
       if (!TenantPath.NAME.matcher(chunk.source().tenant()).matches()) {
         chunk.close();
         throw Failure.badRequest("the export chunk has an invalid tenant name");

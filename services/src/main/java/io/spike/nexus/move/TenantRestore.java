@@ -18,6 +18,7 @@ import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
@@ -190,7 +191,7 @@ public final class TenantRestore {
       if (targetVersion.isEmpty()) {
         return apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored));
       }
-      Optional<byte[]> value = store.secrets().value(targetVersion.get());
+      Optional<byte[]> value = SecretValueAccess.of(store).value(targetVersion.get());
       try {
         return value.isEmpty()
             ? conflict(fullPath, currentVersion, targetVersion)

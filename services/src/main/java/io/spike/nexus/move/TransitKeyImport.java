@@ -22,7 +22,7 @@ final class TransitKeyImport {
 
   TransitKeyImport(ChunkImport run) {
     this.run = run;
-    this.keys = new StoredTransitKeys(run.store.metadata());
+    this.keys = StoredTransitKeys.of(run.store);
   }
 
   void importAll() throws Exception {

@@ -9,7 +9,6 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.StoredTransitKeys;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -158,7 +157,7 @@ public final class PolicyChecks {
       if (number.isEmpty() || !store.keys().isTenantLoaded(number.get())) {
         return number.isPresent();
       }
-      boolean matchedOrGaveUp = new StoredTransitKeys(store.metadata()).actionPaths(number.get(), tenant)
+      boolean matchedOrGaveUp = store.transitKeys().actionPaths(number.get(), tenant)
           .anyMatch(path -> ++scanned > MAX_SCANNED || policy.appliesTo(path, Permission.EXECUTE));
       uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
       return matchedOrGaveUp;

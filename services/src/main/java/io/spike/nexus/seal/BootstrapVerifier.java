@@ -12,6 +12,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.upgrade.BootstrapLevel;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
@@ -82,7 +83,7 @@ public final class BootstrapVerifier {
       throw Failure.notReady(Reason.SEALED, "this node is not unsealed yet");
     }
     byte[] text;
-    try (SecretBytes root = store.keys().rootKey().duplicate()) {
+    try (SecretBytes root = RootKeyAccess.of(store).current().duplicate()) {
       text = tryDecrypt(root, encrypted).orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR,
           "the ciphertext cannot be decrypted with this cluster's root key"));
     }

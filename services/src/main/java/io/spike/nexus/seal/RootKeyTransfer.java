@@ -5,6 +5,7 @@ import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class RootKeyTransfer {
   /** A failure on one node does not stop the others. */
   private boolean send(String peer) throws InterruptedException {
     byte[] task;
-    try (SecretBytes key = store.keys().rootKey().duplicate()) {
+    try (SecretBytes key = RootKeyAccess.of(store).current().duplicate()) {
       task = new KeyPeerRequest.InstallKey(store.state().sequence(), key).encode();
     }
     try {

@@ -3,6 +3,7 @@ package io.spike.nexus.seal;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShareSet;
 import io.spike.store.EventStore;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.SealedException;
@@ -42,9 +43,9 @@ final class ShareSets {
    * @throws IllegalStateException when the epoch is not open any more
    */
   static List<Shard> shards(EventStore store, RootEpoch epoch) {
-    try (SecretBytes key = store.rootRotation().rootKey(epoch.number());
+    try (SecretBytes key = RootKeyAccess.of(store).copy(epoch.number());
         ShareSet shareSet = new ShareSet(epoch.threshold(), epoch.shares(),
-            store.rootRotation().coefficients(epoch.number()))) {
+            RootKeyAccess.of(store).coefficients(epoch.number()))) {
       return shareSet.shards(key);
     } catch (SealedException _) {
       return List.of();

@@ -9,16 +9,17 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.TenantHeldKeyManager;
+import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.TenantHeldKey;
-import io.spike.store.crypto.SecretBytes;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,13 +75,13 @@ public final class TenantHeldKeyService {
         ShareCommitments shareSet = ShareCommitments.of(store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH,
             threshold,
             shards);
-        store.tenantHeldKeys().stageKey(number, key);
+        TenantHeldKeyManager.of(store).stageKey(number, key);
         write(call, number, () -> usesShareSetOf(number, shards),
-            tenant -> store.tenantHeldKeys().switchToTenantHeldKey(tenant, name, shareSet, key));
-        store.tenantHeldKeys().supplyKey(number, key);
+            tenant -> TenantHeldKeyManager.of(store).switchToTenantHeldKey(tenant, name, shareSet, key));
+        TenantHeldKeyManager.of(store).supplyKey(number, key);
       }
     } finally {
-      store.tenantHeldKeys().unstageKey(number);
+      TenantHeldKeyManager.of(store).unstageKey(number);
       shards.forEach(SecretBytes::close);
     }
     LOG.warn("tenant {} now uses a tenant-held key with a threshold of {} of {} shards", number, threshold,
@@ -90,7 +91,7 @@ public final class TenantHeldKeyService {
 
   /** A request may be retried after its response was lost. */
   private boolean usesShareSetOf(int number, List<SecretBytes> shards) throws Failure {
-    Optional<ShareCommitments> now = store.tenantHeldKeys().shareSet(tenantRecord(number));
+    Optional<ShareCommitments> now = TenantHeldKeyManager.of(store).shareSet(tenantRecord(number));
     return now.isPresent() && now.get().indexOf(shards.getFirst()).isPresent();
   }
 
@@ -127,7 +128,7 @@ public final class TenantHeldKeyService {
     int number = requireOwnTenant(call, name);
     if (tenantRecord(number).hasTenantHeldKey()) {
       write(call, number, () -> !tenantRecord(number).hasTenantHeldKey(),
-          tenant -> store.tenantHeldKeys().switchToRootKey(tenant, name));
+          tenant -> TenantHeldKeyManager.of(store).switchToRootKey(tenant, name));
       LOG.warn("tenant {} no longer uses a tenant-held key; only the root key protects its keys", number);
     }
   }

@@ -10,6 +10,7 @@ import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.store.TenantHeldKeyManager;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
@@ -78,7 +79,7 @@ public final class TenantKeyShards implements AutoCloseable {
 
   /** The key for a peer; empty if this node lacks it. The caller must wipe it. */
   byte[] keyForPeer(int tenant) {
-    Optional<SecretBytes> key = store.tenantHeldKeys().copyKey(tenant);
+    Optional<SecretBytes> key = TenantHeldKeyManager.of(store).copyKey(tenant);
     if (key.isEmpty()) {
       return new byte[0];
     }
@@ -100,7 +101,9 @@ public final class TenantKeyShards implements AutoCloseable {
           "the leader is sealed; unseal the cluster before the tenant");
     }
     Tenant tenant = store.state().tenants().get(number);
-    Optional<ShareCommitments> shareSet = tenant == null ? Optional.empty() : store.tenantHeldKeys().shareSet(tenant);
+    Optional<ShareCommitments> shareSet = tenant == null
+        ? Optional.empty()
+        : TenantHeldKeyManager.of(store).shareSet(tenant);
     if (tenant == null || shareSet.isEmpty()) {
       return ShardReceipt.of(ShardReceipt.Status.REFUSED,
           "this tenant does not use a tenant-held key, so it accepts no shards");
@@ -110,7 +113,7 @@ public final class TenantKeyShards implements AutoCloseable {
       LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, error);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
-    if (tenant.state() != Tenant.State.SEALED && store.tenantHeldKeys().hasKey(number)) {
+    if (tenant.state() != Tenant.State.SEALED && TenantHeldKeyManager.of(store).hasKey(number)) {
       return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.get().threshold(), 0, true, "");
     }
     ShardCollection current = collectionFor(tenant, shareSet.get(), status.term());
@@ -160,7 +163,7 @@ public final class TenantKeyShards implements AutoCloseable {
    */
   private void unsealTenant(Tenant tenant, ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.reconstructKey()) {
-      if (!store.tenantHeldKeys().supplyKey(tenant.number(), key)) {
+      if (!TenantHeldKeyManager.of(store).supplyKey(tenant.number(), key)) {
         throw new IllegalStateException(
             "the shards match their commitments but do not reconstruct the tenant-held key");
       }
@@ -168,7 +171,7 @@ public final class TenantKeyShards implements AutoCloseable {
       LOG.warn("tenant {} was unsealed by its key holders: {}", tenant.number(), complete.submitters());
     } finally {
       // If that failed, no node may keep the key.
-      store.tenantHeldKeys().wipeKeyIfSealed(tenant.number());
+      TenantHeldKeyManager.of(store).wipeKeyIfSealed(tenant.number());
     }
   }
 
@@ -182,7 +185,7 @@ public final class TenantKeyShards implements AutoCloseable {
   }
 
   private void tick() throws Exception {
-    List<Tenant> tenantsMissingKey = store.tenantHeldKeys().tenantsMissingKeys();
+    List<Tenant> tenantsMissingKey = TenantHeldKeyManager.of(store).tenantsMissingKeys();
     keyMissingSince.keySet().retainAll(tenantsMissingKey.stream().map(Tenant::number).toList());
     if (!tenantsMissingKey.isEmpty()) {
       List<PeerReport> peers = Await
@@ -212,7 +215,7 @@ public final class TenantKeyShards implements AutoCloseable {
         unresponsive |= !peer.reachable();
         if (key.length == KeyPeerRequest.KEY_BYTES) {
           try (SecretBytes found = SecretBytes.copyAndWipe(key)) {
-            if (store.tenantHeldKeys().supplyKey(tenant, found)) {
+            if (TenantHeldKeyManager.of(store).supplyKey(tenant, found)) {
               return true;
             }
             unresponsive = true;
@@ -241,7 +244,7 @@ public final class TenantKeyShards implements AutoCloseable {
     }
     reader.catchUp(deadline);
     // The key holders may have supplied it meanwhile.
-    for (Tenant tenant : store.tenantHeldKeys().tenantsMissingKeys()) {
+    for (Tenant tenant : TenantHeldKeyManager.of(store).tenantsMissingKeys()) {
       if (tenant.number() == number) {
         setSealed(tenant, true, "no node has the key of its holders any more", self, deadline);
         LOG.warn("tenant {} is sealed until {} of its key holders submit their shards: no node has the "

@@ -199,7 +199,7 @@ public final class TenantRotations {
     Tenant tenant = store.tenantRotation().nextTenant(lastChecked);
     lastChecked = tenant.number();
     if (tenant.isReencrypting() || tenant.isSealedOrErased()
-        || tenant.hasTenantHeldKey() && !store.tenantHeldKeys().hasKey(tenant.number())) {
+        || tenant.hasTenantHeldKey() && !store.keys().hasTenantHeldKey(tenant.number())) {
       return null;
     }
     Optional<String> name = store.tenants().name(tenant.number());

@@ -5,6 +5,7 @@ import io.spike.api.ListKeysResponse.SecretKeys;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.log.LogState;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -77,7 +78,7 @@ final class KeyNameCollector implements SecretNames.Selection {
     return store.tenants().number(location.tenant())
         .map(tenant -> latest.secretWithoutVersions(tenant, location.path()))
         .filter(now -> ValueAccess.maySeeKeyNames(call, path, now, state) && !ValueAccess.hasExpired(now, version))
-        .flatMap(_ -> store.secrets().uncachedValue(version)).map(json -> {
+        .flatMap(_ -> SecretValueAccess.of(store).uncachedValue(version)).map(json -> {
           try (SecretValue value = new SecretValue(version, json)) {
             return words.selectKeys(keyNames.extract(value.json()));
           }

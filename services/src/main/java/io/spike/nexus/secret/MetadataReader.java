@@ -95,7 +95,7 @@ public final class MetadataReader {
     }
     if (fields == null) {
       // Decrypt outside the lock: a listing may need many records.
-      fields = RecordKind.SECRET_METADATA.decode(store.metadata().readContent(sequence));
+      fields = store.metadata().readSecretMetadata(sequence);
       synchronized (cache) {
         cache.put(sequence, fields);
       }

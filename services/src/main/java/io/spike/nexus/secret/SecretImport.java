@@ -10,6 +10,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedSecret;
@@ -108,7 +109,7 @@ public final class SecretImport {
 
   /** False for a destroyed version, which has no value to compare. */
   public static boolean hasOtherValue(EventStore store, Secret.Version existing, byte[] json) {
-    Optional<byte[]> value = store.secrets().value(existing);
+    Optional<byte[]> value = SecretValueAccess.of(store).value(existing);
     try {
       return value.filter(stored -> !MessageDigest.isEqual(stored, json)).isPresent();
     } finally {

@@ -1,6 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.secret.Secret;
 import java.util.Optional;
@@ -15,7 +16,7 @@ public record SecretValue(Secret.Version version, byte[] json) implements AutoCl
 
   /** Decrypts a version's values; empty if they were removed. */
   static Optional<SecretValue> read(EventStore store, Secret.Version version) {
-    return store.secrets().value(version).map(json -> new SecretValue(version, json));
+    return SecretValueAccess.of(store).value(version).map(json -> new SecretValue(version, json));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
+import io.spike.store.TokenKeyAccess;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Subject;
@@ -166,7 +167,7 @@ public final class Tokens {
         requested.type(), caller.login(), cutoffs);
     byte[] claims = token.encode();
     byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
-    System.arraycopy(store.metadata().tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
+    System.arraycopy(TokenKeyAccess.of(store).tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
     return new IssuedToken(text(claimsWithMac), token);
   }
 
@@ -355,7 +356,7 @@ public final class Tokens {
       }
       byte[] claims = Arrays.copyOf(claimsWithMac, claimsWithMac.length - MAC_BYTES);
       byte[] mac = Arrays.copyOfRange(claimsWithMac, claims.length, claimsWithMac.length);
-      return MessageDigest.isEqual(mac, Arrays.copyOf(store.metadata().tokenMac(claims), MAC_BYTES))
+      return MessageDigest.isEqual(mac, Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(claims), MAC_BYTES))
           ? Optional.of(Token.decode(claims))
           : Optional.empty();
     } catch (IllegalArgumentException _) {

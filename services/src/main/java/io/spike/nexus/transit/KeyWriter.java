@@ -24,7 +24,7 @@ final class KeyWriter {
   private final RecordUpdater updater;
 
   KeyWriter(EventStore store, LogWriter writer) {
-    this.keys = new StoredTransitKeys(store.metadata());
+    this.keys = StoredTransitKeys.of(store);
     this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
   }

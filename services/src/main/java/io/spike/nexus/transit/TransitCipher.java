@@ -45,7 +45,7 @@ public final class TransitCipher {
   public TransitCipher(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, InstantSource clock,
       long meanEncryptions, String self) {
     this.store = store;
-    this.keys = new StoredTransitKeys(store.metadata());
+    this.keys = StoredTransitKeys.of(store);
     this.tenants = tenants;
     this.reader = reader;
     this.writer = new KeyWriter(store, writer);

@@ -35,7 +35,7 @@ public final class TransitKeys {
 
   public TransitKeys(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, InstantSource clock) {
     this.store = store;
-    this.keys = new StoredTransitKeys(store.metadata());
+    this.keys = StoredTransitKeys.of(store);
     this.tenants = tenants;
     this.reader = reader;
     this.writer = new KeyWriter(store, writer);

@@ -4,6 +4,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.history.ArchiveUnavailableException;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.history.BlockId;
 import io.spike.store.history.Segment;
 import io.spike.store.index.Summary;
@@ -104,7 +105,8 @@ final class Expirer {
         if (end > retention.removedUpTo(kind) && (oldestBlocks.getOrDefault(category, Long.MAX_VALUE) <= end
             || (isSummaryExpiring(category) && hasSummaryUpTo(category, end)))) {
           context.submit(new ControlProposalBuilder(context.unsealed().get().keys().root(),
-              context.auditLog().keys(tenant), context.caller(), new AuditEvent.RecordsRemoved(kind, List.of(end)))
+              AuditKeys.of(context.auditLog(), tenant), context.caller(),
+              new AuditEvent.RecordsRemoved(kind, List.of(end)))
               .encrypt());
         }
       }
@@ -138,7 +140,7 @@ final class Expirer {
 
   /** Whether the summary counts a record that old, whose segment the size limit may have deleted. */
   private boolean hasSummaryUpTo(Category category, long end) {
-    TenantKeys keys = context.auditLog().keys(category.tenant);
+    TenantKeys keys = AuditKeys.of(context.auditLog(), category.tenant);
     long time = log.latestTimeOf(end);
     boolean[] found = {false};
     // Every record counts in the row of its identity.

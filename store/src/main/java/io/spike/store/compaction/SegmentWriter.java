@@ -7,6 +7,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.PaddedCipher;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.history.AuditLogReader;
 import io.spike.store.history.BlockFilter;
 import io.spike.store.history.BlockId;
@@ -111,7 +112,7 @@ final class SegmentWriter {
       item.clearEncrypted();
     } catch (DecryptionException _) {
       // Damaged ciphertext is kept, and reported as a gap. Missing keys end the step.
-      context.auditLog().keys(block.tenant());
+      AuditKeys.of(context.auditLog(), block.tenant());
     }
   }
 

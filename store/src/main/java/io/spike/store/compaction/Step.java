@@ -5,6 +5,7 @@ import static io.spike.store.proposal.ProtoFields.wrap;
 import com.google.protobuf.ByteString;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.proto.BlockInfo;
 import io.spike.store.proto.BlockTable;
 import io.spike.store.proto.CompactLog;
@@ -42,7 +43,7 @@ final class Step {
   }
 
   TenantKeys keys(int tenant) {
-    return keys.computeIfAbsent(tenant, context.auditLog()::keys);
+    return keys.computeIfAbsent(tenant, number -> AuditKeys.of(context.auditLog(), number));
   }
 
   void put(byte[] key, byte[] value) {

@@ -100,7 +100,7 @@ public final class AuditLog {
   }
 
   /** Throws {@link SealedException} if this node does not have them. */
-  public TenantKeys keys(int tenant) {
+  TenantKeys keys(int tenant) {
     return unsealed.get().keys().of(tenant)
         .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not loaded"));
   }

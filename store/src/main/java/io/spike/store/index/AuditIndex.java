@@ -9,6 +9,7 @@ import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.history.AuditLog;
 import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.LogState;
@@ -252,7 +253,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     TenantKeys keys;
     List<IndexedRecord> entryRecords;
     try {
-      keys = auditLog.keys(tenant);
+      keys = AuditKeys.of(auditLog, tenant);
       entryRecords = records.extract(entry, tenant).stream().filter(each -> !each.isPacked(log, packedUpTo)).toList();
     } catch (SealedException e) {
       if (keys(unsealed.get(), tenant).isPresent()) {
@@ -294,7 +295,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
       IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
       deletions.remove(packed, /* summarized= */ true, record -> blindedRequestId(record,
           record.node().isEmpty() ? log.entry(record.position().sequence()).map(Entry::header).orElse(null) : null,
-          auditLog.keys(record.tenant())));
+          AuditKeys.of(auditLog, record.tenant())));
       deletions.write(new IndexDatabase.Row(PACKED_KEY, ByteBuffer.allocate(8).putLong(last).array()));
       packedUpTo = last;
     }

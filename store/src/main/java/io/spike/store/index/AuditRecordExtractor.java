@@ -8,6 +8,7 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.history.AuditLog;
 import io.spike.store.history.AuditLogReader;
 import io.spike.store.history.BlockId;
@@ -85,7 +86,7 @@ public final class AuditRecordExtractor {
           .toList();
     } catch (DecryptionException e) {
       // Missing keys do not mean that the entry is damaged.
-      log.keys(tenant);
+      AuditKeys.of(log, tenant);
       LOG.warn("cannot read the audit records of entry {}: {}", header.sequence(), e.getMessage());
       return List.of(gap(header, firstOrdinal, tenant, "", "entry " + header.sequence() + " cannot be decrypted", 1));
     }

@@ -2,6 +2,7 @@ package io.spike.store.index;
 
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.history.ArchiveUnavailableException;
+import io.spike.store.history.AuditKeys;
 import io.spike.store.history.AuditLog;
 import io.spike.store.history.BlockId;
 import io.spike.store.history.Segment;
@@ -77,7 +78,7 @@ public final class SegmentRecords {
     }
     // A token's record has its request ID only in blinded form.
     String request = block.getKind() == BlockKind.DESCRIPTORS && !filter.request().isEmpty()
-        ? log.keys(tenant).blindRequestId(filter.request()).toString()
+        ? AuditKeys.of(log, tenant).blindRequestId(filter.request()).toString()
         : filter.request();
     return segment.mayContain(block,
         Stream.of(filter.actor(), filter.path(), request).filter(term -> !term.isEmpty()).toList());
@@ -85,8 +86,9 @@ public final class SegmentRecords {
 
   private boolean hasRequestId(Segment segment, IndexedRecord record, String id) {
     String recorded = record.access().request();
-    return id.isEmpty() || id.equals(recorded) || (recorded.isEmpty() && log.keys(record.tenant()).blindRequestId(id)
-        .equals(Objects.requireNonNull(segment.entries().get(record.position().sequence())).header().request()));
+    return id.isEmpty() || id.equals(recorded)
+        || (recorded.isEmpty() && AuditKeys.of(log, record.tenant()).blindRequestId(id)
+            .equals(Objects.requireNonNull(segment.entries().get(record.position().sequence())).header().request()));
   }
 
   Optional<String> archiveFailure() {

@@ -129,7 +129,9 @@ public final class LaterErasures {
   private void copyRecord(String name, long replaced, Header source) throws IOException, NotWrittenException {
     // Unlike a revocation, the content may be of any newer format.
     writer.requireFeatureLevel(latest.state().requireCluster().featureLevel());
-    byte[] content = latest.metadata().readContent(source.sequence());
+    byte[] content = RecordKind.TRANSIT_KEY.keyOf(name).isPresent()
+        ? StoredTransitKeys.of(latest).readContent(source.sequence())
+        : latest.metadata().readContent(source.sequence());
     try {
       writer.write(source.tenant(), source, Mutation.of(name, new MetadataCommand.WriteMetadata(replaced), content));
     } finally {
@@ -145,7 +147,7 @@ public final class LaterErasures {
     for (BlindedName record : records) {
       long head = MetadataHead.decode(earlier.log().metadataHead(tenant, record).orElseThrow());
       RecordKind.TRANSIT_KEY.keyOf(Rollback.nameAt(earlier, head)).ifPresent(name -> {
-        try (StoredTransitKeys.Slot slot = new StoredTransitKeys(earlier.metadata()).find(tenant, name)) {
+        try (StoredTransitKeys.Slot slot = StoredTransitKeys.of(earlier).find(tenant, name)) {
           if (slot.key() != null) {
             names.add(name);
           }

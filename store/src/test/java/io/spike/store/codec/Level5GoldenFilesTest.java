@@ -81,7 +81,7 @@ class Level5GoldenFilesTest {
     int acme = store.tenants().number("acme").orElseThrow();
     assertThat(fixture.value(acme, "db/creds", 0)).isEqualTo("{\"v\":\"second\"}");
 
-    StoredTransitKeys keys = new StoredTransitKeys(store.metadata());
+    StoredTransitKeys keys = StoredTransitKeys.of(store);
     assertThat(keys.list(acme).names()).containsExactly("orders");
     try (StoredTransitKeys.Slot slot = keys.find(acme, "orders")) {
       assertThat(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
+import io.spike.store.RootKeyAccess;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.UndoneKeyChanges;
 import io.spike.store.backup.BackupFile;
@@ -60,7 +61,7 @@ class LaterErasuresTest {
         TransitKey key = TransitKey.generate(1, 0, false);
         TransitKey rotated = key.rotated(2);
         TransitKey trimmed = rotated.with(new TransitKey.Settings(2, 0, false, 0)).trimmed(2)) {
-      StoredTransitKeys keys = new StoredTransitKeys(c.store.metadata());
+      StoredTransitKeys keys = StoredTransitKeys.of(c.store);
       Consumer<Mutation> write = mutation -> c.fixture.accept(c.fixture.encrypt(c.acme, mutation));
       for (String name : List.of("deleted", "trimmed", "kept")) {
         c.fixture.accept(c.fixture.encrypt(c.acme, name,
@@ -100,12 +101,12 @@ class LaterErasuresTest {
       }
       writer.restore(new ByteArrayInputStream(file.toByteArray()), RestoreMode.REPLACEMENT);
       assertThatThrownBy(new LaterErasures(rollback, writer)::repeat).hasMessageContaining("shards of root epoch 1");
-      writer.unseal(c.store.keys().rootKey().duplicate());
+      writer.unseal(RootKeyAccess.of(c.store).current().duplicate());
       writer.seal();
-      writer.unseal(c.store.keys().rootKey().duplicate());
+      writer.unseal(RootKeyAccess.of(c.store).current().duplicate());
       new LaterErasures(rollback, writer).repeat();
 
-      StoredTransitKeys restored = new StoredTransitKeys(earlier.metadata());
+      StoredTransitKeys restored = StoredTransitKeys.of(earlier);
       assertAll(() -> assertThat(restored.list(c.acme).names()).containsExactly("kept", "trimmed"),
           () -> assertThat(UndoneKeyChanges.describe(c.store, point))
               .anyMatch(line -> line.contains("was deleted, and returns with version 2")),
@@ -202,7 +203,7 @@ class LaterErasuresTest {
         EventStore first = EventStore.open(directory.resolve("first"));
         EventStore second = EventStore.open(directory.resolve("second"));
         TransitKey key = TransitKey.generate(1, 0, false)) {
-      StoredTransitKeys keys = new StoredTransitKeys(c.store.metadata());
+      StoredTransitKeys keys = StoredTransitKeys.of(c.store);
       Consumer<Mutation> write = mutation -> c.fixture.accept(c.fixture.encrypt(c.acme, mutation));
       keys.list(c.acme).add(keys.find(c.acme, "deleted"), key, "").forEach(write);
       byte[] backup = backUp(c);
@@ -213,7 +214,7 @@ class LaterErasuresTest {
 
       assertThat(restore(backup, first, second, directory)).singleElement().asString()
           .startsWith("transit key deleted of tenant acme: erased");
-      StoredTransitKeys restored = new StoredTransitKeys(second.metadata());
+      StoredTransitKeys restored = StoredTransitKeys.of(second);
       assertThat(restored.list(c.acme).names()).isEmpty();
       assertThat(restored.find(c.acme, "deleted").key()).isNull();
     }
@@ -247,7 +248,7 @@ class LaterErasuresTest {
     }
     LocalWriter writer = new LocalWriter(earlier, () -> Instant.ofEpochSecond(0, latest.state().logTime()));
     writer.restore(new ByteArrayInputStream(file.toByteArray()), RestoreMode.REPLACEMENT);
-    writer.unseal(latest.keys().rootKey().duplicate());
+    writer.unseal(RootKeyAccess.of(latest).current().duplicate());
     return new LaterErasures(new Rollback(latest, earlier, point), writer).repeat();
   }
 

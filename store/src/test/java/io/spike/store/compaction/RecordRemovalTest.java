@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
+import io.spike.store.IssuerAccess;
 import io.spike.store.LogKeys;
 import io.spike.store.PrunableValues;
 import io.spike.store.audit.AuditEvent;
@@ -277,7 +278,7 @@ class RecordRemovalTest {
       written.put(c.fixture.accept(c.fixture.encrypt(c.acme, change)).sequence(), definition);
       bytes += change.content().length;
     }
-    written.forEach((sequence, definition) -> assertThat(c.store.issuers().definition(sequence)).asString(UTF_8)
+    written.forEach((sequence, definition) -> assertThat(IssuerAccess.of(c.store).definition(sequence)).asString(UTF_8)
         .isEqualTo(definition));
     assertThat(bytes / 300).isLessThan(400);
   }

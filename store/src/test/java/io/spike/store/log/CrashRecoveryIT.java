@@ -3,6 +3,7 @@ package io.spike.store.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Mutation;
@@ -125,7 +126,8 @@ class CrashRecoveryIT {
   }
 
   private static String value(EventStore store, int tenant, String path) {
-    return store.secrets().find(tenant, path).flatMap(s -> s.live(0)).flatMap(store.secrets()::value).map(String::new)
+    return store.secrets().find(tenant, path).flatMap(s -> s.live(0)).flatMap(SecretValueAccess.of(store)::value)
+        .map(String::new)
         .orElse("");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.checkpoint.CheckpointDecider;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
@@ -178,7 +179,8 @@ class HostileEntriesIT {
   private static void assertServed(EventStore store, int steady) {
     assertThat(store.tenants().number("steady")).contains(steady);
     assertThat(store.secrets().paths("", store.state())).contains("tenants/steady/steady");
-    assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store.secrets()::value))
+    assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0))
+        .flatMap(SecretValueAccess.of(store)::value))
         .map(value -> new String(value, StandardCharsets.UTF_8)).contains("{\"a\":1}");
     assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.READ))
         .map(ActivePolicy::name)

@@ -3,6 +3,7 @@ package io.spike.store.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
 import io.spike.store.log.Replica.RaftPosition;
@@ -194,11 +195,11 @@ class RandomHistoryIT {
       String path = "p" + i;
       for (Secret.Version version : store.secrets().find(tenant, path).map(Secret::versions).orElse(List.of())) {
         if (version.destroyedAt() == 0) {
-          assertThat(store.secrets().value(version)).as(path + " " + version.number()).map(
+          assertThat(SecretValueAccess.of(store).value(version)).as(path + " " + version.number()).map(
               value -> new String(value, StandardCharsets.UTF_8))
               .contains(written.getOrDefault(tenant + " " + path + " " + version.number(), "never acknowledged"));
         } else {
-          assertThat(store.secrets().value(version)).as("destroyed").isEmpty();
+          assertThat(SecretValueAccess.of(store).value(version)).as("destroyed").isEmpty();
         }
       }
     }

@@ -2,6 +2,7 @@ package io.spike.store.testing;
 
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
@@ -176,7 +177,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** The value of a live version (0 for the current one), or an empty string if there is none. */
   public String value(int tenant, String path, long version) {
-    return store.secrets().find(tenant, path).flatMap(s -> s.live(version)).flatMap(store.secrets()::value)
+    return store.secrets().find(tenant, path).flatMap(s -> s.live(version)).flatMap(SecretValueAccess.of(store)::value)
         .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
   }
 

@@ -7,7 +7,6 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
-import io.spike.store.StoredTransitKeys;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -85,7 +84,7 @@ final class PolicyPreview {
       String keyOwner = TenantPath.tenantOfPrefix(pathPrefix);
       Stream<String> transit = store.tenants().number(keyOwner)
           .filter(number -> policy.text().grantsTransit() && store.keys().isTenantLoaded(number)).stream()
-          .flatMap(number -> new StoredTransitKeys(store.metadata()).actionPaths(number, keyOwner))
+          .flatMap(number -> store.transitKeys().actionPaths(number, keyOwner))
           .takeWhile(_ -> ++matches <= MAX_MATCHES).filter(path -> policy.appliesTo(path, Permission.EXECUTE));
       return Stream.concat(tenant.isEmpty() ? policy.reservedPaths().stream().sorted() : Stream.empty(), transit)
           .toList();

@@ -5,6 +5,7 @@ import io.spike.nexus.inspect.value.CredentialCandidates;
 import io.spike.nexus.inspect.value.KeyedHash;
 import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.EventStore;
+import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.secret.Secret;
@@ -32,7 +33,7 @@ final class ValueFingerprints {
   }
 
   VersionValues of(StoredValue stored) {
-    return applyAndWipe(store.secrets().decrypt(stored), this::hash);
+    return applyAndWipe(SecretValueAccess.of(store).decrypt(stored), this::hash);
   }
 
   private VersionValues hash(byte[] json) {
@@ -60,7 +61,8 @@ final class ValueFingerprints {
   }
 
   private <T> Optional<T> decrypt(long entry, Function<byte[], T> action) {
-    return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> applyAndWipe(json, action));
+    return SecretValueAccess.of(store).value(new Secret.Version(0, entry, 0, 0, 0))
+        .map(json -> applyAndWipe(json, action));
   }
 
   private static <T> T applyAndWipe(byte[] json, Function<byte[], T> action) {

@@ -5,6 +5,7 @@ import io.spike.api.Mount;
 import io.spike.api.MountType;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
+import io.spike.store.TransitKeyCatalog;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.MountTable;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,14 +98,13 @@ final class RecordChanges {
       return "unknown: erased after the history period" + store.history().descriptor(sequence)
           .map(entry -> "; its last change was '" + entry.reason() + "'").orElse("");
     }
-    try (TransitKey key = read(RecordKind.TRANSIT_KEY, sequence).flatMap(Function.identity()).orElse(null)) {
-      return key == null ? "" : describe(key);
-    }
+    return sequence == 0 ? "" : store.transitKeys().findAt(sequence).map(RecordChanges::describe).orElse("");
   }
 
-  private static String describe(TransitKey key) {
+  private static String describe(TransitKeyCatalog.Summary key) {
     TransitKey.Settings settings = key.settings();
-    return (key.versionCount() == 1 ? "version " : "versions " + key.firstVersion() + " to ") + key.latestVersion()
+    return (key.firstVersion() == key.latestVersion() ? "version " : "versions " + key.firstVersion() + " to ")
+        + key.latestVersion()
         + (key.isDerived() ? ", derived" : "")
         + (key.lastImportedVersion() > 0 ? ", from Vault up to version " + key.lastImportedVersion() : "")
         + (settings.minDecryptionVersion() > key.firstVersion()
@@ -116,7 +115,7 @@ final class RecordChanges {
             ? ", rotates every " + Duration.ofNanos(settings.autoRotatePeriod()).toSeconds() + "s"
             : "")
         + (settings.deletionAllowed() ? ", deletion allowed" : "")
-        + ", newest from " + Clocks.instant(key.created(key.latestVersion())).truncatedTo(ChronoUnit.SECONDS);
+        + ", newest from " + Clocks.instant(key.latestCreated()).truncatedTo(ChronoUnit.SECONDS);
   }
 
   private List<Change> changedMounts(RecordName record, Header header) {
