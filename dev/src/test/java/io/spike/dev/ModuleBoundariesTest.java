@@ -101,7 +101,7 @@ class ModuleBoundariesTest {
     return found.stream();
   }
 
-  private static List<String> modules() throws IOException {
+  static List<String> modules() throws IOException {
     return findAll("<module>(.*)</module>", Files.readString(ROOT.resolve("pom.xml")));
   }
 

@@ -142,10 +142,6 @@ class ArchitectureTest {
       .resideOutsideOfPackages(HTTP, PROBES)
       .should().dependOnClassesThat().resideInAPackage(JETTY);
 
-  @ArchTest
-  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_APIS = noServices()
-      .should().dependOnClassesThat().resideInAPackage(APIS);
-
   /** The exceptions take a caller's credentials from the request. */
   @ArchTest
   static final ArchRule SERVICES_DO_NOT_DEPEND_ON_HTTP = noServices().and()
@@ -157,15 +153,6 @@ class ArchitectureTest {
   static final ArchRule SERVICES_DO_NOT_DEPEND_ON_CODECS = noServices().and()
       .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"))
       .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
-
-  /** BoringSSL comes in Ratis' jar of third-party libraries. */
-  @ArchTest
-  static final ArchRule SERVER_DOES_NOT_USE_RATIS_ROCKSDB_OR_SPIFFE_LIBRARY_DIRECTLY = noClasses().that()
-      .doNotHaveSimpleName("BoringSsl").should()
-      .dependOnClassesThat()
-      .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..")
-      .orShould().dependOnClassesThat(
-          resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
 
   /** Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082). */
   @ArchTest

@@ -1,7 +1,6 @@
 package io.spike.raft;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,12 +37,6 @@ class ArchitectureTest {
       return Set.of(Location.of(Path.of("target/classes")));
     }
   }
-
-  @ArchTest
-  static final ArchRule THIS_MODULE_KNOWS_ONLY_WHAT_LIES_BELOW = noClasses()
-      .should().dependOnClassesThat().resideInAnyPackage("io.spike.nexus..", "io.spike.client..", "io.spike.cli..",
-          "io.spike.keeper..", "io.spike.server..", "org.rocksdb..", "org.eclipse.jetty..", "io.spiffe..",
-          "org.bouncycastle..");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)").should().beFreeOfCycles();

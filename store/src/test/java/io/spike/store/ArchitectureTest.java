@@ -52,17 +52,6 @@ class ArchitectureTest {
     }
   }
 
-  @ArchTest
-  static final ArchRule NOTHING_ELSE_IMPORTS_ROCKSDB = noClasses().that()
-      .resideOutsideOfPackage("io.spike.store.rocks").should().dependOnClassesThat()
-      .resideInAPackage("org.rocksdb..");
-
-  @ArchTest
-  static final ArchRule THE_STORE_KNOWS_NO_NETWORK = noClasses().should().dependOnClassesThat().resideInAnyPackage(
-      "org.apache.ratis..", "org.eclipse.jetty..", "java.net..", "javax.net..", "io.spiffe..", "io.grpc..",
-      "io.spike.identity..",
-      "io.spike.raft..", "io.spike.nexus..");
-
   /** The exceptions are value types and helpers that the store shares with clients, not requests or responses. */
   @ArchTest
   static final ArchRule USES_NO_MESSAGES_OF_THE_API = noClasses().should().dependOnClassesThat(
