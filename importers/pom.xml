@@ -15,5 +15,6 @@
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-cli-core</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

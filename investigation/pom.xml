@@ -11,5 +11,6 @@
   <description>Audit queries, access and exposure reports, and incidents</description>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-services</artifactId></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,6 +12,8 @@
   <properties>
     <test.forks>2</test.forks>
     <integration.test.gc>G1</integration.test.gc>
+    <!-- The mutation tests of tokens run here, and also mutate classes of the module services. -->
+    <crossModule>true</crossModule>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>

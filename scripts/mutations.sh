@@ -22,7 +22,7 @@ select_area() {
       tests=(policy.{'Active*',CallerSegments,Exclusions,IdShapeMatch,PatternTenantConfinement,'Policy*',ReservedPaths}Test)
       ;;
     authorizer)
-      module=nexus
+      module=services
       classes=(access.{Access,Authorizer,Permissions,Principal,Scope})
       tests=('access.*Test')
       ;;
@@ -43,9 +43,9 @@ select_area() {
 
 # Prints the given classes of the selected module, and their nested classes, as a list for PIT.
 class_list() {
-  local name list=
+  local name package=io.spike.${module/services/nexus} list=
   for name in "$@"; do
-    list+=",io.spike.$module.$name,io.spike.$module.$name\$*"
+    list+=",$package.$name,$package.$name\$*"
   done
   echo "${list#,}"
 }

@@ -9,6 +9,9 @@
   <artifactId>spike-services</artifactId>
   <name>spike-services</name>
   <description>The server's authorization, services and periodic tasks</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId></dependency>
@@ -17,5 +20,6 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
   </dependencies>
 </project>
