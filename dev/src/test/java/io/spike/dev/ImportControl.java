@@ -40,7 +40,8 @@ final class ImportControl {
           throw new IllegalArgumentException("define the group " + entry + " above '" + line + "'");
         }
       }
-      (line.startsWith("@") ? groups : packages).computeIfAbsent(match.group(1), _ -> new ArrayList<>()).addAll(entries);
+      (line.startsWith("@") ? groups : packages).computeIfAbsent(match.group(1), _ -> new ArrayList<>())
+          .addAll(entries);
     }
   }
 
@@ -51,9 +52,11 @@ final class ImportControl {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
     int status = ToolProvider.findFirst("jdeps").orElseThrow().run(writer, writer,
-        Stream.concat(Stream.of("-verbose:class"), classDirectories.stream().map(Path::toString)).toArray(String[]::new));
+        Stream.concat(Stream.of("-verbose:class"), classDirectories.stream().map(Path::toString))
+            .toArray(String[]::new));
     assertThat(status).as(output::toString).isZero();
-    return JDEPS_LINE.matcher(output.toString()).results().map(match -> new Use(match.group(1), match.group(2))).toList();
+    return JDEPS_LINE.matcher(output.toString()).results().map(match -> new Use(match.group(1), match.group(2)))
+        .toList();
   }
 
   /** Each violation names the edit of the declaration that would resolve it. */
@@ -72,12 +75,14 @@ final class ImportControl {
     List<String> targets = usesByTarget.keySet().stream().filter(target -> !allows(EVERY_PACKAGE, target)).toList();
     List<String> entries = packages.get(name);
     if (entries == null) {
-      return List.of(name + " is not classified; add the line '" + (name + ": " + String.join(" ", targets)).strip() + "'");
+      return List
+          .of(name + " is not classified; add the line '" + (name + ": " + String.join(" ", targets)).strip() + "'");
     }
     List<String> violations = new ArrayList<>();
     usesByTarget.forEach((target, use) -> {
       if (targets.contains(target) && entries.stream().noneMatch(entry -> allows(entry, target))) {
-        violations.add(use.origin() + " uses " + use.target() + "; to allow that, add the line '" + name + ": " + target + "'");
+        violations.add(
+            use.origin() + " uses " + use.target() + "; to allow that, add the line '" + name + ": " + target + "'");
       }
     });
     entries.stream().filter(entry -> targets.stream().noneMatch(target -> allows(entry, target)))
@@ -90,7 +95,9 @@ final class ImportControl {
     if (members != null) {
       return members.stream().anyMatch(member -> allows(member, target));
     }
-    return entry.endsWith(".*") ? (target + ".").startsWith(entry.substring(0, entry.length() - 1)) : entry.equals(target);
+    return entry.endsWith(".*")
+        ? (target + ".").startsWith(entry.substring(0, entry.length() - 1))
+        : entry.equals(target);
   }
 
   private static String packageOf(String className) {

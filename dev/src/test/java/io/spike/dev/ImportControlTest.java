@@ -22,22 +22,27 @@ class ImportControlTest {
   /** Clients, their libraries, and tools. Every other module counts as a part of a server. */
   private static final Set<String> OTHER_MODULES = Set.of("codegen", "api", "identity", "client", "testkit", "cli-core",
       "importers", "cli", "dev", "sync", "rotator", "spring-boot-starter", "bench", "chaos-tests");
-  private static final List<Use> USES = List.of(new Use("io.spike.nexus.incident.Scan", "io.spike.store.crypto.RootKey"));
+  private static final List<Use> USES = List
+      .of(new Use("io.spike.nexus.incident.Scan", "io.spike.store.crypto.RootKey"));
 
   @Test
   void serverPackagesUseOnlyWhatTheyDeclare() throws IOException {
-    List<Use> uses = ImportControl.findUses(ModuleBoundariesTest.modules().stream().filter(module -> !OTHER_MODULES.contains(module))
-        .map(module -> ROOT.resolve(module).resolve("target/classes")).toList());
+    List<Use> uses = ImportControl
+        .findUses(ModuleBoundariesTest.modules().stream().filter(module -> !OTHER_MODULES.contains(module))
+            .map(module -> ROOT.resolve(module).resolve("target/classes")).toList());
 
     List<String> violations = new ImportControl(Files.readString(ROOT.resolve(DECLARATION))).findViolations(uses);
 
-    assertThat(violations).withFailMessage(() -> "The code differs from " + DECLARATION + ":\n" + String.join("\n", violations)).isEmpty();
+    assertThat(violations)
+        .withFailMessage(() -> "The code differs from " + DECLARATION + ":\n" + String.join("\n", violations))
+        .isEmpty();
   }
 
   @Test
   void newPackageInheritsNothingFromItsParent() {
     assertThat(new ImportControl("nexus: store.crypto").findViolations(USES)).containsExactly(
-        "nexus.incident is not classified; add the line 'nexus.incident: store.crypto'", "nexus does not exist; remove its lines");
+        "nexus.incident is not classified; add the line 'nexus.incident: store.crypto'",
+        "nexus does not exist; remove its lines");
   }
 
   @ParameterizedTest
@@ -50,7 +55,8 @@ class ImportControlTest {
 
   @Test
   void malformedDeclarationIsRejected() {
-    assertThatThrownBy(() -> new ImportControl("nexus.*: store")).hasMessageContaining("expected 'PACKAGE: ALLOWED...'");
+    assertThatThrownBy(() -> new ImportControl("nexus.*: store"))
+        .hasMessageContaining("expected 'PACKAGE: ALLOWED...'");
     assertThatThrownBy(() -> new ImportControl("nexus: @typo")).hasMessageContaining("define the group @typo");
   }
 
@@ -59,7 +65,8 @@ class ImportControlTest {
     String file = "ImportControlTest$WithoutImports.class";
     Files.copy(Path.of("target/test-classes/io/spike/dev", file), directory.resolve(file));
 
-    assertThat(ImportControl.findUses(List.of(directory))).extracting(Use::target).contains("java.math.BigInteger", "java.net.URI", "java.io.File");
+    assertThat(ImportControl.findUses(List.of(directory))).extracting(Use::target).contains("java.math.BigInteger",
+        "java.net.URI", "java.io.File");
   }
 
   /** Has a qualified name, a chained call, and a result that is only passed on. */
