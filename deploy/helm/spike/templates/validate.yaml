@@ -72,14 +72,15 @@
   {{- /* Charts up to 0.3.0 have no identity.perNamespace. */}}
   {{- $installed := merge (.metadata.annotations | default dict) (dict "spike.ist/identity.perNamespace" "false") }}
   {{- $changes := list }}
+  {{- $confirmsKeepers := eq (int $v.keeper.replicas) (int $v.keeper.confirmReplicas) }}
   {{- range $key, $new := include "spike.immutableValues" $ | fromYaml }}
     {{- $old := dig (print "spike.ist/" $key) $new $installed }}
-    {{- if ne $old $new }}
+    {{- if and (ne $old $new) (not (and $confirmsKeepers (hasPrefix "keeper." $key))) }}
       {{- $changes = append $changes (printf "%s from %q to %q" $key $old $new) }}
     {{- end }}
   {{- end }}
   {{- with $changes }}
-    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/operations/runbooks.md#restore-a-backup." (join ", " .)) }}
+    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/operations/runbooks.md#restore-a-backup. To change the Keepers, see docs/operations/keys-and-recovery.md#change-the-number-of-keepers." (join ", " .)) }}
   {{- end }}
   {{- $old := get $installed "spike.ist/nexus-replicas" | int }}
   {{- $new := int $v.nexus.replicas }}

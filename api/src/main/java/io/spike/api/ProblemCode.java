@@ -94,6 +94,11 @@ public enum ProblemCode {
       "Check its machine, and that no other cluster uses it. If in doubt, replace the root key.",
       "spike operator rotate root"),
 
+  KEYS_COMPROMISED(Severity.CRITICAL,
+      "The cluster still uses keys from before a compromise.",
+      "Wait for the steps above, or take those that need a person.",
+      "spike operator rotate all"),
+
   CERTIFICATE_EXPIRING(Severity.CRITICAL,
       "Connections fail once a certificate or its CA has expired.",
       "Renew it, or repair what should have renewed it, such as SPIRE or cert-manager.",
@@ -133,6 +138,11 @@ public enum ProblemCode {
       "Fewer Keepers are left to unseal a node that restarts.",
       "Start or replace the Keeper; an unsealed leader then sends it its shard.",
       "spike status --check"),
+
+  KEEPER_COUNT_DIFFERS(Severity.WARNING,
+      "The root key is not split among the configured Keepers.",
+      "Rotate the root key to the new number of Keepers, or correct the nodes' list of Keepers.",
+      "spike operator rotate root --help"),
 
   KEEPER_SEALER_FAILING(Severity.WARNING,
       "A Keeper's shard may not survive its restart.",

@@ -79,6 +79,8 @@ public final class Routes {
   public static final String KEEPER_CONTRIBUTE = "/v1/store/contribute";
   /** Keeper: returns its shard. */
   public static final String KEEPER_SHARD = "/v1/store/shard";
+  /** Returns a Keeper's {@link ServerReport} to a node (extension). */
+  public static final String KEEPER_REPORT = "/v1/store/report";
   /** Nexus: proves that it holds the root key. */
   public static final String BOOTSTRAP_VERIFY = "/v1/bootstrap/verify";
   /** Nexus: returns all recovery shards. Requires the recover role. */
@@ -169,6 +171,9 @@ public final class Routes {
   public static final String INCIDENTS = "/v1/audit/incidents";
   /** {@code POST}, extension: rotates a key. For superuser pilots. */
   public static final String OPERATOR_ROTATE = "/v1/operator/rotate";
+  public static final String KEEPER_COUNT = "/v1/operator/keepers";
+  public static final String COMPROMISE_CHECK = "/v1/operator/compromise/check";
+  public static final String COMPROMISE_RECOVER = "/v1/operator/compromise/recover";
   /** {@code POST}, extension: adds a decryption key to a tenant's cipher. For superuser pilots. */
   public static final String CIPHER_KEY_IMPORT = "/v1/keys/cipher/import";
   /** The settings of transit keys. */

@@ -3,8 +3,10 @@ package io.spike.keeper;
 import io.spike.api.ContributeRequest;
 import io.spike.api.KeeperState;
 import io.spike.api.Routes;
+import io.spike.api.ServerReport;
 import io.spike.api.ShardStorage;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.Roles;
@@ -173,6 +175,26 @@ public final class KeeperClient implements AutoCloseable {
     }
   }
 
+  /** Asks every Keeper to describe itself, index 1 first. Nexus only. */
+  public List<ServerReport> fetchReports(Duration timeout) throws InterruptedException {
+    return ShardReads.runConcurrently(size(), index -> () -> fetchReport(index, timeout));
+  }
+
+  private ServerReport fetchReport(int index, Duration timeout) throws InterruptedException {
+    String name = describeKeeper(index);
+    try {
+      var response = send(index, request(index, Routes.KEEPER_REPORT, EmptyCodecs.request()).timeout(timeout));
+      return response.statusCode() == 200
+          ? Codecs.of(ServerReport.class).decode(response.body()).withName(name)
+          : ServerReport.failed(name, name + " refused to report with status " + response.statusCode()
+              + "; upgrade it to the nodes' version");
+    } catch (KeeperException e) {
+      return ServerReport.failed(name, e.getMessage() + "; start it, and check its certificate");
+    } catch (BadMessageException e) {
+      return ServerReport.failed(name, name + " sent a malformed report: " + e.getMessage());
+    }
+  }
+
   /** What Keeper {@code index} reported in its last response. */
   public StorageReport storage(int index) {
     return lastStorage.getOrDefault(index, StorageReport.UNKNOWN);
@@ -194,15 +216,16 @@ public final class KeeperClient implements AutoCloseable {
 
   /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */
   public List<KeeperState> fetchStates() throws InterruptedException {
-    return ShardReads.runConcurrently(this, index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
-      case ReadResult.Holds(var shard) -> {
-        shard.close();
-        yield KeeperState.HOLDS_SHARD;
-      }
-      case ReadResult.Empty _ ->
-        storage(index).state() == ShardStorage.UNREADABLE ? KeeperState.UNKNOWN : KeeperState.EMPTY;
-      case ReadResult.Failed _ -> KeeperState.UNREACHABLE;
-    });
+    return ShardReads.runConcurrently(size(),
+        index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
+          case ReadResult.Holds(var shard) -> {
+            shard.close();
+            yield KeeperState.HOLDS_SHARD;
+          }
+          case ReadResult.Empty _ ->
+            storage(index).state() == ShardStorage.UNREADABLE ? KeeperState.UNKNOWN : KeeperState.EMPTY;
+          case ReadResult.Failed _ -> KeeperState.UNREACHABLE;
+        });
   }
 
   /** From now on, requests name this history, so that Keepers notice two clusters. */

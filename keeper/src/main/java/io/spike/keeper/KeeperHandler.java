@@ -5,11 +5,13 @@ import io.spike.api.EmptyAnswer;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
+import io.spike.api.ServerReport;
 import io.spike.api.ShardAnswer;
 import io.spike.api.ShardStorage;
 import io.spike.api.Validation;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.CertificateExpiry;
@@ -24,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -36,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a Keeper's two routes, which store and return its Shamir shard of the root key. It matches Go SPIKE in bytes,
+ * Serves a Keeper's routes. The two that store and return its Shamir shard of the root key match Go SPIKE in bytes,
  * statuses and order of checks: body, JSON, peer, fields. Shards are wiped from all our arrays; Jetty's and JSSE's
  * buffers keep them until reused.
  */
@@ -50,6 +53,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private final @Nullable EncryptedShards encrypted;
   private final AuditStream auditStream;
   private final RecentHistories histories = new RecentHistories();
+  private final String instance = UUID.randomUUID().toString();
 
   /** @param encrypted null if shards are held only in memory */
   KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, SvidSource identity,
@@ -121,9 +125,11 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
                 Boolean.toString(histories.isSharedAfterRequest(history, System.nanoTime())))
             .put(KeeperClient.EPOCH_HEADER, Integer.toUnsignedString(shards.newestEpoch()));
       }
-      return route == Route.CONTRIBUTE
-          ? contribute(peer, offeredShard, request)
-          : readShard(peer, parseEpochHeader(request, KeeperClient.EPOCH_HEADER));
+      return switch (route) {
+        case CONTRIBUTE -> contribute(peer, offeredShard, request);
+        case SHARD -> readShard(peer, parseEpochHeader(request, KeeperClient.EPOCH_HEADER));
+        case REPORT -> report(peer);
+      };
     } catch (BadMessageException e) {
       LOG.info("malformed request for {}: {}", route.path, e.getMessage());
       return refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(e.getMessage()));
@@ -165,6 +171,13 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       encrypted.save();
     }
     return new Reply(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
+  }
+
+  private Reply report(SpiffeId peer) {
+    return roles.isNexus(peer)
+        ? new Reply(HttpStatus.OK_200,
+            Codecs.of(ServerReport.class).encode(ServerReports.of(identity.current(), roles, instance)), "", "")
+        : deny(Route.REPORT, peer);
   }
 
   private Reply readShard(SpiffeId peer, int epoch) {
@@ -265,7 +278,8 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   }
 
   private enum Route {
-    CONTRIBUTE(Routes.KEEPER_CONTRIBUTE, "shard contribute"), SHARD(Routes.KEEPER_SHARD, "shard get");
+    CONTRIBUTE(Routes.KEEPER_CONTRIBUTE, "shard contribute"), SHARD(Routes.KEEPER_SHARD,
+        "shard get"), REPORT(Routes.KEEPER_REPORT, "keeper report");
 
     final String path;
     /** For the audit stream. */

@@ -14,10 +14,10 @@ final class KeeperReports {
   private final Logger log;
   private volatile List<KeeperReport> reports;
 
-  KeeperReports(KeeperClient keepers, Logger log) {
+  KeeperReports(KeeperClient keepers, int count, Logger log) {
     this.log = log;
     var unknown = new ArrayList<KeeperReport>();
-    for (int index = 1; index <= keepers.size(); index++) {
+    for (int index = 1; index <= count; index++) {
       unknown.add(KeeperReport.unknown(keepers, index));
     }
     this.reports = List.copyOf(unknown);
@@ -43,8 +43,10 @@ final class KeeperReports {
   synchronized void carryOverCounts(KeeperReports before) {
     List<KeeperReport> counted = before.reports;
     reports = reports.stream()
-        .map(report -> report
-            .withWrongShardCount(report.wrongShardCount() + counted.get(report.index() - 1).wrongShardCount()))
+        .map(report -> report.index() > counted.size()
+            ? report
+            : report
+                .withWrongShardCount(report.wrongShardCount() + counted.get(report.index() - 1).wrongShardCount()))
         .toList();
   }
 

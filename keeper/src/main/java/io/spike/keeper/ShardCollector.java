@@ -3,8 +3,8 @@ package io.spike.keeper;
 import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
 import io.spike.keeper.ShardReads.ReadResult;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class ShardCollector implements AutoCloseable {
     this.keepers = keepers;
     this.threshold = threshold;
     this.shareSets = shareSets;
-    this.reports = new KeeperReports(keepers, LOG);
+    this.reports = new KeeperReports(keepers, keepers.size(), LOG);
   }
 
   /**
@@ -145,7 +145,7 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   private List<KeeperReport> readAllKeepers(int epoch) throws InterruptedException {
-    var readings = ShardReads.<ReadResult>runConcurrently(keepers,
+    var readings = ShardReads.<ReadResult>runConcurrently(keepers.size(),
         index -> () -> ShardReads.read(keepers, index, epoch));
     var roundReports = new ArrayList<KeeperReport>();
     for (int index = 1; index <= readings.size(); index++) {

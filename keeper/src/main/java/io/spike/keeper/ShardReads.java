@@ -38,10 +38,10 @@ final class ShardReads {
     }
   }
 
-  /** Runs {@code task} for indexes 1..n sequentially; returns the results in that order. */
-  static <T> List<T> runSequentially(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
+  /** Runs {@code task} for indexes 1 to {@code count} sequentially; returns the results in that order. */
+  static <T> List<T> runSequentially(int count, IntFunction<Callable<T>> task) throws InterruptedException {
     var results = new ArrayList<T>();
-    for (int index = 1; index <= keepers.size(); index++) {
+    for (int index = 1; index <= count; index++) {
       try {
         results.add(task.apply(index).call());
       } catch (InterruptedException | RuntimeException e) {
@@ -53,10 +53,10 @@ final class ShardReads {
     return results;
   }
 
-  /** Runs {@code task} for indexes 1..n concurrently; returns the results in that order. */
-  static <T> List<T> runConcurrently(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
+  /** Runs {@code task} for indexes 1 to {@code count} concurrently; returns the results in that order. */
+  static <T> List<T> runConcurrently(int count, IntFunction<Callable<T>> task) throws InterruptedException {
     var tasks = new ArrayList<Callable<T>>();
-    for (int index = 1; index <= keepers.size(); index++) {
+    for (int index = 1; index <= count; index++) {
       tasks.add(task.apply(index));
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

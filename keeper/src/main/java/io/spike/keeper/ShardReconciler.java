@@ -37,6 +37,7 @@ public final class ShardReconciler implements AutoCloseable {
 
   private final KeeperClient keepers;
   private final List<Distribution> shareSets;
+  private final int count;
   private final int keptEpoch;
   private final Duration redistributeInterval;
   private final KeeperReports reports;
@@ -52,7 +53,7 @@ public final class ShardReconciler implements AutoCloseable {
   public record Distribution(ShareCommitments commitments, Supplier<List<Shard>> shards) {}
 
   /**
-   * @param keepers the caller keeps ownership; throws {@link IllegalArgumentException} unless there is one per shard
+   * @param keepers the caller keeps ownership; the newest share set uses as many as it has shards, from the first
    * @param shareSets oldest first: one, or two while the second is distributed alongside the first
    * @param keptEpoch root epoch of another share set whose shards Keepers may keep in addition to that of
    *     {@code shareSets}, 0 for none
@@ -60,17 +61,12 @@ public final class ShardReconciler implements AutoCloseable {
    */
   public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int keptEpoch,
       Duration redistributeInterval) {
-    for (Distribution distribution : shareSets) {
-      if (keepers.size() != distribution.commitments.shards().size()) {
-        throw new IllegalArgumentException("found " + keepers.size() + " configured Keepers, but the share set has "
-            + distribution.commitments.shards().size() + " shards");
-      }
-    }
+    this.count = Math.min(keepers.size(), shareSets.getLast().commitments.shards().size());
     this.keepers = keepers;
     this.shareSets = List.copyOf(shareSets);
     this.keptEpoch = keptEpoch;
     this.redistributeInterval = redistributeInterval;
-    this.reports = new KeeperReports(keepers, LOG);
+    this.reports = new KeeperReports(keepers, count, LOG);
   }
 
   /** For a single share set; Keepers keep no other shard. */
@@ -85,12 +81,13 @@ public final class ShardReconciler implements AutoCloseable {
    *
    * @param threshold k of both sets
    */
-  public static Optional<String> findRotationRisk(KeeperClient keepers, int threshold) throws InterruptedException {
-    if (keepers.size() >= 2 * threshold - 1) {
+  public static Optional<String> findRotationRisk(KeeperClient keepers, int shares, int threshold)
+      throws InterruptedException {
+    if (shares >= 2 * threshold - 1) {
       return Optional.empty();
     }
     List<String> singleSlotKeepers = new ArrayList<>();
-    for (int index = 1; index <= keepers.size(); index++) {
+    for (int index = 1; index <= shares; index++) {
       if (!keepers.hasTwoSlots(index)) {
         singleSlotKeepers.add(Integer.toString(index));
       }
@@ -99,7 +96,7 @@ public final class ShardReconciler implements AutoCloseable {
         ? Optional.empty()
         : Optional.of("Keepers " + String.join(", ", singleSlotKeepers)
             + " are unreachable or cannot hold two shards at once; with a threshold of " + threshold + " of "
-            + keepers.size() + " shards, a rotation could lose the root key");
+            + shares + " shards, a rotation could lose the root key");
   }
 
   /**
@@ -132,6 +129,11 @@ public final class ShardReconciler implements AutoCloseable {
   /** Unconditionally sends every Keeper its shard and reads it back; true if all hold theirs. */
   public synchronized boolean distribute() throws InterruptedException {
     return sendShards(this::sendShard);
+  }
+
+  /** Whether all Keepers hold their shards at once, which they do not if two addresses lead to one Keeper. */
+  public synchronized boolean verify() throws InterruptedException {
+    return forEachKeeper(this::check);
   }
 
   /** Reads every Keeper's shard and resends those that are missing or wrong; true if all hold theirs. */
@@ -205,8 +207,8 @@ public final class ShardReconciler implements AutoCloseable {
 
   private boolean forEachKeeper(KeeperAction action) throws InterruptedException {
     reports.replace(shareSets.size() == 1
-        ? ShardReads.<KeeperReport>runConcurrently(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index))
-        : ShardReads.<KeeperReport>runSequentially(keepers,
+        ? ShardReads.<KeeperReport>runConcurrently(count, index -> (Callable<KeeperReport>) () -> action.apply(index))
+        : ShardReads.<KeeperReport>runSequentially(count,
             index -> (Callable<KeeperReport>) () -> action.apply(index)));
     return reports.allHoldShards();
   }
@@ -225,7 +227,13 @@ public final class ShardReconciler implements AutoCloseable {
 
   /** The share sets whose shards this Keeper can hold at the same time. */
   private List<Distribution> expectedDistributions(int index) throws InterruptedException {
-    return shareSets.size() > 1 && !keepers.hasTwoSlots(index) ? List.of(shareSets.getLast()) : shareSets;
+    return shareSets.size() > 1 && (isAdded(index) || !keepers.hasTwoSlots(index))
+        ? List.of(shareSets.getLast())
+        : shareSets;
+  }
+
+  private boolean isAdded(int index) {
+    return index > shareSets.getFirst().commitments.shards().size();
   }
 
   private KeeperReport check(int index, ShareCommitments shareSet) throws InterruptedException {
@@ -263,7 +271,7 @@ public final class ShardReconciler implements AutoCloseable {
    * Keepers with a shard guarantee k of one share set, but fewer do not.
    */
   private boolean canReplaceShard(int index) throws InterruptedException {
-    if (expectedDistributions(index).size() == shareSets.size()) {
+    if (isAdded(index) || expectedDistributions(index).size() == shareSets.size()) {
       return true;
     }
     switch (check(index, shareSets.getFirst().commitments).state()) {
@@ -277,7 +285,7 @@ public final class ShardReconciler implements AutoCloseable {
         return false;
       }
     }
-    for (int other = 1; other <= keepers.size(); other++) {
+    for (int other = 1; other <= count; other++) {
       if (other != index && !holdsShardOf(other, shareSets.getFirst()) && !holdsShardOf(other, shareSets.getLast())) {
         return false;
       }

@@ -1,12 +1,10 @@
 package io.spike.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.spike.api.KeeperState;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,9 +136,9 @@ class ShardReconcilerTest {
     var single = fixture.manage(new SingleSlotKeeper(fixture));
     var mixed = fixture.client(fixture.nexus(),
         List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
-    assertThat(ShardReconciler.findRotationRisk(mixed, 2)).as("2k - 1 Keepers").isEmpty();
-    assertThat(ShardReconciler.findRotationRisk(client, 3)).as("two slots each").isEmpty();
-    assertThat(ShardReconciler.findRotationRisk(mixed, 3))
+    assertThat(ShardReconciler.findRotationRisk(mixed, 3, 2)).as("2k - 1 Keepers").isEmpty();
+    assertThat(ShardReconciler.findRotationRisk(client, 3, 3)).as("two slots each").isEmpty();
+    assertThat(ShardReconciler.findRotationRisk(mixed, 3, 3))
         .hasValue("Keepers 1, 3 are unreachable or cannot hold two shards at"
             + " once; with a threshold of 3 of 3 shards, a rotation could lose the root key");
   }
@@ -251,11 +249,14 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void shareCountMustMatchKeeperCount() {
-    var two = fixture.client(fixture.nexus(), List.of(URI.create("https://a:1"), URI.create("https://b:1")));
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ShardReconciler(two, new ShardReconciler.Distribution(commitments, List::of), NEVER))
-        .withMessage("found 2 configured Keepers, but the share set has 3 shards");
+  void keeperBeyondTheShareCountGetsNoShard() throws Exception {
+    keepers.addAll(fixture.keepers(1));
+    client = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers));
+    try (var reconciler = newReconciler()) {
+      assertThat(reconciler.distribute()).isTrue();
+    }
+    assertThat(client.fetchStates()).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD,
+        KeeperState.HOLDS_SHARD, KeeperState.EMPTY);
   }
 
   @Test

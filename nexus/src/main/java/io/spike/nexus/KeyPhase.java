@@ -3,6 +3,7 @@ package io.spike.nexus;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.checkpoint.CheckpointTask;
+import io.spike.nexus.compromise.KeyReplacementTask;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -10,6 +11,7 @@ import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.seal.LeaderKeyTask;
 import io.spike.nexus.seal.RootKeyRestorer;
 import io.spike.nexus.seal.RootRotations;
+import io.spike.nexus.seal.ServerSurvey;
 import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
@@ -27,6 +29,7 @@ final class KeyPhase {
   final CheckpointTask checkpoints;
   final RootRotations rotations;
   final TenantRotations tenantRotations;
+  final ServerSurvey survey;
   final LeaderKeyTask leaderTask;
 
   KeyPhase(Startup startup, StoragePhase storage, ReplicationPhase replication) {
@@ -50,6 +53,8 @@ final class KeyPhase {
         config.rootRotationInterval(), id);
     tenantRotations = new TenantRotations(store, writer, clock, config.tenantRotationInterval(),
         TenantRotations.MAX_ENTRIES, id);
+    survey = new ServerSurvey(raft, keepers, startup.identity(), config.roles());
+    components.addTask(KeyReplacementTask.start(store, raft, tenantRotations));
     leaderTask = components
         .add(new LeaderKeyTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
   }

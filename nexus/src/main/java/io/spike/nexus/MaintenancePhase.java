@@ -50,7 +50,7 @@ final class MaintenancePhase {
     disk = components.add(new DiskSpaceTask(raft, replication.candidates, config.dataDirectory(), store.log()));
     SpaceReclaimTask reclaim = components
         .add(new SpaceReclaimTask(store.log(), storage.index, raft, replication.reserve));
-    zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
+    zones = components.add(new ZoneTask(store, raft, config.zones()));
     upgrades = new Upgrades(store, raft, reader, writer);
     components.addTask(upgrades.startAutomaticFinalization(id));
     membership = new Membership(store, raft, replication.candidates, reader, writer, replication.state,

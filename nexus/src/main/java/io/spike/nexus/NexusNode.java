@@ -12,6 +12,7 @@ import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.incident.IncidentMonitor;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalDrain;
+import io.spike.nexus.seal.ServerSurvey;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.task.TaskFailures;
@@ -98,6 +99,9 @@ public final class NexusNode implements AutoCloseable {
     replication.raft.setTaskHandler(request -> {
       if (JournalDrain.isDrainRequest(request)) {
         return recording.drain.handleDrainRequest(request);
+      }
+      if (ServerSurvey.isPeerRequest(request)) {
+        return keys.survey.handlePeerRequest();
       }
       if (CheckpointTask.isPeerRequest(request)) {
         return keys.checkpoints.handlePeerRequest(request);

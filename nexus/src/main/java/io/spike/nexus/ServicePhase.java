@@ -6,6 +6,7 @@ import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
 import io.spike.nexus.api.spike.MoveRoutes;
+import io.spike.nexus.api.spike.RekeyRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.api.spike.UpgradeRoutes;
 import io.spike.nexus.api.vault.VaultKvApi;
@@ -14,6 +15,8 @@ import io.spike.nexus.backupservice.BackupRequests;
 import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.cluster.ClusterStatusCollector;
 import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.compromise.CompromiseRecovery;
+import io.spike.nexus.compromise.RecoveryProgress;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.feature.AuditFeature;
 import io.spike.nexus.feature.AuthFeature;
@@ -32,6 +35,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.policy.TrustedDomains;
+import io.spike.nexus.seal.KeeperCountChange;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.secret.UnfinishedRotations;
 import io.spike.nexus.storage.AuditStorage;
@@ -100,6 +104,9 @@ final class ServicePhase {
             keys.tenantRotations, tenants,
             maintenance.initialStorage,
             startup.maxFeatureLevel()),
+        RekeyRoutes.of(new KeeperCountChange(store, reader, writer, keys.survey, keys.rotations),
+            new CompromiseRecovery(store, reader, writer, keys.survey, keys.rotations,
+                new RecoveryProgress(store, backups.task))),
         UpgradeRoutes.of(maintenance.upgrades, new UpgradeChecks(store, reader, maintenance.upgrades, auth.issuers())),
         AuditStorageRoutes
             .of(new AuditStorage(store.log(), reader, writer, storage.archive, maintenance.storageMonitor)),

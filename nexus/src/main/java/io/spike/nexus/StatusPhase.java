@@ -8,6 +8,7 @@ import io.spike.nexus.check.RotationCheck;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ScalingTask;
+import io.spike.nexus.compromise.RecoveryProgress;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
@@ -36,7 +37,7 @@ final class StatusPhase {
     NodeChecks checks = new NodeChecks(replication.state,
         new NodeChecks.Sources(startup.identity(), tls.certificate(), keys.keepers, backups.task,
             replication.continuous, maintenance.zones, rotationCheck,
-            policyCheck,
+            policyCheck, new RecoveryProgress(storage.store, backups.task),
             services.auth::unreachableKeySets, startup.taskFailures()));
     laterComponents.complete(new NodeState.Components(() -> Optional.of(raft.status()), keys.unsealing::sealedReason,
         keys.restorer::progress, maintenance.erasure::mustNotServeReason,

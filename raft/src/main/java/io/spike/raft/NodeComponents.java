@@ -106,6 +106,7 @@ final class NodeComponents {
   final ApplicationRpc applicationRpc;
   final SnapshotInstaller snapshotInstaller;
   final ReplayProgress replayProgress = new ReplayProgress();
+  final Function<Member, PeerClient> newConnections;
   final RaftFiles files;
   final RaftServer server;
   final RatisGroup group;
@@ -152,6 +153,10 @@ final class NodeComponents {
     SslContext tls = Transport.clientSslContext(identity, isPeer);
     addresses = new AddressBook(this::address);
     Function<Member, PeerClient> clientFactory = member -> new PeerClient(member.id(), connect(member, tls),
+        settings.connectionMaxAge(), timer);
+    // A context of its own has no session to resume.
+    newConnections = member -> new PeerClient(member.id(),
+        connect(member, Transport.clientSslContext(identity, isPeer)),
         settings.connectionMaxAge(), timer);
     KnownMembers knownMembers = new KnownMembers(settings);
     members = new Members(settings.self(), knownMembers.all(), clientFactory);

@@ -6,6 +6,7 @@ import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.model.Halt;
 import io.spike.raft.model.HistoryStatus;
+import io.spike.raft.model.Member;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
 import io.spike.raft.model.PeerReport;
@@ -327,6 +328,16 @@ public final class RaftNode implements AutoCloseable {
     return components.applicationRpc.runTask(peer, task, timeout);
   }
 
+  /** Like {@link #runTask}, after a full handshake. An open connection may predate the removal of the peer's CA. */
+  public CompletableFuture<byte[]> runTaskOnNewConnection(String peer, byte[] task, Duration timeout) {
+    Member member = components.members.all().get(peer);
+    if (member == null) {
+      throw new IllegalArgumentException("node '" + peer + "' is not one of the other members");
+    }
+    PeerClient client = components.newConnections.apply(member);
+    return client.send(PeerRpc.Kind.TASK, task, timeout).whenCompleteAsync((_, _) -> client.close(),
+        Thread::startVirtualThread);
+  }
   /**
    * Permanently stops this node from participating, because its state cannot be trusted. Writes a durable marker that
    * blocks later starts, then exits through {@link Halt}. May be called from any thread, more than once.

@@ -50,6 +50,7 @@ public final class Backups {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final LogStore log;
+  private final CompromisedKeys compromised;
   private final Supplier<UnsealedState> unsealed;
   private volatile CheckpointRecorder recorder = _ -> true;
 
@@ -61,7 +62,19 @@ public final class Backups {
     boolean record(long size) throws Exception;
   }
 
-  Backups(LogStore log, Supplier<UnsealedState> unsealed) {
+  /** The backup would reveal the new root key to whoever has the compromised one. */
+  public static final class RootKeyExposedException extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    private RootKeyExposedException() {
+      super("no backup is written until the compromised root key is replaced, because that key would open it; "
+          + "complete the rotation as 'spike status' shows");
+    }
+  }
+
+  Backups(LogStore log, Supplier<UnsealedState> unsealed, CompromisedKeys compromised) {
+    this.compromised = compromised;
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -84,6 +97,9 @@ public final class Backups {
     UnsealedState unsealedState = unsealed.get();
     byte[] publicKey = log.state().requireCluster().logPublicKey();
     try (SecretBytes key = unsealedState.keys().logKey(); LogCopy copy = copyAtCheckpoint()) {
+      if (compromised.isRootKeyBeingReplaced(copy.state().requireCluster())) {
+        throw new RootKeyExposedException();
+      }
       return BackupFile.write(copy, Optional.of(new BackupFile.Signer() {
         @Override
         public SignedCheckpoint sign(Checkpoint checkpoint) {

@@ -47,6 +47,7 @@ public final class EventStore implements AutoCloseable {
   private final PrunableValues prunableValues;
   private final ExpiredRecords expiredRecords;
   private final AccessRecordCrypto accessRecords;
+  private final CompromisedKeys compromisedKeys;
   private final Backups backups;
   private final AuditLog auditLog;
   private final TenantChunks tenantChunks;
@@ -74,7 +75,8 @@ public final class EventStore implements AutoCloseable {
     this.expiredRecords = new ExpiredRecords(log, sealManager::requireUnsealed);
     this.accessRecords = new AccessRecordCrypto(log, sealManager::requireUnsealed);
     this.auditLog = new AuditLog(log, sealManager::requireUnsealed);
-    this.backups = new Backups(log, sealManager::requireUnsealed);
+    this.compromisedKeys = new CompromisedKeys(log, sealManager::requireUnsealed);
+    this.backups = new Backups(log, sealManager::requireUnsealed, compromisedKeys);
     this.tenantChunks = new TenantChunks(log, sealManager::requireUnsealed);
     log.addApplyListener(sealManager);
     log.addApplyListener(projections);
@@ -172,6 +174,10 @@ public final class EventStore implements AutoCloseable {
 
   public TransitKeyCatalog transitKeys() {
     return new TransitKeyCatalog(StoredTransitKeys.of(this));
+  }
+
+  public CompromisedKeys compromisedKeys() {
+    return compromisedKeys;
   }
 
   public StoredIssuers issuers() {

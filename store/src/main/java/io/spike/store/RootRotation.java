@@ -4,6 +4,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.cluster.RootEpoch;
+import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
@@ -53,12 +54,11 @@ public final class RootRotation {
    * @param threshold k of its share set
    * @param shardCommitments commitments of shards 1..n
    * @param coefficients c1..c(k-1) of its share set; the caller keeps ownership
-   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId see {@link #priorRequest}
    * @throws IllegalStateException if {@code rootEpoch} is not the next epoch
    */
   public byte[] proposeStart(int rootEpoch, SecretBytes key, int threshold, List<byte[]> shardCommitments,
-      SecretBytes coefficients, Caller caller, boolean dropsOldRecovery, String requestId) {
+      SecretBytes coefficients, Caller caller, RotationMode mode, String requestId) {
     UnsealedState unsealedState = unsealed.get();
     RootKey current = unsealedState.keys().root();
     if (rootEpoch != current.epoch() + 1) {
@@ -69,8 +69,7 @@ public final class RootRotation {
         SecretBytes old = coefficients(current.epoch())) {
       return ClusterProposals.startRootRotation(current, next, systemKeys(unsealedState), caller, threshold,
           shardCommitments,
-          coefficients, old,
-          dropsOldRecovery, requestId);
+          coefficients, old, mode, requestId);
     }
   }
 
@@ -135,9 +134,11 @@ public final class RootRotation {
     UnsealedState unsealedState = unsealed.get();
     try (SecretBytes coefficients = coefficients(unsealedState.keys().root().epoch())) {
       RootKey root = unsealedState.keys().root();
+      List<WrappedKey> keys = new ArrayList<>(List.of(root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients)));
+      WrappedKeyRows.newestTokenKey(log).filter(key -> key.keyEpoch() == root.epoch()).ifPresent(keys::add);
       return new ControlProposalBuilder(root, systemKeys(unsealedState), caller,
           new ClusterEvent.RootRotationClosed(root.epoch(), dropsOldRecovery)).requestId(requestId)
-          .keys(List.of(root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients))).encrypt();
+          .keys(keys).encrypt();
     }
   }
 

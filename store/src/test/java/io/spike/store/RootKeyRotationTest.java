@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.RootRotation.PriorRequest;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.RootEpoch;
+import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -17,6 +19,7 @@ import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlProposalBuilder;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
@@ -85,6 +88,39 @@ class RootKeyRotationTest {
     assertUnseals(f.rootKey(), false);
     assertUnseals(NEXT, true);
     assertUnseals(Crypto.random(32), false);
+  }
+
+  @Test
+  void tokenKeyNeedsItsFeatureLevelAndSurvivesEveryStep() throws IOException {
+    while (cluster().featureLevel() < FeatureLevel.COMPROMISE_RECOVERY) {
+      f.refuse(start(f, RotationMode.AFTER_COMPROMISE, NEXT), new Refusal.Malformed());
+      f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
+    }
+    byte[] oldMac = TokenKeyAccess.of(f.store).tokenMac(TEXT);
+    byte[] authorizedEarlier = f.encrypt(pepsi, StoreFixture.write("late", "{}"));
+
+    f.accept(start(f, RotationMode.AFTER_COMPROMISE, NEXT));
+
+    byte[] mac = TokenKeyAccess.of(f.store).tokenMac(TEXT);
+    assertThat(mac).isNotEqualTo(oldMac);
+    assertThat(f.apply(authorizedEarlier)).singleElement().isInstanceOf(Outcome.Refused.class);
+    assertTokenMac(f.rootKey(), mac);
+    f.accept(distributed(f));
+    for (Optional<byte[]> next; (next = rewrap(1)).isPresent();) {
+      f.accept(next.get());
+      assertTokenMac(NEXT, mac);
+    }
+    f.accept(f.store.rootRotation().proposeClose(StoreFixture.ALICE, true, "close"));
+    assertTokenMac(NEXT, mac);
+    byte[] third = Crypto.random(32);
+    rotate(third);
+    assertTokenMac(third, mac);
+    assertThat(replica.compromisedKeys().tenants()).hasSize(2);
+  }
+
+  private void assertTokenMac(byte[] rootKey, byte[] expected) throws IOException {
+    assertUnseals(rootKey, true);
+    assertThat(TokenKeyAccess.of(replica).tokenMac(TEXT)).isEqualTo(expected);
   }
 
   @Test
@@ -288,11 +324,14 @@ class RootKeyRotationTest {
   }
 
   static byte[] start(StoreFixture f, boolean dropsRecovery, byte[] next) {
+    return start(f, dropsRecovery ? RotationMode.WITHOUT_RECOVERY_SHARDS : RotationMode.ROUTINE, next);
+  }
+
+  private static byte[] start(StoreFixture f, RotationMode mode, byte[] next) {
     try (SecretBytes key = SecretBytes.copyOf(next); SecretBytes coefficients = Crypto.randomKey()) {
       return f.store.rootRotation().proposeStart(epoch(f) + 1, key, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, StoreFixture.ALICE,
-          dropsRecovery,
-          "start");
+          mode, "start");
     }
   }
 

@@ -4,6 +4,8 @@ import io.spike.api.CancelMoveRequest;
 import io.spike.api.CancelMoveResponse;
 import io.spike.api.ChangeImportReceiptsRequest;
 import io.spike.api.ClusterAnswer;
+import io.spike.api.CompromiseRequest;
+import io.spike.api.CompromiseResponse;
 import io.spike.api.DeleteBackupsRequest;
 import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.EmptyAnswer;
@@ -11,6 +13,7 @@ import io.spike.api.EmptyRequest;
 import io.spike.api.HealthAnswer;
 import io.spike.api.ImportReceiptsRequest;
 import io.spike.api.ImportReceiptsResponse;
+import io.spike.api.KeeperCountRequest;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.RecoverAnswer;
@@ -111,6 +114,24 @@ public final class OperatorEndpoints {
   public static final Endpoint<RotateRequest, RotateAnswer> OPERATOR_ROTATE = Endpoint
       .write(Routes.OPERATOR_ROTATE, RotateRequest.class, RotateAnswer.class, "operator rotate")
       .withErrorsAs(RotateAnswer.class);
+
+  /**
+   * Rotate the root key to another number of Keepers or another threshold. Returns 409 unless every member reaches the same
+   * Keepers.
+   */
+  public static final Endpoint<KeeperCountRequest, RotateAnswer> KEEPER_COUNT = Endpoint
+      .write(Routes.KEEPER_COUNT, KeeperCountRequest.class, RotateAnswer.class, "operator rotate");
+
+  /** Get the progress of a recovery from a compromise, or plan one. Needs an X.509-SVID. */
+  public static final Endpoint<CompromiseRequest, CompromiseResponse> COMPROMISE_CHECK = Endpoint
+      .read(Routes.COMPROMISE_CHECK, CompromiseRequest.class, CompromiseResponse.class, "compromise check");
+
+  /**
+   * End all tokens, and start to replace the root, tenant and cipher keys. Needs an X.509-SVID. Returns 409 if old
+   * certificates may still work, the plan has changed, or a root key rotation is in progress.
+   */
+  public static final Endpoint<CompromiseRequest, CompromiseResponse> COMPROMISE_RECOVER = Endpoint
+      .write(Routes.COMPROMISE_RECOVER, CompromiseRequest.class, CompromiseResponse.class, "compromise recover");
 
   /**
    * Get all recovery shards. The request is recorded in the log before the shards are returned. Compatible with SPIKE.

@@ -59,6 +59,7 @@ public final class BackupRestore extends ClusterVerb {
         .with(Flag.toggle(
             "with --from, only verify; with --to, exit with 10 if keys or revocations are undone or need a check",
             DRY_RUN))
+        .with(Flag.toggle("accept a state from before 'spike operator rotate all'", CompromisedKeyCheck.ALLOW))
         .with(Flag.toggle("accept an unsigned backup, such as one from 'spike operator raft export'", UNSIGNED))
         .with(
             Flag.toggle("make a copy that never changes a rotation target, backup target, archive or Kubernetes Secret",

@@ -89,6 +89,10 @@ final class BackupUpload {
         + "unsealing, repeat later deletions of policies and issuers, login blocks, token and secret ID revocations, tenant suspensions and "
         + "erasures, and secret rotations; an audit export of the old cluster lists them")
         + ". Keep the old cluster stopped");
+    if (!job.parsed.has(TargetFlags.FROM))
+      console
+          .notice("a file cannot show a later compromise: if you ran 'spike operator rotate all' after it was saved, "
+              + "the old keys are back, and you must run that again");
     console.notice("check 'spike secret rotation list': a waiting rule runs only after 'spike secret rotate' or "
         + "'spike secret rotation resume'");
     return ExitCode.OK;

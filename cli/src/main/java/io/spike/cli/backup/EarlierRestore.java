@@ -67,7 +67,8 @@ final class EarlierRestore {
       new ShardCheck(job, truncated.cluster()).requireUsable(latest.log());
       if (mode != RestoreMode.REHEARSAL)
         BackupRestore.requireNoRehearsal(truncated);
-      return reviewAndUpload(new Rollback(latest, earlier, truncated.position().sequence()), truncated, truncatedFile);
+      return reviewAndUpload(new Rollback(latest, earlier, truncated.position().sequence()), truncated, truncatedFile,
+          history);
     } catch (IOException e) {
       throw CommandException.usage("cannot replay the backup to an earlier position: " + e.getMessage() + ".");
     } catch (InterruptedException e) {
@@ -75,13 +76,15 @@ final class EarlierRestore {
     }
   }
 
-  private int reviewAndUpload(Rollback rollback, Backup truncated, Path truncatedFile)
-      throws IOException, CommandException {
+  private int reviewAndUpload(Rollback rollback, Backup truncated, Path truncatedFile, Optional<TargetHistory> history)
+      throws IOException, InterruptedException, CommandException {
     LocalWriter writer = new LocalWriter(rollback.earlier(), InstantSource.system());
     try (InputStream in = new BufferedInputStream(
         Progress.openFile(truncatedFile, console, "loading the earlier state"))) {
       writer.restore(in, mode);
     }
+    boolean revivesKeys = new CompromisedKeyCheck(job).requireConsent(rollback.earlier().log(), rollback.latest().log(),
+        history);
     BackupUnsealer.unseal(writer, job.shards);
     BackupUnsealer.unseal(new LocalWriter(rollback.latest(), writer.clock()), job.shards);
     long unchanged = rollback.earlier().state().sequence();
@@ -93,7 +96,7 @@ final class EarlierRestore {
         .notice("token renewals, and secret IDs with limited uses or a TTL of at most a day, may not survive a restore "
             + "to an earlier position; log in or create them again");
     RollbackReview review = new RollbackReview(rollback, writer, point, job);
-    boolean undoesAny = review.run() || job.isIncomplete;
+    boolean undoesAny = review.run() || job.isIncomplete || revivesKeys;
     if (job.parsed.has(BackupRestore.DRY_RUN)) {
       if (!undoesAny)
         console.notice(

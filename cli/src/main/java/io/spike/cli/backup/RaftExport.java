@@ -50,6 +50,10 @@ public final class RaftExport implements Verb {
     }
     Backup backup = BackupInspector.read(name, console);
     BackupInspector.print(backup, console);
+    if (backup.cluster().rotation() != null)
+      console
+          .notice("warning: a root key rotation is open, so this file reveals the new root key to whoever has the old "
+              + "one; do not store it with your backups, and delete it after the restore");
     console.out().print(
         """
 

@@ -111,8 +111,10 @@ final class TargetRestore {
       if (newest.isPresent() && verified.sequence() < newest.get().end())
         requireConsent(verified, newest.get(), histories);
       compareHistories(log, histories, choice, deleted);
-      if (isRestoredWhole)
+      if (isRestoredWhole) {
         new ShardCheck(job, log.state().requireCluster()).requireUsable(log);
+        new CompromisedKeyCheck(job).requireConsent(log, log, history);
+      }
       return BackupUpload.prepare(log, uploadId(log.state()), file, console);
     } finally {
       FileTrees.delete(directory);

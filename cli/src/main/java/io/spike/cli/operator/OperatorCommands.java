@@ -43,7 +43,8 @@ public final class OperatorCommands {
     return new CommandTable()
         .add("root", () -> new OperatorRotateRoot())
         .add("tenant", () -> OperatorRotateTenant.tenant())
-        .add("cipher", () -> OperatorRotateTenant.cipher());
+        .add("cipher", () -> OperatorRotateTenant.cipher())
+        .add("all", () -> new OperatorRotateAll());
   }
 
   private static CommandTable shards() {

@@ -627,6 +627,9 @@ class HelmChartIT {
         helm.release("upgrade", "live", "--set keeper.threshold=3,identity.mode=files,trustDomain=a.org").failed())
         .contains("keeper.threshold from \"2\" to \"3\"", "identity.mode from", "trustDomain from", "tenancy.mode from",
             "tenancy.tenant from \"acme\" to \"\"", "restore a backup");
+    assertThat(
+        helm.release("upgrade", "live", "--set keeper.replicas=5,keeper.threshold=3,keeper.confirmReplicas=5").failed())
+        .contains("tenancy.mode from").doesNotContain("keeper.replicas from", "keeper.threshold from");
     // An earlier chart did not record this value.
     server.send("PATCH", "/apis/apps/v1/namespaces/live/statefulsets/spike-nexus",
         "{\"metadata\": {\"annotations\": {\"spike.ist/identity.perNamespace\": null}}}");

@@ -4,6 +4,7 @@ import io.spike.api.IncidentItem.State;
 import io.spike.api.TransitPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.store.TransitKeyCatalog;
+import io.spike.store.CompromisedKeys;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.metadata.RecordKind;
@@ -17,19 +18,26 @@ import java.util.stream.Collectors;
 record KeyStatus(ScanContext scan) {
 
   private static final String FORGERY = "; with a backup or disk, the root key reveals all secrets of that time and forges"
-      + " tokens, which only a move to a new cluster ends";
+      + " tokens until 'spike operator rotate all' has run";
 
   Status ofRootKey(Item item) {
     String detail = "it held the root key or a recovery shard";
     Cluster cluster = scan.store().state().requireCluster();
+    CompromisedKeys compromised = scan.store().compromisedKeys();
+    if (compromised.latestRecovery().filter(recovery -> scan.names().timeOf(recovery.sequence()) > item.finding.last())
+        .isPresent() && !compromised.isRootKeyBeingReplaced(cluster) && compromised.tenants().isEmpty()) {
+      return Status.of(State.UNKNOWN, "root key",
+          detail + "; all keys and tokens are replaced; confirm that it never got "
+              + "an earlier backup or disk, or that the secrets of that time are replaced",
+          List.of(scan.resolveCommand(item)));
+    }
     boolean isRotated = cluster.validRootEpochs().stream()
         .allMatch(epoch -> scan.names().timeOf(epoch.startSequence()) > item.finding.last());
     return isRotated
         ? Status.of(State.UNKNOWN, "root key",
             detail + ", which is rotated; confirm that it never got an earlier backup or disk" + FORGERY,
             List.of(scan.resolveCommand(item)))
-        : Status.exposed("root key", detail + FORGERY, "spike operator rotate root",
-            "spike operator shards export --dir DIRECTORY");
+        : Status.exposed("root key", detail + FORGERY, "spike operator rotate all --isolated-at TIME --old-ca FILE");
   }
 
   Status ofBackup(Item item) {

@@ -75,6 +75,7 @@ public final class AuthenticatorChain implements Authenticator {
 
   /** Empty if this cluster did not issue the token. */
   private Optional<Credential> authenticateToken(String text, boolean isCheckedAgain) throws Exception {
+    tokens.catchUpWithKeyOf(text);
     Optional<Credential> token = tokens.credential(text);
     if (token.isEmpty()) {
       return token;

@@ -103,6 +103,10 @@ public enum Operation {
   OPERATOR_UNSEAL("operator unseal", role(Role.SUPERUSER), NOBODY),
   /** Rotate a key. */
   OPERATOR_ROTATE("operator rotate", role(Role.SUPERUSER), NOBODY),
+  /** Plans a recovery from a compromise, or reads its progress. */
+  COMPROMISE_CHECK("compromise check", role(Role.SUPERUSER), NOBODY),
+  /** Ends all tokens, and replaces the root, tenant and cipher keys. */
+  COMPROMISE_RECOVER("compromise recover", role(Role.SUPERUSER), NOBODY),
   /** Get all recovery shards, and so the root key. */
   OPERATOR_RECOVER("operator recover", role(Role.RECOVER), NOBODY),
   /** Submit a recovery shard. Each is audited, because the restore may never complete. */

@@ -12,6 +12,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
+import io.spike.store.Backups;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.DataChanges;
@@ -62,6 +63,8 @@ public final class BackupRequests {
     }
     try {
       return spoolBackup(call);
+    } catch (Backups.RootKeyExposedException e) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       LOG.error("cannot create a backup for {}: {}", call.principal(), e.toString());
       throw Failure.notReady(Reason.OVERLOADED,

@@ -6,6 +6,7 @@ import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;
+import io.spike.nexus.backup.CompromiseMarkers;
 import io.spike.nexus.backup.KnownBackups;
 import io.spike.nexus.backup.OtherHistory;
 import io.spike.nexus.backup.VerifiedBackups;
@@ -20,9 +21,11 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
+import io.spike.store.CompromisedKeys.Recovery;
 import io.spike.store.EventStore;
 import io.spike.store.RootKeyAccess;
 import io.spike.store.backup.RowHash;
+import io.spike.store.cluster.Cluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -53,6 +56,7 @@ public final class BackupTask implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   /** The maximum backoff, so that a repaired target is used again within this time. */
   private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+  private static final Duration MAX_ROTATION_WAIT = Duration.ofHours(1);
   private static final Duration SHIPPING_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
@@ -73,6 +77,7 @@ public final class BackupTask implements AutoCloseable {
   private volatile VerifiedBackups recent = VerifiedBackups.NONE;
   private volatile boolean isRehearsal;
   private volatile List<String> claims = List.of();
+  private volatile Optional<Instant> markedRecovery = Optional.empty();
   private long nextListingNanos = System.nanoTime();
   private volatile String lastError = "";
 
@@ -190,6 +195,8 @@ public final class BackupTask implements AutoCloseable {
   public synchronized void refresh(BackupCatalog catalog) throws IOException, InterruptedException {
     BackupCatalog.Listing listing = catalog.list();
     claims = shipping.isActive() ? catalog.moveMarkers().claims() : List.of();
+    markedRecovery = new CompromiseMarkers(catalog.target(), catalog.cluster())
+        .update(store.compromisedKeys().latestRecovery());
     List<BackupName> missing = known.findMissing(catalog, listing.verified());
     missing.stream().filter(name -> !report.missing.contains(name))
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
@@ -197,6 +204,31 @@ public final class BackupTask implements AutoCloseable {
     report = new Report(listing.verifiedUpTo(Instant.now()), missing,
         concurrentWrites.addTo(listing.others(), catalog, store.state().requireCluster(), start), start);
     recent = report.verified.including(recent, Instant.now().minus(interval()));
+  }
+
+  /** The time of the latest recovery from a compromise in any history at the target, as of the last listing. */
+  public Optional<Instant> markedRecovery() {
+    return markedRecovery;
+  }
+
+  /** Whether the target has yet to get the recovery's marker, or a backup with its keys. False without a target. */
+  public boolean lacksBackupAfter(Recovery recovery) {
+    return catalog().isPresent()
+        && (lacksMarker()
+            || newestVerified().filter(name -> name.position().sequence() > recovery.sequence()).isEmpty());
+  }
+
+  private boolean lacksMarker() {
+    return store.compromisedKeys().latestRecovery().filter(own -> !CompromiseMarkers.covers(markedRecovery, own))
+        .isPresent();
+  }
+
+  /** During a rotation, a backup holds the new root key under the old one, which former holders and Keepers have. */
+  private boolean waitsForRotation() {
+    Cluster cluster = store.state().requireCluster();
+    Instant start = Clocks.instant(store.log().requireEntry(cluster.root().startSequence()).header().logTime());
+    return store.compromisedKeys().isRootKeyBeingReplaced(cluster) || (cluster.rotation() != null
+        && lastVerifiedTime().isPresent() && Instant.now().isBefore(start.plus(MAX_ROTATION_WAIT)));
   }
 
   private long epoch() {
@@ -213,7 +245,7 @@ public final class BackupTask implements AutoCloseable {
       return PeriodicTask.FOREVER;
     }
     try {
-      if (lastVerifiedTime().isEmpty() || isRepairDue() || System.nanoTime() - nextListingNanos >= 0) {
+      if (lastVerifiedTime().isEmpty() || isRepairDue() || lacksMarker() || System.nanoTime() - nextListingNanos >= 0) {
         nextListingNanos = System.nanoTime() + listingInterval.toNanos();
         tick(catalog.get());
         lastError = "";
@@ -228,7 +260,8 @@ public final class BackupTask implements AutoCloseable {
   private void tick(BackupCatalog catalog) throws Exception {
     refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if ((Instant.now().isBefore(due) && !isRepairDue()) || !store.backups().isSupported() || !isBackupNode()) {
+    if ((Instant.now().isBefore(due) && !isRepairDue()) || !store.backups().isSupported() || waitsForRotation()
+        || !isBackupNode()) {
       return;
     }
     retries.run(() -> createBackup(catalog));

@@ -14,6 +14,7 @@ import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ZoneTask;
+import io.spike.nexus.compromise.RecoveryProgress;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.TaskFailures;
@@ -37,7 +38,7 @@ public final class NodeChecks {
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
       BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
-      PolicyCheck policies,
+      PolicyCheck policies, RecoveryProgress recovery,
       IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
   /** The seal state and the role decide which checks run, so a result is complete only for those. */
@@ -80,6 +81,7 @@ public final class NodeChecks {
       checkLog(found);
       if (role == NodeRole.LEADER) {
         found.addAll(sources.rotations.problems());
+        found.addAll(sources.recovery.problems());
         found.addAll(sources.policies.problems());
         found.addAll(sources.zones.missingZones(node.voterCount()));
       }

@@ -4,6 +4,7 @@ import io.spike.api.Consistency;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
+import io.spike.nexus.log.CompromisedKeyGuard;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.CipherKeyAccess;
@@ -54,8 +55,11 @@ final class CallerCipherKeys {
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.getOrCreate(call, name);
     }
-    Result<T> encrypted = reader.read(call,
-        _ -> work.apply(CipherKeyAccess.of(store).keys(tenants.requireNumber(name))));
+    Result<T> encrypted = reader.read(call, _ -> {
+      int number = tenants.requireNumber(name);
+      CompromisedKeyGuard.checkEncryption(store, number);
+      return work.apply(CipherKeyAccess.of(store).keys(number));
+    });
     onEncryption.accept(name);
     awaitBackup(call, tenants.requireNumber(name));
     return encrypted;

@@ -100,11 +100,16 @@ final class ClusterProblems {
     return Objects.requireNonNullElse(node.reason(), node.seal().wire());
   }
 
-  /** @param threshold how many shards unseal a node */
-  void checkKeepers(int threshold) {
+  /** @param threshold how many of the root key's {@code shares} unseal a node */
+  void checkKeepers(int shares, int threshold) {
+    if (cluster.keepers().size() != shares) {
+      found.add(ProblemCode.KEEPER_COUNT_DIFFERS,
+          "configured Keepers: " + cluster.keepers().size() + "; shards of the root key: " + shares);
+    }
+    List<ClusterKeeper> used = cluster.keepers().stream().limit(shares).toList();
     int mayHoldShard = 0;
     int mayHaveSaved = 0;
-    for (ClusterKeeper keeper : cluster.keepers()) {
+    for (ClusterKeeper keeper : used) {
       switch (keeper.state()) {
         case HOLDS_SHARD -> mayHoldShard++;
         case EMPTY, UNREACHABLE, WRONG_SHARD ->
@@ -125,16 +130,16 @@ final class ClusterProblems {
         mayHaveSaved++;
       }
     }
-    String ofAll = " of " + cluster.keepers().size() + ", with a threshold of " + threshold;
+    String ofAll = " of " + used.size() + ", with a threshold of " + threshold;
     if (mayHoldShard < threshold) {
       found.add(ProblemCode.TOO_FEW_KEEPERS, "Keepers with a shard: " + mayHoldShard + ofAll);
     }
-    if (cluster.keepers().size() <= threshold) {
+    if (used.size() <= threshold) {
       found.add(ProblemCode.NO_REDUNDANCY, "unsealing needs every Keeper");
     }
     if (mayHaveSaved < threshold) {
       found.add(ProblemCode.SEALED_AFTER_RESTART, "Keepers with a saved shard: "
-          + cluster.keepers().stream().filter(keeper -> keeper.storage() == ShardStorage.SAVED).count() + ofAll);
+          + used.stream().filter(keeper -> keeper.storage() == ShardStorage.SAVED).count() + ofAll);
     }
   }
 

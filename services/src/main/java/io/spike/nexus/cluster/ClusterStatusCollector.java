@@ -150,7 +150,7 @@ public final class ClusterStatusCollector {
     ClusterProblems rules = new ClusterProblems(status, reported, found);
     rules.checkNodes();
     if (cluster != null) {
-      rules.checkKeepers(cluster.threshold());
+      rules.checkKeepers(cluster.shares(), cluster.threshold());
       rules.checkSetup(cluster.hasRecoveryShards());
     } else if (status.initialized()) {
       found.add(ProblemCode.STATUS_INCOMPLETE, node.name(), "the responding node has no data yet");

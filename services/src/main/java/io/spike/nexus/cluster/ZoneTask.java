@@ -9,6 +9,7 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,18 +37,18 @@ public final class ZoneTask implements AutoCloseable {
 
   private final RaftNode raft;
   private final Zones zones;
-  private final int threshold;
+  private final EventStore store;
   private final RunCondition isUnsealedLeader;
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
   private volatile boolean hasChecked;
   private volatile boolean peerLacksZone;
 
-  /** Starts immediately; {@code threshold} is the number of Keeper shards needed to unseal. */
-  public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
+  /** Starts immediately. */
+  public ZoneTask(EventStore store, RaftNode raft, Zones zones) {
     this.raft = raft;
     this.zones = zones;
-    this.threshold = threshold;
+    this.store = store;
     this.isUnsealedLeader = RunCondition.unsealedLeader(store, raft);
     this.running = PeriodicTask.every("zones", INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
@@ -79,9 +80,10 @@ public final class ZoneTask implements AutoCloseable {
       // An unreachable zone cannot report, so keep the previous finding.
       List<String> nodeZones = peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList();
       peerLacksZone = nodeZones.contains("");
+      Cluster cluster = store.state().requireCluster();
       warning = Stream
           .of(ZoneSpread.quorumRisk(nodeZones),
-              ZoneSpread.unsealRisk(zones.keepers(), threshold))
+              ZoneSpread.unsealRisk(zones.keepers().stream().limit(cluster.shares()).toList(), cluster.threshold()))
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),
               text -> Optional.of(text).filter(message -> !message.isEmpty())));

@@ -136,6 +136,9 @@ public final class LogWriter {
           && mutations.stream().allMatch(each -> each.command().canRevokeAccess())) {
         requireRevocation(authorized, deadline);
       }
+      if (!authorized.onlyRevokes) {
+        CompromisedKeyGuard.checkWrite(store, view, authorized.tenant, mutations);
+      }
       long attemptValidUntil = validUntil;
       Callable<Outcome> attempt = () -> mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? tenantNumbers.createWithNextNumber(number -> submission.apply(

@@ -131,8 +131,12 @@ public final class LeaderKeyTask implements AutoCloseable {
     if (!activeReconciler.distribute()) {
       return DISTRIBUTION_RETRY;
     }
+    // A restored cluster closes the rotation with the Keepers that it has, and then rotates to a share set for them.
+    if (keepers.size() < cluster.shares() && !RootRotations.isRootKeyRestored(cluster)) {
+      return DISTRIBUTION_RETRY;
+    }
     // Otherwise the rotation would leave saved shards that cannot unseal the cluster.
-    if (cluster.rotation() != null && activeReconciler.hasUnsavedShards()) {
+    if (cluster.rotation() != null && (!activeReconciler.verify() || activeReconciler.hasUnsavedShards())) {
       return DISTRIBUTION_RETRY;
     }
     recordDistributed(cluster.rootEpoch());
@@ -150,13 +154,11 @@ public final class LeaderKeyTask implements AutoCloseable {
     stopReconciler();
     Rotation rotation = cluster.rotation();
     ShardReconciler.Distribution currentDistribution = distribution(cluster, cluster.root());
-    // A cluster restored from a backup may have different Keepers than the old share set was made for.
     ShardReconciler replacement = rotation == null || now.distributed()
-        || rotation.previousEpoch().shares() != keepers.size()
-            ? new ShardReconciler(keepers, List.of(currentDistribution),
-                rotation == null ? 0 : rotation.previousEpoch().number(), resendInterval)
-            : new ShardReconciler(keepers,
-                List.of(distribution(cluster, rotation.previousEpoch()), currentDistribution), 0, resendInterval);
+        ? new ShardReconciler(keepers, List.of(currentDistribution),
+            rotation == null ? 0 : rotation.previousEpoch().number(), resendInterval)
+        : new ShardReconciler(keepers,
+            List.of(distribution(cluster, rotation.previousEpoch()), currentDistribution), 0, resendInterval);
     if (current != null) {
       replacement.carryOverCounts(current);
     }

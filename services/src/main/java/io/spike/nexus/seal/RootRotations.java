@@ -12,6 +12,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
+import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.proposal.Caller;
@@ -77,15 +78,23 @@ public final class RootRotations {
    * @throws Failure if a rotation is in progress, or the Keepers cannot hold shards of two root keys
    */
   void start(Caller caller, boolean dropsOldRecovery, String requestId, Instant deadline) throws Exception {
-    Cluster cluster = store.state().requireCluster();
-    if (cluster.rotation() != null) {
-      throw inProgressFailure(cluster);
+    start(store.state().requireCluster(), caller,
+        dropsOldRecovery ? RotationMode.WITHOUT_RECOVERY_SHARDS : RotationMode.ROUTINE, requestId, deadline);
+  }
+
+  /** The same, for the root key of {@code cluster} only. */
+  public void start(Cluster cluster, Caller caller, RotationMode mode, String requestId, Instant deadline)
+      throws Exception {
+    requireNoRotation(cluster);
+    if (keepers.size() < cluster.shares()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key has " + cluster.shares() + " shards, but this node lists "
+          + "fewer Keepers; list them all, or run 'spike operator rotate root --keepers " + keepers.size() + "'");
     }
-    Optional<String> error = ShardReconciler.findRotationRisk(keepers, cluster.threshold());
+    Optional<String> error = ShardReconciler.findRotationRisk(keepers, cluster.shares(), cluster.threshold());
     if (error.isPresent()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, error.get());
     }
-    start(cluster, cluster.threshold(), cluster.shares(), caller, dropsOldRecovery, requestId, deadline);
+    start(cluster, cluster.threshold(), cluster.shares(), caller, mode, requestId, deadline);
   }
 
   /**
@@ -96,12 +105,11 @@ public final class RootRotations {
    */
   boolean reshareIfKeepersChanged(Cluster cluster) throws InterruptedException {
     boolean matchesKeepers = cluster.shares() == keepers.size() && cluster.threshold() == threshold;
-    if (matchesKeepers || cluster.rotation() != null || cluster.epochEndSequences().isEmpty()
-        || cluster.root().startSequence() > cluster.epochEndSequences().getLast()) {
+    if (matchesKeepers || cluster.rotation() != null || !isRootKeyRestored(cluster)) {
       return false;
     }
     try {
-      start(cluster, threshold, keepers.size(), self, false, UUID.randomUUID().toString(),
+      start(cluster, threshold, keepers.size(), self, RotationMode.ROUTINE, UUID.randomUUID().toString(),
           Instant.now().plus(STEP_TIMEOUT));
     } catch (InterruptedException e) {
       throw e;
@@ -111,7 +119,7 @@ public final class RootRotations {
     return true;
   }
 
-  private void start(Cluster cluster, int threshold, int shares, Caller caller, boolean dropsOldRecovery,
+  void start(Cluster cluster, int threshold, int shares, Caller caller, RotationMode mode,
       String requestId, Instant deadline) throws Exception {
     if (!cluster.epochEndSequences().isEmpty() && keepers.isSharedWithOtherHistory()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
@@ -128,7 +136,7 @@ public final class RootRotations {
             shards.stream().map(Shard::value).toList()).stored();
         outcome = writer
             .submitControlEntry(() -> store.rootRotation().proposeStart(nextEpoch, key, threshold, commitments,
-                shareSet.coefficients(), caller, dropsOldRecovery, requestId), deadline);
+                shareSet.coefficients(), caller, mode, requestId), deadline);
       } finally {
         shards.forEach(Shard::close);
       }
@@ -140,6 +148,18 @@ public final class RootRotations {
     LOG.warn("{} started a root key rotation to epoch {}; run 'spike operator shards export' now, because the "
         + "recovery shards of epoch {} restore no later change from a continuous backup",
         caller.spiffeId(), formatEpoch(nextEpoch), formatEpoch(cluster.rootEpoch()));
+  }
+
+  /** Whether the current root key comes from a backup, so that its shards were made for another cluster's Keepers. */
+  static boolean isRootKeyRestored(Cluster cluster) {
+    return !cluster.epochEndSequences().isEmpty()
+        && cluster.root().startSequence() <= cluster.epochEndSequences().getLast();
+  }
+
+  static void requireNoRotation(Cluster cluster) throws Failure {
+    if (cluster.rotation() != null) {
+      throw inProgressFailure(cluster);
+    }
   }
 
   private static Failure inProgressFailure(Cluster cluster) {

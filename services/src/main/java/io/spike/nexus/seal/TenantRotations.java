@@ -4,13 +4,13 @@ import io.spike.api.ErrorCode;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantMutation;
@@ -207,13 +207,23 @@ public final class TenantRotations {
     if (name.isPresent() && reason.isPresent()) {
       if (predatesTenantHeldKey(tenant)) {
         // The request that moved the keys may have ended before rotating the cipher key; an extra rotation is harmless.
-        rotate(new TenantMutation.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
-            UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
+        replaceCipherKey(tenant, name.get());
       }
-      start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
+      replaceTenantKey(name.get());
       LOG.warn("rotating the key of tenant {} because it {}", tenant.number(), reason.get());
     }
     return null;
+  }
+
+  /** Rotates a cipher key with this node as the actor. */
+  public void replaceCipherKey(Tenant tenant, String name) throws Exception {
+    rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, tenant.cipherEpoch() + 1),
+        UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
+  }
+
+  /** Rotates a tenant key with this node as the actor. */
+  public void replaceTenantKey(String name) throws Exception {
+    start(name, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
   }
 
   private Optional<String> rotationReason(Tenant tenant) {

@@ -165,7 +165,7 @@ public final class Tokens {
     Token token = new Token(caller.id(), caller.tenant(), now, expiresAt,
         requested.type() == Token.Type.BATCH ? expiresAt : end,
         requested.type(), caller.login(), cutoffs);
-    byte[] claims = token.encode();
+    byte[] claims = new SignedClaims(store.compromisedKeys().tokenKeyVersion(), token.encode()).encode();
     byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
     System.arraycopy(TokenKeyAccess.of(store).tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
     return new IssuedToken(text(claimsWithMac), token);
@@ -195,7 +195,9 @@ public final class Tokens {
     return Optional
         .of(issue(caller,
             new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
-            requireTimeLeft(valid.get().token), valid.get().token.cutoffs()));
+            requireTimeLeft(valid.get().token), valid.get().token.cutoffs()))
+        // Otherwise a forged parent could obtain a child under the key that has just replaced its own.
+        .filter(_ -> hasCurrentKey(keyVersion(parent.get())));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
@@ -224,6 +226,7 @@ public final class Tokens {
   private record ValidToken(Token token, RoleLimits limits) {}
 
   private Optional<ValidToken> findValid(String text) throws Exception {
+    catchUpWithKeyOf(text);
     Optional<Token> token = parse(text);
     if (token.isEmpty()) {
       return Optional.empty();
@@ -231,9 +234,10 @@ public final class Tokens {
     catchUp();
     Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
     Optional<RoleLimits> limits = hasPassed(current.expiresAt()) ? Optional.empty() : limits(current);
-    return limits.isEmpty() || CutoffCheck.of(current, store, issuers).invalidReason().isPresent()
-        ? Optional.empty()
-        : Optional.of(new ValidToken(current.withMaxExpiresAt(limits.get().maxExpiry(current)), limits.get()));
+    return limits.isEmpty() || !hasCurrentKey(keyVersion(text))
+        || CutoffCheck.of(current, store, issuers).invalidReason().isPresent()
+            ? Optional.empty()
+            : Optional.of(new ValidToken(current.withMaxExpiresAt(limits.get().maxExpiry(current)), limits.get()));
   }
 
   /** Empty if the token's role no longer exists, or its login was blocked. */
@@ -251,10 +255,32 @@ public final class Tokens {
     reader.catchUp(Call.deadlineFromNow());
   }
 
+  /** Catches up if another node may have issued the token under a key that this node does not have yet. */
+  public void catchUpWithKeyOf(String text) throws Exception {
+    if (keyVersion(text) > store.compromisedKeys().tokenKeyVersion()) {
+      catchUp();
+    }
+  }
+
+  /** The version of the token key that the text names, which is not verified. */
+  private static int keyVersion(String text) {
+    try {
+      return isToken(text) && text.length() <= MAX_LENGTH
+          ? SignedClaims.decode(Base64.getUrlDecoder().decode(text.substring(PREFIX.length()))).keyVersion()
+          : 0;
+    } catch (IllegalArgumentException _) {
+      return 0;
+    }
+  }
+
+  private boolean hasCurrentKey(int version) {
+    return version == store.compromisedKeys().tokenKeyVersion();
+  }
+
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
     return parse(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-        new TokenValidity(token, hash(text)), new TokenGroups(store, groups, token)));
+        new TokenValidity(token, text), new TokenGroups(store, groups, token)));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
@@ -262,6 +288,7 @@ public final class Tokens {
 
     private final Token token;
     private final String hash;
+    private final int keyVersion;
     private volatile @Nullable Lookup cachedLookup;
     private volatile @Nullable CutoffLookup cachedCutoff;
 
@@ -270,13 +297,17 @@ public final class Tokens {
     /** Separate, because it fails in a sealed tenant, where an expired token is still reported as such. */
     private record CutoffLookup(LogState state, CutoffCheck check) {}
 
-    TokenValidity(Token token, String hash) {
+    TokenValidity(Token token, String text) {
       this.token = token;
-      this.hash = hash;
+      this.hash = hash(text);
+      this.keyVersion = keyVersion(text);
     }
 
     @Override
     public Optional<String> invalidReason() throws TenantClosedException {
+      if (!hasCurrentKey(keyVersion)) {
+        return Optional.of("all tokens were revoked after a compromise");
+      }
       Optional<String> reason = Tokens.this.invalidReason(token, lookUp().expiresAt);
       return reason.isPresent() ? reason : checkCutoffs().invalidReason();
     }
@@ -356,9 +387,12 @@ public final class Tokens {
       }
       byte[] claims = Arrays.copyOf(claimsWithMac, claimsWithMac.length - MAC_BYTES);
       byte[] mac = Arrays.copyOfRange(claimsWithMac, claims.length, claimsWithMac.length);
-      return MessageDigest.isEqual(mac, Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(claims), MAC_BYTES))
-          ? Optional.of(Token.decode(claims))
-          : Optional.empty();
+      SignedClaims signed = SignedClaims.decode(claims);
+      // The version is checked first, so that the old key cannot authenticate a token that names the next one.
+      return hasCurrentKey(signed.keyVersion())
+          && MessageDigest.isEqual(mac, Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(claims), MAC_BYTES))
+              ? Optional.of(Token.decode(signed.claims()))
+              : Optional.empty();
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
@@ -369,7 +403,7 @@ public final class Tokens {
     Optional<Token> token = parse(text);
     return token.isEmpty()
         ? EXPIRED_REASON
-        : new TokenValidity(token.get(), hash(text)).invalidReason().orElse(EXPIRED_REASON);
+        : new TokenValidity(token.get(), text).invalidReason().orElse(EXPIRED_REASON);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */

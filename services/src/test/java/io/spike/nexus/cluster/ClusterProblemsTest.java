@@ -48,7 +48,7 @@ class ClusterProblemsTest {
     ProblemList found = new ProblemList();
     ClusterProblems rules = new ClusterProblems(cluster, reported, found);
     rules.checkNodes();
-    rules.checkKeepers(threshold);
+    rules.checkKeepers(2, threshold);
     rules.checkSetup(true);
     return found.toList(Set.of());
   }

@@ -24,7 +24,7 @@ final class ClusterDecider {
       case ClusterEvent.KeysRewrapped e -> RotationDecider.rewrap(Cluster.of(log), e, log.keys(), log::keys);
       // Whether the membership change is safe was checked before it was proposed.
       case ClusterEvent.MemberChanged e -> Decision.accept(e);
-      case ClusterEvent.RootRotationClosed e -> RotationDecider.close(Cluster.of(log), e, log.keys());
+      case ClusterEvent.RootRotationClosed e -> RotationDecider.close(Cluster.of(log), e, log.keys(), log::keys);
       // Written only when a backup is restored into an empty log.
       case ClusterEvent.EpochStarted _ -> Decision.refuse(new Refusal.NothingNew());
       case ClusterEvent.Frozen e -> freeze(Cluster.of(log), e);

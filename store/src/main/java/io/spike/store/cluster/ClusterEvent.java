@@ -384,6 +384,12 @@ public sealed interface ClusterEvent extends Event, Command {
       case Initialized _ -> state.createSystemTenant();
       // The seal is an input to every authorization, so earlier decisions must be made again.
       case Sealed _,Unsealed _ -> state.markPermissionsChanged(0);
+      case RootRotationStarted _ -> {
+        // The entry may end all tokens.
+        if (Cluster.requireInitialized(old).featureLevel() >= FeatureLevel.COMPROMISE_RECOVERY) {
+          state.markPermissionsChanged(0);
+        }
+      }
       case KeysRewrapped e -> e.entries().forEach(state::removeKeys);
       case RootRotationClosed _ -> state.removeKeys(Cluster.requireInitialized(old).root().startSequence());
       case FeatureLevelRaised e -> {
@@ -391,7 +397,7 @@ public sealed interface ClusterEvent extends Event, Command {
           state.recountUsage();
         }
       }
-      case ShardsDistributed _,RecoveryShardsGiven _,HolderShardsStored _,RootRotationStarted _,MemberChanged _,EpochStarted _,Frozen _,Unfrozen _ ->
+      case ShardsDistributed _,RecoveryShardsGiven _,HolderShardsStored _,MemberChanged _,EpochStarted _,Frozen _,Unfrozen _ ->
         {
         }
     }

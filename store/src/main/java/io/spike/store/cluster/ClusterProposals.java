@@ -10,6 +10,7 @@ import io.spike.store.proposal.ControlProposalBuilder;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -63,19 +64,24 @@ public final class ClusterProposals {
    * @param shardCommitments commitments of shards 1..n of the new share set
    * @param coefficients of the new share set, as for {@link #initialize}; the caller closes them
    * @param currentCoefficients the same for the share set being replaced
-   * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId identifies the request when it is retried
    */
   public static byte[] startRootRotation(RootKey current, RootKey next, TenantKeys system, Caller caller, int threshold,
       List<byte[]> shardCommitments, SecretBytes coefficients, SecretBytes currentCoefficients,
-      boolean skipsRecoveryShards, String requestId) {
+      RotationMode mode, String requestId) {
     ClusterEvent started = new ClusterEvent.RootRotationStarted(next.epoch(), shardCommitments.size(), threshold,
-        RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments, skipsRecoveryShards);
-    return new ControlProposalBuilder(current, system, caller, started).requestId(requestId)
-        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.wrapRootKey(next),
+        RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments,
+        mode == RotationMode.WITHOUT_RECOVERY_SHARDS);
+    List<WrappedKey> keys = new ArrayList<>(
+        List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.wrapRootKey(next),
             next.wrapRootKey(current),
-            current.wrap(WrappedKey.Type.SHARE_SET, 0, 0, currentCoefficients)))
-        .encrypt();
+            current.wrap(WrappedKey.Type.SHARE_SET, 0, 0, currentCoefficients)));
+    if (mode == RotationMode.AFTER_COMPROMISE) {
+      try (SecretBytes tokenKey = Crypto.randomKey()) {
+        keys.add(next.wrap(WrappedKey.Type.TOKEN, 0, next.epoch(), tokenKey));
+      }
+    }
+    return new ControlProposalBuilder(current, system, caller, started).requestId(requestId).keys(keys).encrypt();
   }
 
   private static WrappedKey wrapPrivate(RootKey root, WrappedKey.Type type, KeyPair pair) {

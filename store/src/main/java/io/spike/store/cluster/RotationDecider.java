@@ -40,7 +40,9 @@ final class RotationDecider {
     List<KeyId> expected = List.of(new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, next),
         new KeyId(WrappedKey.Type.ROOT, 0, next, old), new KeyId(WrappedKey.Type.ROOT, 0, old, next),
         new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, old));
-    return keyIds(keys).equals(expected)
+    List<KeyId> afterCompromise = new ArrayList<>(expected);
+    afterCompromise.add(new KeyId(WrappedKey.Type.TOKEN, 0, next, next));
+    return keyIds(keys).equals(expected) || keyIds(keys).equals(afterCompromise)
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }
@@ -75,7 +77,8 @@ final class RotationDecider {
   }
 
   /** Closes the rotation once every Keeper and every key uses the new root key and its recovery shards were issued. */
-  static Decision close(Cluster cluster, ClusterEvent.RootRotationClosed event, List<WrappedKey> keys) {
+  static Decision close(Cluster cluster, ClusterEvent.RootRotationClosed event, List<WrappedKey> keys,
+      LongFunction<Optional<List<WrappedKey>>> rows) {
     Refusal notReady = checkReady(cluster, event.rootEpoch());
     if (notReady != null) {
       return Decision.refuse(notReady);
@@ -86,7 +89,12 @@ final class RotationDecider {
     if (rotation == null || rotation.remainingKeyRows() > 0 || !recoverable) {
       return Decision.refuse(new Refusal.NotReady());
     }
-    return keyIds(keys).equals(List.of(new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, event.rootEpoch())))
+    List<KeyId> expected = new ArrayList<>(List.of(new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, event.rootEpoch())));
+    // Closing removes the row that has introduced the token key.
+    expected.addAll(
+        keyIds(rows.apply(cluster.root().startSequence()).orElse(List.of()).stream().filter(WrappedKey::isTokenKey)
+            .toList()));
+    return keyIds(keys).equals(expected)
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }

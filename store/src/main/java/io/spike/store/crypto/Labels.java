@@ -26,13 +26,13 @@ public enum Labels {
   ACTOR("spike/v1/actor"),
   /** HMAC, name key: request ids. */
   REQUEST("spike/v1/request"),
-  /** HMAC, name key: fingerprints of requests. */
+  /** HMAC, token key or name key: fingerprints of requests. */
   FINGERPRINT("spike/v1/fingerprint"),
   /** HMAC, name key: keys for records that wait on a node's disk to be logged; not part of the log. */
   JOURNAL("spike/v1/journal"),
-  /** HMAC, name key of the system tenant: tokens of callers; not part of the log. */
+  /** HMAC, token key or name key of the system tenant: tokens of callers; not part of the log. */
   TOKEN("spike/v1/token"),
-  /** HMAC, name key of the system tenant: the state and PKCE verifier of an OIDC login; not part of the log. */
+  /** HMAC, the same key: the state and PKCE verifier of an OIDC login; not part of the log. */
   OIDC_LOGIN("spike/v1/oidc-login"),
   /** HMAC, name key: names and the key of rows in a node's own index; not part of the log. */
   INDEX("spike/v1/index"),

@@ -21,6 +21,7 @@ public final class TenantKeys implements AutoCloseable {
   private final int tenant;
   private final SecretBytes nameKey;
   private final NavigableMap<Integer, EpochKeys> epochs;
+  private final TokenKeys tokenKeys;
   private final JournalCipher journalCipher;
 
   /**
@@ -52,8 +53,10 @@ public final class TenantKeys implements AutoCloseable {
    * Takes ownership of keys that are already decrypted.
    *
    * @param epochs by tenant key epoch, unsigned; copied; not empty
+   * @param tokenKeys those of the cluster; still owned by the caller
    */
-  public TenantKeys(int tenant, SecretBytes nameKey, NavigableMap<Integer, EpochKeys> epochs) {
+  public TenantKeys(int tenant, SecretBytes nameKey, NavigableMap<Integer, EpochKeys> epochs, TokenKeys tokenKeys) {
+    this.tokenKeys = tokenKeys;
     this.tenant = tenant;
     this.nameKey = nameKey;
     this.journalCipher = new JournalCipher(nameKey);
@@ -67,7 +70,7 @@ public final class TenantKeys implements AutoCloseable {
    * @param epoch epoch of {@code tenantKey}
    */
   public TenantKeys(int tenant, byte[] clusterId, int epoch, SecretBytes tenantKey, SecretBytes nameKey) {
-    this(tenant, nameKey, new TreeMap<>(Map.of(epoch, EpochKeys.of(clusterId, tenantKey))));
+    this(tenant, nameKey, new TreeMap<>(Map.of(epoch, EpochKeys.of(clusterId, tenantKey))), new TokenKeys());
   }
 
   public int tenant() {
@@ -112,19 +115,19 @@ public final class TenantKeys implements AutoCloseable {
     return BlindedName.of(Crypto.hmac(nameKey, Labels.REQUEST.bytes(), length, bytes));
   }
 
-  /** HMAC(name key, fingerprint ‖ blinded request id ‖ canonical command), 32 bytes. */
+  /** HMAC(token key or name key, fingerprint ‖ blinded request id ‖ canonical command), 32 bytes. */
   public byte[] fingerprint(BlindedName request, byte[] canonicalCommand) {
-    return Crypto.hmac(nameKey, Labels.FINGERPRINT.bytes(), request.bytes(), canonicalCommand);
+    return Crypto.hmac(tokenKeys.newestOr(nameKey), Labels.FINGERPRINT.bytes(), request.bytes(), canonicalCommand);
   }
 
-  /** HMAC(name key, token ‖ claims), 32 bytes; proves that a holder of the key issued the token. */
+  /** HMAC(token key or name key, token ‖ claims), 32 bytes; proves that a holder of the key issued the token. */
   public byte[] tokenMac(byte[] claims) {
-    return Crypto.hmac(nameKey, Labels.TOKEN.bytes(), claims);
+    return Crypto.hmac(tokenKeys.newestOr(nameKey), Labels.TOKEN.bytes(), claims);
   }
 
-  /** HMAC(name key, OIDC login ‖ text), 32 bytes. */
+  /** HMAC(token key or name key, OIDC login ‖ text), 32 bytes. */
   public byte[] oidcLoginMac(byte[] text) {
-    return Crypto.hmac(nameKey, Labels.OIDC_LOGIN.bytes(), text);
+    return Crypto.hmac(tokenKeys.newestOr(nameKey), Labels.OIDC_LOGIN.bytes(), text);
   }
 
   /** Encrypts the tenant's audit records until they are in the log; usable until this object is closed. */

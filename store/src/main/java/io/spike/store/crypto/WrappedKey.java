@@ -36,7 +36,9 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
      * A root key wrapped by another root key: the link between them during a rotation. Its key epoch is its own root
      * epoch.
      */
-    ROOT(8);
+    ROOT(8),
+    /** Authenticates tokens after a compromise. Its key epoch is the root epoch that introduced it. */
+    TOKEN(9);
 
     private final int code;
 
@@ -130,5 +132,9 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
       keys.add(new WrappedKey(type, tenant, keyEpoch, rootEpoch, encrypted));
     }
     return keys;
+  }
+
+  public boolean isTokenKey() {
+    return type == Type.TOKEN;
   }
 }

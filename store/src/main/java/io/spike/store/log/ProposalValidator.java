@@ -11,6 +11,7 @@ import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks that a proposal is structurally valid before it is applied, independent of the state. Needs no key. */
@@ -40,6 +41,7 @@ final class ProposalValidator {
     for (int ordinal = 0; ordinal < proposal.commands().size(); ordinal++) {
       EncryptedCommand command = proposal.commands().get(ordinal);
       if (levelToRead(command.command()) > level || !hasValidPayloads(command, control, ordinal)
+          || (level < FeatureLevel.COMPROMISE_RECOVERY && hasTokenKey(command))
           || level >= FeatureLevel.STRICT_VALIDATION
               && !command.command().passesStrictValidation(ordinal == proposal.commands().size() - 1)) {
         return false;
@@ -83,5 +85,11 @@ final class ProposalValidator {
     } catch (DecryptionException _) {
       return Optional.empty();
     }
+  }
+
+  /** Earlier versions cannot decode such a key, and refuse the proposal as malformed. */
+  private static boolean hasTokenKey(EncryptedCommand command) {
+    return command.payload(PayloadType.KEYS).flatMap(ProposalValidator::unencryptedContent).map(WrappedKey::decode)
+        .orElse(List.of()).stream().anyMatch(WrappedKey::isTokenKey);
   }
 }

@@ -12,6 +12,7 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.TenantKeys;
+import io.spike.store.crypto.TokenKeys;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
@@ -62,6 +63,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   private volatile RootKeys roots;
   private volatile @Nullable WrappedKey logKey;
   private volatile @Nullable WrappedKey sealTimeKey;
+  private final TokenKeys tokenKeys = new TokenKeys();
   /** Built from the next two maps, and rebuilt for each epoch. */
   private final Map<Integer, TenantKeys> keys = new ConcurrentHashMap<>();
   private final Map<Integer, SecretBytes> nameKeys = new ConcurrentHashMap<>();
@@ -162,7 +164,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   private void addOrDefer(Header header, WrappedKey key) {
     boolean isTenantKey = switch (key.type()) {
       case TENANT, NAME, CIPHER, IMPORTED_CIPHER -> key.tenant() != SYSTEM;
-      case LOG, SEAL_TIME, SHARE_SET, ROOT -> false;
+      case LOG, SEAL_TIME, SHARE_SET, ROOT, TOKEN -> false;
     };
     // A tenant-held key may be gone by the time of the first use.
     if (isTenantKey && !isUnavailable(key.tenant()) && !key.needsTenantHeldKey()) {
@@ -215,8 +217,10 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
         }
         addKeysIfPresent(next);
       }
-      case ClusterEvent.RootRotationStarted _ ->
+      case ClusterEvent.RootRotationStarted _ -> {
         roots = roots.afterRotationStart(keys(next.header(), next.storedPayload(PayloadType.KEYS).orElseThrow()));
+        addKeysIfPresent(next);
+      }
       case ClusterEvent.RootRotationClosed _ -> closeRootRotation();
       case TenantEvent.CipherKeyImported _,TenantEvent.CipherKeyRotated _,ClusterEvent.Initialized _,ClusterEvent.KeysRewrapped _,TenantEvent.TenantKeyRotated _ ->
         addKeysIfPresent(next);
@@ -346,6 +350,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
           SecretBytes plainKey = unwrapSymmetric(key);
           cipherKeysFor(key).addImported(plainKey);
         }
+        case TOKEN -> addTokenKey(key);
         case LOG -> logKey = key;
         case SEAL_TIME -> sealTimeKey = key;
         case SHARE_SET, ROOT -> {
@@ -457,6 +462,21 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
             .mapToInt(Integer::intValue).filter(epoch -> !retired.contains(new TenantEpoch(tenant, epoch))).findFirst();
   }
 
+  private void addTokenKey(WrappedKey key) throws DecryptionException {
+    try {
+      tokenKeys.add(key.keyEpoch(), unwrapSymmetric(key));
+    } catch (DecryptionException e) {
+      // The previous key is compromised, so it must not stay in use.
+      tokenKeys.add(key.keyEpoch(), Crypto.randomKey());
+      throw e;
+    }
+  }
+
+  /** The root epoch that introduced the newest token key; 0 if there is none. */
+  public int tokenKeyVersion() {
+    return tokenKeys.version();
+  }
+
   private void addNameKey(WrappedKey key) throws DecryptionException {
     SecretBytes plainKey = unwrapSymmetric(key);
     if (nameKeys.putIfAbsent(key.tenant(), plainKey) == null) {
@@ -474,7 +494,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
     SecretBytes name = nameKeys.get(tenant);
     NavigableMap<Integer, TenantKeys.EpochKeys> epochs = epochKeys.get(tenant);
     if (name != null && epochs != null) {
-      keys.put(tenant, new TenantKeys(tenant, name, epochs));
+      keys.put(tenant, new TenantKeys(tenant, name, epochs, tokenKeys));
     }
   }
 
@@ -484,6 +504,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
     nameKeys.values().forEach(SecretBytes::close);
     epochKeys.values().forEach(epochs -> epochs.values().forEach(TenantKeys.EpochKeys::close));
     ciphers.values().forEach(CipherKeys::close);
+    tokenKeys.close();
     roots.close();
   }
 }

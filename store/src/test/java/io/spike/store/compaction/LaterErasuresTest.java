@@ -10,6 +10,7 @@ import io.spike.store.RootKeyAccess;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.UndoneKeyChanges;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.BlindedName;
@@ -186,7 +187,8 @@ class LaterErasuresTest {
         SecretBytes nextKey = Crypto.randomKey();
         SecretBytes coefficients = Crypto.randomKey()) {
       c.fixture.accept(c.store.rootRotation().proposeStart(2, nextKey, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, CompactedStore.NODE, false,
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, CompactedStore.NODE,
+          RotationMode.ROUTINE,
           "start"));
 
       List<String> effects = rollBack(c, earlier, directory,
