@@ -36,7 +36,7 @@ install_conda_package() {
 mkdir -p "$tools/bin"
 export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
 
-install_debian_packages busybox ca-certificates chromium curl fish openssl qemu-user rsyslog rsyslog-openssl shellcheck softhsm2 zsh
+install_debian_packages busybox ca-certificates chromium curl fish gnupg openssl qemu-user rsyslog rsyslog-openssl shellcheck softhsm2 zsh
 # For scripts/chaos.sh.
 install_debian_packages docker.io e2fsprogs iproute2 libfaketime nftables xfsprogs
 python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip

@@ -106,8 +106,13 @@ public enum ProblemCode {
 
   SHARDS_NOT_EXPORTED(Severity.CRITICAL,
       "If all servers lose their keys, all data is lost, and no backup can be restored.",
-      "Export the recovery shards with the recover role, and store them offline.",
+      "Export the recovery shards with the recover role, and store them offline; or register holders.",
       "spike operator shards export"),
+
+  HOLDER_SHARDS_MISSING(Severity.CRITICAL,
+      "The holders may be unable to restore a backup.",
+      "Check the backup target's availability, permissions and lifecycle rules.",
+      "spike operator holders list"),
 
   NO_BACKUP(Severity.CRITICAL,
       "If the disks are lost, all data is lost.",
@@ -133,6 +138,26 @@ public enum ProblemCode {
       "The backup target may not have the backups that you expect.",
       "Check the target's availability, permissions and lifecycle rules.",
       "spike status --check"),
+
+  TOO_FEW_HOLDERS(Severity.WARNING,
+      "The holders receive no recovery shards.",
+      "Add and confirm holders with the recover role, or lower their threshold.",
+      "spike operator holders list"),
+
+  HOLDERS_NOT_APPROVED(Severity.WARNING,
+      "A restore may have brought back a removed holder, so the holders receive no new root key.",
+      "Check their fingerprints and threshold, remove former holders, and approve the rest with the recover role.",
+      "spike operator holders approve"),
+
+  HOLDER_ROTATION_PENDING(Severity.WARNING,
+      "Shards of a former holder, or for a lower threshold, are still valid.",
+      "The leader rotates the root key once enough holders can receive it. Without holders, rotate it and export the shards.",
+      "spike operator holders list"),
+
+  HOLDER_KEY_INVALID(Severity.WARNING,
+      "A holder's key has expired or is revoked.",
+      "Register the extended key or a new one, or remove the holder.",
+      "spike operator holders list"),
 
   KEEPER_WITHOUT_SHARD(Severity.WARNING,
       "Fewer Keepers are left to unseal a node that restarts.",
@@ -201,7 +226,7 @@ public enum ProblemCode {
 
   ROOT_ROTATION_UNFINISHED(Severity.WARNING,
       "The previous root key is still valid.",
-      "Check that all Keepers run, and export the new recovery shards.",
+      "Check that all Keepers run. Unless holders receive the new recovery shards, export them.",
       "spike operator shards export"),
 
   ROTATION_FAILING(Severity.WARNING,

@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the shard's index, from 1
  * @param shard 32 bytes, not copied; null if absent or null
+ * @param label the text after the third colon of a holder's shard; empty for an exported shard
  */
 @Json
 public record RestoreRequest(@JsonField(min = 1) long id,
-    @JsonField(kind = "SHARD") byte @Nullable [] shard) implements AutoCloseable {
+    @JsonField(kind = "SHARD") byte @Nullable [] shard, @OmitEmpty String label) implements AutoCloseable {
+
+  public RestoreRequest(long id, byte @Nullable [] shard) {
+    this(id, shard, "");
+  }
 
   /** Zeroes the shard. */
   @Override
@@ -23,7 +28,8 @@ public record RestoreRequest(@JsonField(min = 1) long id,
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof RestoreRequest that && id == that.id && Arrays.equals(shard, that.shard);
+    return other instanceof RestoreRequest that && id == that.id && Arrays.equals(shard, that.shard)
+        && label.equals(that.label);
   }
 
   @Override

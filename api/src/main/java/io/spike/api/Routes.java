@@ -85,6 +85,8 @@ public final class Routes {
   public static final String BOOTSTRAP_VERIFY = "/v1/bootstrap/verify";
   /** Nexus: returns all recovery shards. Requires the recover role. */
   public static final String OPERATOR_RECOVER = "/v1/operator/recover";
+  /** The holders of recovery shards. */
+  public static final String HOLDERS = "/v1/operator/holders";
   /** Nexus: accepts one recovery shard. Requires the restore role. */
   public static final String OPERATOR_RESTORE = "/v1/operator/restore";
   /** {@code POST}, extension: makes all nodes wipe their keys. For superuser pilots. */

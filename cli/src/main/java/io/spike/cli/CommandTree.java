@@ -167,6 +167,7 @@ public final class CommandTree {
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "shards" -> "Export the recovery shards, or unseal the cluster with them.";
+      case "holders" -> "Have recovery shards encrypted to named people, and kept beside the backups.";
       case "raft" -> "Recover from a loss of quorum.";
       case "move" -> "Move to a new cluster without losing a write.";
       case "backup" -> "Save, inspect and restore backups." + "\n\nExamples:"

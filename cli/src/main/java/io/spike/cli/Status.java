@@ -18,6 +18,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.operator.HolderTable;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -97,6 +98,8 @@ final class Status extends ClusterVerb {
     RootKeyStatus rootKey = cluster.rootKey();
     if (rootKey != null)
       out.print("Root key  " + describe(rootKey) + "\n");
+    if (rootKey != null && rootKey.holders() != null)
+      HolderTable.printStatus(rootKey.holders(), out);
     if (cluster.backup() != null)
       out.println("Backup    " + cluster.backup());
     ContinuousBackupStatus continuous = cluster.continuousBackup();
@@ -152,7 +155,7 @@ final class Status extends ClusterVerb {
     if (rootKey.rotation() != null)
       return epoch + "; " + rootKey.rotation();
     // An epoch is a version of the root key; recovery() is the one whose recovery shards were exported.
-    if (rootKey.recovery() == rootKey.epoch())
+    if (rootKey.recovery() == rootKey.epoch() || rootKey.hasReadyHolders())
       return epoch;
     return epoch + "; its recovery shards have not been exported: run 'spike operator shards export'";
   }

@@ -1,19 +1,23 @@
 package io.spike.keeper;
 
+import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Shamir's secret sharing over the scalar field of P-256, in Go SPIKE's share format: a share is f(index) as 32
  * big-endian bytes, indexes start at 1, and the root key is f(0).
  *
  * <p>There are two differences from Go SPIKE. It derives the coefficients from the root key with SHA-256, while ours
- * are random, so fewer than k shards reveal nothing about the key even to someone who knows its hash. And our
+ * are random or come from HKDF, so fewer than k shards reveal nothing about the key even to someone who knows its hash. And our
  * arithmetic on secrets is constant-time ({@link P256Scalars}). Both kinds of shares are combined in the same way, but
  * cannot be mixed. Pure functions.
  */
@@ -24,7 +28,7 @@ public final class Shamir {
   /** A random root key: 32 bytes below the order of P-256. */
   public static SecretBytes newKey(SecureRandom random) {
     byte[] key = new byte[P256Scalars.BYTES];
-    drawScalar(random, key, 0);
+    drawScalar(random::nextBytes, key, 0);
     return SecretBytes.copyAndWipe(key);
   }
 
@@ -33,10 +37,25 @@ public final class Shamir {
    * IllegalArgumentException} if {@link #checkKey} rejects the key or {@link ShareSet} rejects the numbers.
    */
   public static ShareSet newShareSet(SecretBytes key, int threshold, int shares, SecureRandom random) {
+    return newShareSet(key, threshold, shares, random::nextBytes);
+  }
+
+  /** Like {@link #newShareSet}, but the same for the same arguments. Sets with different contexts are independent. */
+  public static ShareSet deriveShareSet(SecretBytes key, int threshold, int shares, byte[] salt, byte[] context) {
+    AtomicInteger counter = new AtomicInteger();
+    return newShareSet(key, threshold, shares, candidate -> {
+      byte[] info = ByteBuffer.allocate(context.length + 4).put(context).putInt(counter.getAndIncrement()).array();
+      try (SecretBytes derived = Crypto.derive(key, salt, info, candidate.length)) {
+        derived.use(ByteBuffer.wrap(candidate)::put);
+      }
+    });
+  }
+
+  private static ShareSet newShareSet(SecretBytes key, int threshold, int shares, Consumer<byte[]> source) {
     checkKey(key);
     byte[] coefficients = new byte[Math.max(0, threshold - 1) * P256Scalars.BYTES];
     for (int at = 0; at < coefficients.length; at += P256Scalars.BYTES) {
-      drawScalar(random, coefficients, at);
+      drawScalar(source, coefficients, at);
     }
     var shareSet = new ShareSet(threshold, shares, SecretBytes.copyAndWipe(coefficients));
     var shards = shareSet.shards(key);
@@ -121,10 +140,10 @@ public final class Shamir {
   }
 
   /** Draws uniformly below the order by rejection sampling; one candidate in 2^32 is rejected. */
-  private static void drawScalar(SecureRandom random, byte[] target, int offset) {
+  private static void drawScalar(Consumer<byte[]> source, byte[] target, int offset) {
     byte[] candidate = new byte[P256Scalars.BYTES];
     do {
-      random.nextBytes(candidate);
+      source.accept(candidate);
     } while (!isBelowOrder(candidate));
     System.arraycopy(candidate, 0, target, offset, candidate.length);
     Arrays.fill(candidate, (byte) 0);

@@ -18,6 +18,11 @@ public final class ShardText {
     return shard.value().use(value -> RecoveryText.print(shard.index(), value));
   }
 
+  /** A holder's shard with its label and a newline; the caller wipes the result. */
+  public static byte[] printLine(Shard shard, String label) {
+    return shard.value().use(value -> RecoveryText.printLine(shard.index(), value, label));
+  }
+
   /**
    * Parses the format of {@link #print}, ignoring the case of digits and surrounding white space; the caller wipes
    * {@code text}. Throws {@link IllegalArgumentException} with one sentence that never quotes the text.

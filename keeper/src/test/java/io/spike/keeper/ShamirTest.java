@@ -162,4 +162,18 @@ class ShamirTest {
     bytes[0] &= 0x7f;
     return bytes;
   }
+
+  @Test
+  void derivedShardsCombineOnlyWithinTheirContext() {
+    byte[] salt = new byte[16];
+    try (SecretBytes key = Shamir.newKey(new SecureRandom());
+        ShareSet first = Shamir.deriveShareSet(key, 2, 3, salt, new byte[]{1});
+        ShareSet again = Shamir.deriveShareSet(key, 2, 3, salt, new byte[]{1});
+        ShareSet other = Shamir.deriveShareSet(key, 2, 3, salt, new byte[]{2})) {
+      Shard one = first.shards(key).getFirst();
+
+      assertThat(Shamir.combine(List.of(one, again.shards(key).getLast())).copy()).isEqualTo(key.copy());
+      assertThat(Shamir.combine(List.of(one, other.shards(key).getLast())).copy()).isNotEqualTo(key.copy());
+    }
+  }
 }

@@ -3,6 +3,9 @@ package io.spike.nexus;
 import io.spike.nexus.backupservice.BackupSpool;
 import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.freeze.ClaimConfirmation;
+import io.spike.nexus.holder.HolderTask;
+import io.spike.nexus.seal.HolderShardPublisher;
+import io.spike.nexus.task.RunCondition;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import java.io.IOException;
@@ -12,8 +15,9 @@ final class BackupPhase {
 
   final BackupSpool spool;
   final BackupTask task;
+  final HolderTask holders;
 
-  BackupPhase(Startup startup, StoragePhase storage, ReplicationPhase replication) throws IOException {
+  BackupPhase(Startup startup, StoragePhase storage, ReplicationPhase replication, KeyPhase keys) throws IOException {
     StartedComponents components = startup.components();
     EventStore store = storage.store;
     RaftNode raft = replication.raft;
@@ -25,5 +29,9 @@ final class BackupPhase {
             replication.continuous));
 
     components.addTask(ClaimConfirmation.start(store, raft, task));
+    holders = new HolderTask(store, RunCondition.unsealedLeader(store, raft),
+        new HolderShardPublisher(store, replication.writer, keys.rotations, startup.id()), task::catalog,
+        startup.config().backups().interval(), startup.clock());
+    components.addTask(holders.task().start());
   }
 }

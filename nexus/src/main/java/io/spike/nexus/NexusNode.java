@@ -86,7 +86,7 @@ public final class NexusNode implements AutoCloseable {
     KeyPhase keys = new KeyPhase(startup, storage, replication);
     servePeerRequests(replication, recording, keys);
     maintenance = new MaintenancePhase(startup, storage, replication, recording);
-    BackupPhase backups = new BackupPhase(startup, storage, replication);
+    BackupPhase backups = new BackupPhase(startup, storage, replication, keys);
     services = new ServicePhase(startup, storage, replication, recording, keys, maintenance, backups);
     StatusPhase.start(startup, tls, storage, replication, recording, keys, maintenance, backups, services,
         statusSources);

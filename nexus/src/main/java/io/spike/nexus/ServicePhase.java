@@ -5,6 +5,7 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
+import io.spike.nexus.api.spike.HolderRoutes;
 import io.spike.nexus.api.spike.MoveRoutes;
 import io.spike.nexus.api.spike.RekeyRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
@@ -28,6 +29,7 @@ import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
 import io.spike.nexus.freeze.MoveCancellation;
 import io.spike.nexus.freeze.MoveStart;
+import io.spike.nexus.holder.Holders;
 import io.spike.nexus.incident.IncidentMonitor;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessRules;
@@ -77,7 +79,7 @@ final class ServicePhase {
     clusterStatus = new ClusterStatusCollector(state, raft, keys.keepers,
         replication.comparisons::describeDivergence,
         backups.task::status, store.log(), maintenance.upgrades::localStatus, replication.continuous::status,
-        config.acceptedProblems());
+        backups.holders::status, config.acceptedProblems());
 
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     authorizer = new Authorizer(config.roles(), policies(config, store), grants);
@@ -110,6 +112,7 @@ final class ServicePhase {
         UpgradeRoutes.of(maintenance.upgrades, new UpgradeChecks(store, reader, maintenance.upgrades, auth.issuers())),
         AuditStorageRoutes
             .of(new AuditStorage(store.log(), reader, writer, storage.archive, maintenance.storageMonitor)),
+        HolderRoutes.of(new Holders(store, reader, writer, backups.holders, clock)),
         ClusterRoutes.of(state, clusterStatus, maintenance.membership),
         MoveRoutes.of(new MoveStart(store, reader, writer, replication.continuous, recording.drain,
             new UnfinishedRotations(store, node.newMetadataReader()), config.backups().target()),

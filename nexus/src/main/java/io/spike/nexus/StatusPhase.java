@@ -37,7 +37,7 @@ final class StatusPhase {
     NodeChecks checks = new NodeChecks(replication.state,
         new NodeChecks.Sources(startup.identity(), tls.certificate(), keys.keepers, backups.task,
             replication.continuous, maintenance.zones, rotationCheck,
-            policyCheck, new RecoveryProgress(storage.store, backups.task),
+            policyCheck, backups.holders, new RecoveryProgress(storage.store, backups.task),
             services.auth::unreachableKeySets, startup.taskFailures()));
     laterComponents.complete(new NodeState.Components(() -> Optional.of(raft.status()), keys.unsealing::sealedReason,
         keys.restorer::progress, maintenance.erasure::mustNotServeReason,

@@ -156,7 +156,8 @@ class ArchitectureTest {
 
   /** Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082). */
   @ArchTest
-  static final ArchRule ONLY_TLS_HANDSHAKES_USE_BOUNCY_CASTLE = noClasses().that()
+  static final ArchRule ONLY_TLS_HANDSHAKES_AND_OPEN_PGP_USE_BOUNCY_CASTLE = noClasses().that()
+      .doNotBelongToAnyOf(load("backup.OpenPgpKeys"), load("backup.OpenPgpMessages")).and()
       .resideOutsideOfPackage("io.spike.nexus.tls").should().dependOnClassesThat()
       .resideInAPackage("org.bouncycastle..").orShould().dependOnClassesThat().belongToAnyOf(KeyAgreement.class);
 

@@ -402,7 +402,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
           "SPIKE_NEXUS_CLUSTER", group.toString(),
           "SPIKE_NEXUS_KEEPER_PEERS", index == sealedNode
               ? urls(deadKeeperPorts)
-              : urls(keeperPorts)));
+              : variables.getOrDefault("SPIKE_NEXUS_KEEPER_PEERS", urls(keeperPorts))));
       return NexusConfig.read(List.of(), variables);
     } catch (ConfigException e) {
       throw new IllegalStateException(e);

@@ -7,6 +7,8 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.cluster.HolderShardLabel;
+import io.spike.store.cluster.RootEpoch;
 import io.spike.store.compaction.CheckpointSchedule;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Ed25519;
@@ -32,6 +34,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -229,5 +232,15 @@ public final class Backups {
         throw new DamagedException("chunk " + chunk.number() + " was rejected: " + refused.refusal(), null);
       }
     });
+  }
+
+  /** Returns the signed {@link HolderShardLabel} of a shard, which the caller keeps. */
+  public String labelHolderShard(String shareSet, RootEpoch root, int index, SecretBytes shard) {
+    try (SecretBytes logKey = unsealed.get().keys().logKey()) {
+      return shareSet + "." + HexFormat.of().formatHex(
+          Ed25519.sign(logKey, HolderShardLabel.signedText(shareSet, log.state().requireCluster(), root, index, shard)));
+    } catch (DecryptionException e) {
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
+    }
   }
 }

@@ -173,6 +173,15 @@ public final class StoredMetadata {
     return read(SYSTEM, RecordKind.SHARD_HOLDERS, "");
   }
 
+  /** Whether holders receive new root keys, so that nobody needs to export shards. False while sealed. */
+  public boolean hasReadyHolders() {
+    try {
+      return HolderRegistration.of(holders()).canReceiveNewKey(log.state().requireCluster()) && !log.origin().isRehearsal();
+    } catch (SealedException _) {
+      return false;
+    }
+  }
+
   /** The entries of a permanent record after the one at {@code after}, oldest first. */
   public List<Long> entries(int tenant, String name, long after) {
     List<Long> entries = new ArrayList<>();

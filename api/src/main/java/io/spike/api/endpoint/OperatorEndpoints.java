@@ -1,22 +1,30 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.AddHolderRequest;
+import io.spike.api.ApproveHoldersRequest;
 import io.spike.api.CancelMoveRequest;
 import io.spike.api.CancelMoveResponse;
 import io.spike.api.ChangeImportReceiptsRequest;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.CompromiseRequest;
 import io.spike.api.CompromiseResponse;
+import io.spike.api.ConfirmHolderRequest;
 import io.spike.api.DeleteBackupsRequest;
 import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.HealthAnswer;
+import io.spike.api.HolderChallengeRequest;
+import io.spike.api.HolderChallengeResponse;
+import io.spike.api.HolderThresholdRequest;
+import io.spike.api.HoldersResponse;
 import io.spike.api.ImportReceiptsRequest;
 import io.spike.api.ImportReceiptsResponse;
 import io.spike.api.KeeperCountRequest;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.RecoverAnswer;
+import io.spike.api.RemoveHoldersRequest;
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreProgressResponse;
 import io.spike.api.RestoreRequest;
@@ -139,6 +147,37 @@ public final class OperatorEndpoints {
   public static final Endpoint<EmptyRequest, RecoverAnswer> OPERATOR_RECOVER = Endpoint
       .write(Routes.OPERATOR_RECOVER, EmptyRequest.class, RecoverAnswer.class, "operator recover")
       .withErrorsAs(RecoverAnswer.class);
+
+  /** List the holders of recovery shards. */
+  public static final Endpoint<EmptyRequest, HoldersResponse> LIST_HOLDERS = Endpoint
+      .read(Routes.HOLDERS + "/list", EmptyRequest.class, HoldersResponse.class, "holders list");
+
+  /**
+   * Register a holder, who receives shards once confirmed. With the same key, it updates the expiry or records a
+   * revocation. Returns 409 if the name or the key is taken. Replacing a key rotates the root key.
+   */
+  public static final Endpoint<AddHolderRequest, HoldersResponse> ADD_HOLDER = Endpoint
+      .write(Routes.HOLDERS + "/add", AddHolderRequest.class, HoldersResponse.class, "holders change");
+
+  /** Remove holders, which rotates the root key. Without {@code force}, returns 409 if too few would remain. */
+  public static final Endpoint<RemoveHoldersRequest, HoldersResponse> REMOVE_HOLDERS = Endpoint
+      .write(Routes.HOLDERS + "/remove", RemoveHoldersRequest.class, HoldersResponse.class, "holders change");
+
+  /** Set how many holders a restore needs. Raising the threshold rotates the root key. */
+  public static final Endpoint<HolderThresholdRequest, HoldersResponse> SET_HOLDER_THRESHOLD = Endpoint
+      .write(Routes.HOLDERS + "/threshold", HolderThresholdRequest.class, HoldersResponse.class, "holders change");
+
+  /** Get a challenge that is encrypted to a holder. It is valid for 30 days. */
+  public static final Endpoint<HolderChallengeRequest, HolderChallengeResponse> CHALLENGE_HOLDER = Endpoint
+      .read(Routes.HOLDERS + "/challenge", HolderChallengeRequest.class, HolderChallengeResponse.class, "holders challenge");
+
+  /** Confirm a holder with a decrypted challenge. Idempotent. */
+  public static final Endpoint<ConfirmHolderRequest, HoldersResponse> CONFIRM_HOLDER = Endpoint
+      .write(Routes.HOLDERS + "/confirm", ConfirmHolderRequest.class, HoldersResponse.class, "holders change");
+
+  /** Let restored holders receive new root keys. Returns 409 if the list has changed since that revision. */
+  public static final Endpoint<ApproveHoldersRequest, HoldersResponse> APPROVE_HOLDERS = Endpoint
+      .write(Routes.HOLDERS + "/approve", ApproveHoldersRequest.class, HoldersResponse.class, "holders change");
 
   /**
    * Submit one recovery shard. Any node accepts it, even if sealed, and the leader collects the shards. Returns 400 if

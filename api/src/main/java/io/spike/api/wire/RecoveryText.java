@@ -1,12 +1,14 @@
 package io.spike.api.wire;
 
 import io.spike.api.RestoreRequest;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
  * Go SPIKE's text format for a recovery shard, an operator's Shamir share of the root key: {@code spike:<index>:<64 hex
- * digits>} in ASCII. Uses only byte arrays, because a {@code String} cannot be wiped. Stateless.
+ * digits>} in ASCII. A holder's shard continues with a colon and a public label.
+ * Uses only byte arrays, because a {@code String} cannot be wiped. Stateless.
  */
 public final class RecoveryText {
 
@@ -33,6 +35,15 @@ public final class RecoveryText {
     return text;
   }
 
+  /** Formats a holder's shard as one line; the caller must wipe the result. */
+  public static byte[] printLine(int index, byte[] shard, String label) {
+    byte[] start = print(index, shard);
+    byte[] end = (":" + label + "\n").getBytes(StandardCharsets.US_ASCII);
+    byte[] text = ByteBuffer.allocate(start.length + end.length).put(start).put(end).array();
+    Arrays.fill(start, (byte) 0);
+    return text;
+  }
+
   /**
    * Reads {@link #print}'s form, digits in either case, white space around it ignored; {@code text} is left for the caller to
    * wipe, and the result to close. Throws {@link IllegalArgumentException} with one sentence that never quotes the text.
@@ -46,6 +57,8 @@ public final class RecoveryText {
     while (to > from && text[to - 1] <= ' ') {
       to--;
     }
+    int end = to;
+    to = endOfValue(text, from, end);
     int colon = to - 2 * SHARD_BYTES - 1;
     int number = from + PREFIX.length;
     if (colon <= number || colon > number + MAX_DIGITS || text[colon] != ':'
@@ -60,6 +73,18 @@ public final class RecoveryText {
     byte[] value = new byte[SHARD_BYTES];
     if (!HexBytes.read(text, colon + 1, value))
       throw new IllegalArgumentException("a shard's value must be 64 hex digits");
-    return new RestoreRequest(index, value);
+    return new RestoreRequest(index, value,
+        to == end ? "" : new String(text, to + 1, end - to - 1, StandardCharsets.US_ASCII));
+  }
+
+  /** The colon before a label, or {@code to}. A label has dots, and no colon, so it never includes a second shard. */
+  private static int endOfValue(byte[] text, int from, int to) {
+    boolean hasDot = false;
+    for (int i = to - 1; i >= from && text[i] > ' '; i--) {
+      if (text[i] == ':')
+        return hasDot ? i : to;
+      hasDot |= text[i] == '.';
+    }
+    return to;
   }
 }

@@ -1,5 +1,7 @@
 package io.spike.cli.io;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.spike.api.RestoreRequest;
 import io.spike.api.wire.RecoveryText;
 import io.spike.cli.command.Console;
@@ -17,7 +19,8 @@ import java.util.Optional;
 public final class ShardReader {
 
   /** Enough for 255 shards, one per line. */
-  private static final int MAX_INPUT_BYTES = 255 * 100;
+  private static final int MAX_INPUT_BYTES = 255 * 300;
+  private static final byte[] ARMOR = "-----BEGIN".getBytes(US_ASCII);
 
   private ShardReader() {}
 
@@ -91,6 +94,8 @@ public final class ShardReader {
   /** Wipes {@code text}. */
   private static RestoreRequest parse(byte[] text) throws CommandException {
     try {
+      if (Arrays.equals(text, 0, Math.min(text.length, ARMOR.length), ARMOR, 0, ARMOR.length))
+        throw CommandException.usage("this shard is still encrypted; pipe it through 'gpg --decrypt'.");
       return RecoveryText.parse(text);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage("invalid recovery shard: " + e.getMessage() + ".");

@@ -8,6 +8,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogStore;
 import java.io.BufferedOutputStream;
@@ -69,6 +70,9 @@ final class BackupUpload {
         .print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
             + ".\nIf 'spike status' shows it as sealed, run 'spike operator shards submit' once for each shard.\n");
+    if (restored.cluster().featureLevel() >= FeatureLevel.SHARD_HOLDERS)
+      console.notice("if holders are registered, a threshold of them can unseal it instead: see "
+          + "'spike operator holders shard NAME --root-epoch " + restored.cluster().rootEpoch() + "'");
     return restored;
   }
 

@@ -48,7 +48,7 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
       throws IOException, InterruptedException {
     EventStore store = EventStore.open(directory);
     ChainReplay replay = new ChainReplay(history.increments(), store.log(),
-        (cluster, epoch) -> BackupUnsealer.findRootKey(shards, cluster, epoch));
+        (_, epoch) -> BackupUnsealer.findRootKey(shards, store.state().requireCluster(), epoch));
     try {
       console
           .notice("reading " + base.file() + (history.verified().contains(base) ? "" : ", which no node has verified"));
@@ -65,7 +65,7 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
       replay.missingKey()
           .ifPresent(key -> console.notice("warning: the root key was rotated after " + store.state().position()
               + "; to go on, pass " + key.threshold() + " of the " + key.shares() + " recovery shards of root epoch "
-              + key.number() + " with --shard"));
+              + key.number() + " with --shard, or enough holders' shards of that epoch"));
       return Optional.of(store);
     } catch (IOException e) {
       store.close();

@@ -5,6 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.store.cluster.HolderShardLabel;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,11 @@ final class RestoreJob implements AutoCloseable {
       if (!shards.addAll(ShardReader.readAll(console, file)))
         throw CommandException.usage(BackupRestore.SHARD + ": the input has no recovery shard; check the file.");
     }
+    List<HolderShardLabel> labels = shards.stream().flatMap(shard -> HolderShardLabel.parse(shard.label()).stream()).toList();
+    if (labels.stream().map(HolderShardLabel::shareSet).distinct().count() > labels.stream()
+        .map(HolderShardLabel::rootEpoch).distinct().count())
+      console.notice("warning: shards of different share sets cannot be combined; fetch them again with "
+          + "'spike operator holders shard'");
   }
 
   /** A path that does not exist yet. */

@@ -5,12 +5,13 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.store.RootRotation;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.HolderShardLabel;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.log.LogStore;
 import java.util.List;
 import java.util.Optional;
 
-/** Tests each recovery shard against its commitment in a backup, so that one shard can be tested without the others. */
+/** Tests each recovery shard against a backup, so that one shard can be tested without the others. */
 final class ShardCheck {
 
   private final RestoreJob job;
@@ -37,8 +38,7 @@ final class ShardCheck {
    */
   void requireUsable(LogStore latest) throws CommandException {
     List<RootEpoch> epochs = RootRotation.epochsOf(latest);
-    boolean canUnseal = restored.validRootEpochs().stream().anyMatch(epoch -> epoch.threshold() <= job.shards.stream()
-        .filter(shard -> belongsTo(shard, epoch)).map(RestoreRequest::id).distinct().count());
+    boolean canUnseal = restored.validRootEpochs().stream().anyMatch(epoch -> BackupUnsealer.canUnseal(job.shards, restored, epoch));
     for (RestoreRequest shard : job.shards) {
       if (reportIfValid(shard))
         continue;
@@ -66,8 +66,10 @@ final class ShardCheck {
   private boolean reportIfValid(RestoreRequest shard) {
     Optional<RootEpoch> found = findEpoch(shard, restored.validRootEpochs());
     found.ifPresent(epoch -> job.console.notice("shard " + shard.id() + " is valid for root epoch " + epoch.number()
-        + "; unsealing takes " + epoch.threshold() + " of its " + epoch.shares() + " shards"
-        + (epoch.number() == restored.rootEpoch() ? "" : ". A rotation is replacing them, so export the new ones")));
+        + "; unsealing takes " + HolderShardLabel.parse(shard.label())
+            .map(label -> label.threshold() + " holders' shards of set " + label.setNumber())
+            .orElse(epoch.threshold() + " of its " + epoch.shares() + " shards")
+        + (epoch.number() == restored.rootEpoch() || !shard.label().isEmpty() ? "" : ". A rotation is replacing them, so export the new ones")));
     return found.isPresent();
   }
 
@@ -76,10 +78,13 @@ final class ShardCheck {
   }
 
   private boolean belongsTo(RestoreRequest shard, RootEpoch epoch) {
-    return BackupUnsealer.belongsTo(shard, restored.clusterId(), epoch);
+    return BackupUnsealer.belongsTo(shard, restored, epoch);
   }
 
   private String describeUnknown(RestoreRequest shard) {
+    Optional<HolderShardLabel> label = HolderShardLabel.parse(shard.label());
+    if (label.isPresent())
+      return "shard " + shard.id() + " does not belong to this backup: " + label.get().describeMismatch(restored);
     return "shard " + shard.id() + " does not belong to this backup, which needs "
         + BackupInspector.describeRequiredShards(restored)
         + "; check whether it is mistyped, or of another cluster or root epoch";

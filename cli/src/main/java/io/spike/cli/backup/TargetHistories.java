@@ -24,15 +24,8 @@ import java.util.stream.Stream;
 record TargetHistories(List<TargetHistory> all) {
 
   static TargetHistories list(String location, ParsedArguments parsed, Console console) throws CommandException {
-    if (location.isEmpty())
-      throw CommandException.usage("name the backup directory or bucket with " + TargetFlags.FROM + ".");
     try (Progress _ = Progress.start(console, "listing the target")) {
-      BackupTarget target = BackupTarget.at(
-          location.contains("://") ? location : console.directory().resolve(location).toAbsolutePath().toString(),
-          console::variable);
-      if (parsed.has(TargetFlags.ORIGINAL_VERSIONS))
-        target = target.originalVersions().orElseThrow(
-            () -> CommandException.usage("omit " + TargetFlags.ORIGINAL_VERSIONS + "; only a bucket has versions."));
+      BackupTarget target = open(location, parsed, console);
       List<TargetHistory> all = TargetHistory.list(target,
           file -> console.notice("ignoring " + file + ": no node writes such a name"));
       if (all.isEmpty())
@@ -40,11 +33,25 @@ record TargetHistories(List<TargetHistory> all) {
             "the target has no backups; use the value of " + TargetFlags.TARGET_VARIABLE + ", with its folder."
                 + adviseOnVersions(target));
       return new TargetHistories(all);
+    } catch (IOException | InterruptedException e) {
+      throw failure(e);
+    }
+  }
+
+  static BackupTarget open(String location, ParsedArguments parsed, Console console) throws CommandException {
+    if (location.isEmpty())
+      throw CommandException.usage("name the backup directory or bucket with " + TargetFlags.FROM + ".");
+    try {
+      BackupTarget target = BackupTarget.at(
+          location.contains("://") ? location : console.directory().resolve(location).toAbsolutePath().toString(),
+          console::variable);
+      if (parsed.has(TargetFlags.ORIGINAL_VERSIONS))
+        target = target.originalVersions().orElseThrow(
+            () -> CommandException.usage("omit " + TargetFlags.ORIGINAL_VERSIONS + "; only a bucket has versions."));
+      return target;
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(TargetFlags.FROM + ": " + e.getMessage()
           + "; use a directory, s3://bucket/folder or https://host/bucket/folder.");
-    } catch (IOException | InterruptedException e) {
-      throw failure(e);
     }
   }
 
@@ -61,7 +68,7 @@ record TargetHistories(List<TargetHistory> all) {
     return adviseOnVersions(all.getFirst().increments().target());
   }
 
-  private static String adviseOnVersions(BackupTarget target) throws CommandException {
+  static String adviseOnVersions(BackupTarget target) throws CommandException {
     try {
       return target.hasHiddenVersions()
           ? " The bucket keeps versions of deleted or overwritten objects; to read those, add "

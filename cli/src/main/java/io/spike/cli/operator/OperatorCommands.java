@@ -5,6 +5,7 @@ import io.spike.cli.backup.BackupInspect;
 import io.spike.cli.backup.BackupList;
 import io.spike.cli.backup.BackupRestore;
 import io.spike.cli.backup.BackupSave;
+import io.spike.cli.backup.HoldersShard;
 import io.spike.cli.backup.RaftExport;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.OperatorImport;
@@ -22,6 +23,7 @@ public final class OperatorCommands {
         .add("import-cipher-key", () -> new OperatorImportCipherKey())
         .group("rotate", () -> rotate())
         .group("shards", () -> shards())
+        .group("holders", () -> holders())
         .group("backup", () -> backup())
         .group("move", () -> move())
         .group("raft", () -> raft())
@@ -51,6 +53,18 @@ public final class OperatorCommands {
     return new CommandTable()
         .add("export", () -> new OperatorShardsExport())
         .add("submit", () -> new OperatorShardsSubmit());
+  }
+
+  private static CommandTable holders() {
+    return new CommandTable()
+        .add("list", () -> new HoldersList())
+        .add("add", () -> new HoldersAdd())
+        .add("challenge", () -> new HoldersChallenge())
+        .add("confirm", () -> new HoldersConfirm())
+        .add("threshold", () -> new HoldersThreshold())
+        .add("remove", () -> new HoldersRemove())
+        .add("approve", () -> new HoldersApprove())
+        .add("shard", () -> new HoldersShard());
   }
 
   private static CommandTable backup() {

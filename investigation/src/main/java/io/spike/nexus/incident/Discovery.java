@@ -58,6 +58,7 @@ final class Discovery {
       incident.items(Kind.TOKENS).forEach(assessor::assess);
       List<Trail> trails = suspects.trails().stream().filter(followed::add).toList();
       if (trails.isEmpty()) {
+        new HolderItems(scan).ofSubject().forEach(incident::add);
         return;
       }
       FindingCollector collector = new FindingCollector(scan);

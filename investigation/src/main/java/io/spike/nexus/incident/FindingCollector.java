@@ -72,6 +72,8 @@ final class FindingCollector {
       case CIPHER -> () -> addUse(Kind.CIPHER, tenantOf(activity).orElse(0), activity);
       case BACKUP -> () -> addUse(Kind.BACKUP, 0, activity);
       case ROOT_KEY -> () -> addUse(Kind.ROOT_KEY, 0, activity);
+      case SHARD_HOLDERS -> () -> new HolderItems(scan).changedBy(activity.entry())
+          .forEach(finding -> activity.describe(keep(finding)).addEntry(activity.entry()));
       case TENANT_SHARDS -> () -> addUse(Kind.TENANT_SHARDS,
           scan.store().tenants().number(activity.access().path()).orElse(0), activity);
     };

@@ -109,6 +109,12 @@ public enum Operation {
   COMPROMISE_RECOVER("compromise recover", role(Role.SUPERUSER), NOBODY),
   /** Get all recovery shards, and so the root key. */
   OPERATOR_RECOVER("operator recover", role(Role.RECOVER), NOBODY),
+  /** List the holders of recovery shards. */
+  HOLDERS_LIST("holders list", role(Role.RECOVER, Role.SUPERUSER, Role.AUDITOR), NOBODY),
+  /** Get a challenge for a holder. */
+  HOLDERS_CHALLENGE("holders challenge", role(Role.RECOVER), NOBODY),
+  /** Choose who receives shards of this and every later root key. */
+  HOLDERS_CHANGE("holders change", role(Role.RECOVER), NOBODY),
   /** Submit a recovery shard. Each is audited, because the restore may never complete. */
   OPERATOR_RESTORE("operator restore", role(Role.RESTORE), NOBODY),
   /** Create a tenant. */

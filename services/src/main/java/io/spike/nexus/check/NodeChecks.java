@@ -15,6 +15,7 @@ import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.compromise.RecoveryProgress;
+import io.spike.nexus.holder.HolderTask;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.TaskFailures;
@@ -38,7 +39,7 @@ public final class NodeChecks {
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
       BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
-      PolicyCheck policies, RecoveryProgress recovery,
+      PolicyCheck policies, HolderTask holders, RecoveryProgress recovery,
       IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
   /** The seal state and the role decide which checks run, so a result is complete only for those. */
@@ -83,6 +84,7 @@ public final class NodeChecks {
         found.addAll(sources.rotations.problems());
         found.addAll(sources.recovery.problems());
         found.addAll(sources.policies.problems());
+        found.addAll(sources.holders.problems());
         found.addAll(sources.zones.missingZones(node.voterCount()));
       }
       int issuers = sources.unreachableIssuers.getAsInt();

@@ -5,6 +5,7 @@ import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
 import io.spike.api.ClusterProblem;
 import io.spike.api.ContinuousBackupStatus;
+import io.spike.api.HoldersResponse;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.Position;
@@ -56,21 +57,24 @@ public final class ClusterStatusCollector {
   private final Function<String, Optional<String>> divergenceOfNode;
   private final Supplier<Optional<String>> backupStatus;
   private final Supplier<Optional<ContinuousBackupStatus>> continuousBackup;
+  private final Supplier<Optional<HoldersResponse>> holders;
   private final LogStore log;
   private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
   private final Set<ProblemCode> acceptedProblems;
   private final BoundedRead<StoredStatus> storeRead = new BoundedRead<>(
-      new StoredStatus(null, Optional.empty(), null, null));
+      new StoredStatus(null, Optional.empty(), null, null, null));
 
   /** The fields whose computation can read from the disk. */
   private record StoredStatus(@Nullable String growth, Optional<HistoryOrigin> origin, @Nullable UpgradeStatus upgrade,
-      @Nullable ContinuousBackupStatus continuousBackup) {}
+      @Nullable ContinuousBackupStatus continuousBackup, @Nullable HoldersResponse holders) {}
 
   /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
   public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
       Function<String, Optional<String>> divergenceOfNode,
       Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus,
-      Supplier<Optional<ContinuousBackupStatus>> continuousBackup, Set<ProblemCode> acceptedProblems) {
+      Supplier<Optional<ContinuousBackupStatus>> continuousBackup, Supplier<Optional<HoldersResponse>> holders,
+ Set<ProblemCode> acceptedProblems) {
+    this.holders = holders;
     this.acceptedProblems = acceptedProblems;
     this.continuousBackup = continuousBackup;
     this.upgradeStatus = upgradeStatus;
@@ -120,13 +124,14 @@ public final class ClusterStatusCollector {
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
     Optional<StoredStatus> fresh = storeRead
         .read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
-            cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null)));
+            cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null),
+ holders.get().orElse(null)));
     StoredStatus stored = fresh.orElseGet(storeRead::last);
     Optional<HistoryOrigin> origin = stored.origin;
     ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()),
         initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
-        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
+        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster, stored.holders),
         backupStatus.get().orElse(null), stored.growth, origin.map(HistoryOrigin::id).orElse(null),
         origin.filter(HistoryOrigin::isRehearsal).isPresent(), stored.upgrade,
         // An outdated value would report recent changes as safe.

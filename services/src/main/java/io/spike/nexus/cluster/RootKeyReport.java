@@ -1,5 +1,6 @@
 package io.spike.nexus.cluster;
 
+import io.spike.api.HoldersResponse;
 import io.spike.api.RootKeyStatus;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
@@ -13,15 +14,16 @@ public final class RootKeyReport {
   private RootKeyReport() {}
 
   /** Null before initialization. */
-  static @Nullable RootKeyStatus status(@Nullable Cluster cluster) {
+  static @Nullable RootKeyStatus status(@Nullable Cluster cluster, @Nullable HoldersResponse holders) {
     return cluster == null
         ? null
         : new RootKeyStatus(Integer.toUnsignedLong(cluster.rootEpoch()),
-            Integer.toUnsignedLong(cluster.recoveryShardsEpoch()), describeRotation(cluster));
+            Integer.toUnsignedLong(cluster.recoveryShardsEpoch()), 
+describeRotation(cluster, holders != null && holders.ready()), holders);
   }
 
   /** A rotation's progress and what it is waiting for, as a clause; null if none is in progress. */
-  public static @Nullable String describeRotation(Cluster cluster) {
+  public static @Nullable String describeRotation(Cluster cluster, boolean hasHolders) {
     Rotation rotation = cluster.rotation();
     if (rotation == null) {
       return null;
@@ -39,6 +41,7 @@ public final class RootKeyReport {
     }
     return rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()
         ? "closing epoch " + oldEpoch + validityNote
-        : "waiting for 'spike operator shards export' before closing epoch " + oldEpoch + validityNote;
+        : (hasHolders ? "storing the holders' shards at the backup target" : "waiting for 'spike operator shards export'")
+ + " before closing epoch " + oldEpoch + validityNote;
   }
 }

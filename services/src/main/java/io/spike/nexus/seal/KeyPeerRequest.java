@@ -21,7 +21,7 @@ sealed interface KeyPeerRequest {
    * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    */
   record SubmitShard(int tenant, int index, SecretBytes shard, Caller caller,
-      long timeoutMillis) implements KeyPeerRequest {}
+      long timeoutMillis, String label) implements KeyPeerRequest {}
 
   /**
    * The root key for a sealed node, to use once it has applied the log entry {@code sequence}. The response is one
@@ -60,9 +60,10 @@ sealed interface KeyPeerRequest {
         byte[] address = utf8(t.caller.address());
         byte[] presenter = utf8(t.caller.presenter());
         byte[] login = utf8(t.caller.login());
+        byte[] label = utf8(t.label);
         ByteBuffer out = ByteBuffer
-            .allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + KEY_BYTES + 10 + id.length + rule.length
-                + address.length + presenter.length + login.length);
+            .allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + KEY_BYTES + 12 + id.length + rule.length
+                + address.length + presenter.length + login.length + label.length);
         if (t.tenant == 0) {
           out.put((byte) SUBMIT_SHARD);
         } else {
@@ -70,7 +71,7 @@ sealed interface KeyPeerRequest {
         }
         out.putShort((short) t.index).putLong(t.timeoutMillis);
         t.shard.use(out::put);
-        for (byte[] text : new byte[][]{id, rule, address, presenter, login}) {
+        for (byte[] text : new byte[][]{id, rule, address, presenter, login, label}) {
           out.putShort((short) text.length).put(text);
         }
         yield out.array();
@@ -98,7 +99,7 @@ sealed interface KeyPeerRequest {
         try {
           Caller caller = new Caller(readText(in), readText(in), readText(in), readOptionalText(in),
               readOptionalText(in));
-          return new SubmitShard(tenant, index, secret(shard), caller, timeoutMillis);
+          return new SubmitShard(tenant, index, secret(shard), caller, timeoutMillis, readOptionalText(in));
         } finally {
           Arrays.fill(shard, (byte) 0);
         }

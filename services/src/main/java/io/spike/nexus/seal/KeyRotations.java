@@ -78,7 +78,7 @@ public final class KeyRotations {
     LogState after = store.state();
     Cluster cluster = after.requireCluster();
     return new Result<>(
-        new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster)),
+        new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster, store.metadata().hasReadyHolders())),
         after.position());
   }
 

@@ -12,6 +12,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.cluster.HolderShardLabel;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
@@ -109,12 +110,15 @@ public final class RecoveryShards {
    * @param shardBytes still owned by the caller
    * @throws Failure 400 if the shard is invalid or there is nothing to restore
    */
-  public Result<ShardReceipt> submitShard(Call call, int index, byte[] shardBytes) throws Exception {
+  public Result<ShardReceipt> submitShard(Call call, int index, byte[] shardBytes, String label) throws Exception {
+    if (!label.isEmpty() && HolderShardLabel.parse(label).isEmpty()) {
+      throw Failure.badRequest("the end of this holder's shard is damaged or cut off; submit the whole line");
+    }
     // This node records who submitted the shard, so it must first catch up with the log.
     reader.catchUp(call.deadline());
     Caller caller = call.permissions().authorize(store.state());
     try (SecretBytes shard = SecretBytes.copyOf(shardBytes)) {
-      ShardReceipt receipt = restorer.submit(0, caller, index, shard, call.deadline());
+      ShardReceipt receipt = restorer.submit(0, caller, index, shard, label, call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());
         case REFUSED -> throw Failure.badRequest(receipt.message());

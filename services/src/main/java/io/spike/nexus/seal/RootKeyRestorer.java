@@ -15,7 +15,6 @@ import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.entry.KeySource;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
@@ -23,17 +22,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Restores the root key from recovery shards, the Shamir shards that operators keep in case the Keepers (the servers
  * that normally hold them) lose theirs. Any node accepts a shard; the leader, sealed or not, collects them. Each shard
- * is verified against its commitment (a stored hash), and the key against the key-check value. The restore is then
+ * is verified against its commitment (a stored hash) or signature, and the key against the key-check value. The restore is then
  * logged, the key is passed to nodes that lack it, and the leader sends every Keeper its shard.
  *
  * <p>Shards stay in the leader's memory only for its term; a new leader starts over and reports that. A cluster that
@@ -55,8 +52,8 @@ public final class RootKeyRestorer implements AutoCloseable {
   private final RestoreShardCount shardCount;
   private final TenantKeyShards tenantKeyShards;
   private final RunningTask running;
-  /** By root epoch: during a root key rotation, shards of two share sets may arrive. */
-  private final Map<Integer, ShardCollection> collections = new HashMap<>();
+  /** By share set: holders have their own, and two root keys are valid during a rotation. */
+  private final Map<String, ShardCollection> collections = new HashMap<>();
   private volatile String progress = "";
   private long collectionTerm;
   /**
@@ -92,10 +89,11 @@ public final class RootKeyRestorer implements AutoCloseable {
    *
    * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    * @param shard still owned by the caller
+   * @param label that of a holder's shard; otherwise empty
    */
-  ShardReceipt submit(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline) throws Exception {
+  ShardReceipt submit(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline) throws Exception {
     while (true) {
-      ShardReceipt receipt = trySubmit(tenant, caller, index, shard, deadline);
+      ShardReceipt receipt = trySubmit(tenant, caller, index, shard, label, deadline);
       if (receipt.status() != ShardReceipt.Status.NOT_LEADER) {
         return receipt;
       }
@@ -106,18 +104,18 @@ public final class RootKeyRestorer implements AutoCloseable {
     }
   }
 
-  private ShardReceipt trySubmit(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline)
+  private ShardReceipt trySubmit(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline)
       throws Exception {
     RaftStatus status = raft.status();
     String leader = status.leader();
     if (leader == null || leader.equals(status.self())) {
-      return collect(tenant, caller, index, shard, deadline);
+      return collect(tenant, caller, index, shard, label, deadline);
     }
     Duration timeLeft = Duration.between(Instant.now(), deadline);
     if (timeLeft.isNegative() || timeLeft.isZero()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
-    byte[] task = new KeyPeerRequest.SubmitShard(tenant, index, shard, caller, timeLeft.toMillis()).encode();
+    byte[] task = new KeyPeerRequest.SubmitShard(tenant, index, shard, caller, timeLeft.toMillis(), label).encode();
     try {
       return ShardReceipt.decode(Await.on(raft.runTask(leader, task, timeLeft), deadline));
     } catch (UnavailableException e) {
@@ -143,7 +141,7 @@ public final class RootKeyRestorer implements AutoCloseable {
       case KeyPeerRequest.GetTenantKey t -> tenantKeyShards.keyForPeer(t.tenant());
       case KeyPeerRequest.SubmitShard t -> {
         try (SecretBytes shard = t.shard()) {
-          yield collect(t.tenant(), t.caller(), t.index(), shard, Instant.now().plusMillis(t.timeoutMillis())).encode();
+          yield collect(t.tenant(), t.caller(), t.index(), shard, t.label(), Instant.now().plusMillis(t.timeoutMillis())).encode();
         } catch (UnavailableException e) {
           LOG.info("a shard was not accepted: {}", e.getMessage());
           yield ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "").encode();
@@ -154,14 +152,14 @@ public final class RootKeyRestorer implements AutoCloseable {
     };
   }
 
-  private ShardReceipt collect(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline)
+  private ShardReceipt collect(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline)
       throws Exception {
     return tenant == 0
-        ? collect(caller, index, shard, deadline)
+        ? collect(caller, index, shard, label, deadline)
         : tenantKeyShards.collect(tenant, caller, index, shard, deadline);
   }
 
-  private synchronized ShardReceipt collect(Caller caller, int index, SecretBytes shard, Instant deadline)
+  private synchronized ShardReceipt collect(Caller caller, int index, SecretBytes shard, String label, Instant deadline)
       throws Exception {
     RaftStatus status = raft.status();
     if (status.role() != Role.LEADER || !status.readyLeader()) {
@@ -172,14 +170,12 @@ public final class RootKeyRestorer implements AutoCloseable {
     if (cluster == null || !cluster.shardsDistributed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the cluster is not initialized");
     }
-    List<ShareCommitments> validShareSets = ShareSets.validCommitments(cluster);
-    ShareCommitments shareSet = validShareSets.stream().filter(each -> each.indexOf(shard).isPresent()).findFirst()
-        .orElse(validShareSets.getFirst());
-    String error = validationError(cluster, shareSet, index, shard);
-    if (error != null) {
+    ShardMatch match = ShardMatch.of(store, cluster, index, shard, label);
+    if (match instanceof ShardMatch.Invalid(String error)) {
       LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), error);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
+    ShardMatch.Valid shareSet = (ShardMatch.Valid) match;
     if (store.sealManager().isUnsealed() && !cluster.sealed()) {
       return restored || isJustRestored(cluster)
           ? new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "")
@@ -198,11 +194,14 @@ public final class RootKeyRestorer implements AutoCloseable {
           ? "shard " + index + " was already submitted"
           : startsOver
               ? "the leader changed, so the restore started over; submit the earlier shards again"
-              : "";
+              : collections.size() > 1 ? "shards of different share sets were submitted; each set counts separately" : "";
       return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collectedCount(), current.remainingCount(), false,
           message);
     }
-    restore(current, caller, deadline);
+    if (!restore(current, caller, deadline)) {
+      return ShardReceipt.of(ShardReceipt.Status.REFUSED,
+          "these shards do not reconstruct the root key, so one is forged; start again with other shards");
+    }
     discardShards();
     return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "");
   }
@@ -213,23 +212,13 @@ public final class RootKeyRestorer implements AutoCloseable {
         .equals(new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS));
   }
 
-  /** Distinguishes a shard of a closed epoch from one that never belonged to this cluster. */
-  private @Nullable String validationError(Cluster cluster, ShareCommitments shareSet, int index, SecretBytes shard) {
-    String error = ShardCollection.validationError(shareSet, index, shard);
-    if (error == null || shareSet.indexOf(shard).isPresent()) {
-      return error;
-    }
-    return store.rootRotation().epochs().stream()
-        .filter(epoch -> ShareSets.commitments(cluster, epoch).indexOf(shard).isPresent()).findFirst()
-        .map(epoch -> "shard " + index + " belongs to closed root epoch " + Integer.toUnsignedString(epoch.number())
-            + "; use the shards of root epoch " + Integer.toUnsignedString(cluster.rootEpoch()))
-        .orElse(error);
-  }
-
-  private void restore(ShardCollection complete, Caller caller, Instant deadline) throws Exception {
+  /** Returns false if the shards give another key. */
+  private boolean restore(ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.reconstructKey()) {
       if (!store.keys().isRootKey(key)) {
-        throw new IllegalStateException("the shards match their commitments but do not reconstruct the root key");
+        // Whoever once had the log key can sign a false shard, which must not block the genuine ones.
+        discardShards();
+        return false;
       }
       Outcome outcome = writer.submitControlEntry(
           () -> store.controlProposals().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.submitters()),
@@ -244,16 +233,17 @@ public final class RootKeyRestorer implements AutoCloseable {
     LOG.warn("the root key was restored from {}", complete.submitters());
     restored = true;
     transferUntil = System.nanoTime() + TRANSFER_TIMEOUT.toNanos();
+    return true;
   }
 
   /** Collected shards survive an unseal that committed but whose response was lost; a new seal discards them. */
-  private ShardCollection collectionFor(ShareCommitments shareSet, long currentTerm, Cluster cluster) {
+  private ShardCollection collectionFor(ShardMatch.Valid shareSet, long currentTerm, Cluster cluster) {
     if (collectionTerm != currentTerm || clusterEntryAtFirstShard != cluster.lastSequence() && cluster.sealed()) {
       discardShards();
       collectionTerm = currentTerm;
       clusterEntryAtFirstShard = cluster.lastSequence();
     }
-    return collections.computeIfAbsent(shareSet.rootEpoch(), _ -> new ShardCollection(shareSet));
+    return collections.computeIfAbsent(shareSet.shareSet(), _ -> new ShardCollection(shareSet.threshold()));
   }
 
   private void discardShards() {

@@ -15,6 +15,7 @@ import io.spike.store.cluster.Rotation;
 import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
+import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -145,6 +146,10 @@ public final class RootRotations {
       Cluster now = store.state().requireCluster();
       throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : inProgressFailure(now);
     }
+    if (store.metadata().hasReadyHolders()) {
+      LOG.warn("{} started a root key rotation to epoch {}", caller.spiffeId(), formatEpoch(nextEpoch));
+      return;
+    }
     LOG.warn("{} started a root key rotation to epoch {}; run 'spike operator shards export' now, because the "
         + "recovery shards of epoch {} restore no later change from a continuous backup",
         caller.spiffeId(), formatEpoch(nextEpoch), formatEpoch(cluster.rootEpoch()));
@@ -218,7 +223,8 @@ public final class RootRotations {
 
   private void startWhenDue() throws Exception {
     if (!interval.isZero()
-        && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()) {
+        && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()
+ && !HolderRegistration.of(store.metadata().holders()).postponesScheduledRotation(store.state().requireCluster())) {
       start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     }
   }

@@ -2,8 +2,8 @@ package io.spike.nexus.seal;
 
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardCollection implements AutoCloseable {
 
-  private final ShareCommitments shareSet;
+  private final int threshold;
   private final Map<Integer, SubmittedShard> shardsByIndex = new TreeMap<>();
 
   private record SubmittedShard(SecretBytes value, String submitter) {}
 
-  ShardCollection(ShareCommitments shareSet) {
-    this.shareSet = shareSet;
+  ShardCollection(int threshold) {
+    this.threshold = threshold;
   }
 
   /** Validates a shard; returns a message that names it, or null if it is valid. */
@@ -39,7 +39,7 @@ final class ShardCollection implements AutoCloseable {
         : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
-  /** Copies a shard that passed {@link #validationError}; returns false for a duplicate. {@code submitter} is a SPIFFE ID. */
+  /** Copies a valid shard; returns false for a duplicate. {@code submitter} is a SPIFFE ID. */
   boolean add(int index, SecretBytes shard, String submitter) {
     if (shardsByIndex.containsKey(index)) {
       return false;
@@ -53,7 +53,7 @@ final class ShardCollection implements AutoCloseable {
   }
 
   int remainingCount() {
-    return Math.max(0, shareSet.threshold() - shardsByIndex.size());
+    return Math.max(0, threshold - shardsByIndex.size());
   }
 
   /** Who submitted which shard, for the audit record. */
@@ -66,7 +66,7 @@ final class ShardCollection implements AutoCloseable {
   SecretBytes reconstructKey() {
     List<Shard> shards = new ArrayList<>();
     shardsByIndex.forEach((index, each) -> shards.add(new Shard(index, each.value)));
-    return Shamir.combine(shards.subList(0, shareSet.threshold()));
+    return Shamir.combine(shards.subList(0, threshold));
   }
 
   @Override
@@ -78,6 +78,6 @@ final class ShardCollection implements AutoCloseable {
   /** Numbers only. */
   @Override
   public String toString() {
-    return "ShardCollection[" + shardsByIndex.size() + " of " + shareSet.threshold() + "]";
+    return "ShardCollection[" + shardsByIndex.size() + " of " + threshold + "]";
   }
 }

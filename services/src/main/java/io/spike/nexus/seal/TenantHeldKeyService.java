@@ -142,7 +142,7 @@ public final class TenantHeldKeyService {
   public Result<ShardReceipt> submitShard(Call call, String name, int index, byte[] sent) throws Exception {
     int number = requireInScope(call, name);
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
-      ShardReceipt receipt = restorer.submit(number, call.permissions().authorize(store.state()), index, shard,
+      ShardReceipt receipt = restorer.submit(number, call.permissions().authorize(store.state()), index, shard, "",
           call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());

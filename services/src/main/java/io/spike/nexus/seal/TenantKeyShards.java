@@ -144,7 +144,7 @@ public final class TenantKeyShards implements AutoCloseable {
     TermCollection known = collections.get(tenant.number());
     if (known == null || known.term != term || known.lastTenantEntry != tenant.lastSequence()) {
       discardShards(tenant.number());
-      known = new TermCollection(term, tenant.lastSequence(), new ShardCollection(shareSet));
+      known = new TermCollection(term, tenant.lastSequence(), new ShardCollection(shareSet.threshold()));
       collections.put(tenant.number(), known);
     }
     return known.shards;

@@ -60,7 +60,7 @@ class AuthorizerTest {
       case SECRET_IMPORT, POLICY_LINT, CIPHER_KEY_IMPORT, BOOTSTRAP_VERIFY, OPERATOR_SEAL, OPERATOR_UNSEAL,
           OPERATOR_ROTATE, Operation.COMPROMISE_CHECK, Operation.COMPROMISE_RECOVER,
           OPERATOR_RECOVER,
-          OPERATOR_RESTORE,
+          OPERATOR_RESTORE, HOLDERS_LIST, HOLDERS_CHALLENGE, HOLDERS_CHANGE,
           MEMBERS_CHANGE, OPERATOR_TRANSFER, UPGRADE_CHECK, UPGRADE_FINALIZE, AUDIT_STORAGE_SET,
           IMPORT_RECEIPTS_GET, IMPORT_RECEIPTS_CHANGE,
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY, INCIDENT_READ, INCIDENT_CHANGE,
@@ -188,7 +188,7 @@ class AuthorizerTest {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
               .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN,
-                  Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST)
+                  Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST, Operation.HOLDERS_LIST)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {
@@ -197,7 +197,11 @@ class AuthorizerTest {
     if (operation == Operation.BOOTSTRAP_VERIFY) {
       return role == Role.BOOTSTRAP;
     }
-    if (operation == Operation.OPERATOR_RECOVER) {
+    if (operation == Operation.HOLDERS_LIST) {
+      return role == Role.RECOVER || role == Role.SUPERUSER;
+    }
+    if (operation == Operation.OPERATOR_RECOVER || operation == Operation.HOLDERS_CHALLENGE
+        || operation == Operation.HOLDERS_CHANGE) {
       return role == Role.RECOVER;
     }
     if (operation == Operation.OPERATOR_RESTORE || operation == Operation.BACKUP_RESTORE) {

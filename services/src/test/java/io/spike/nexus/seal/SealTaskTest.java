@@ -12,7 +12,7 @@ class SealTaskTest {
 
   private static byte[] forwarded(Caller caller) {
     try (SecretBytes shard = Crypto.randomKey()) {
-      return new KeyPeerRequest.SubmitShard(7, 1, shard, caller, 1000).encode();
+      return new KeyPeerRequest.SubmitShard(7, 1, shard, caller, 1000, "").encode();
     }
   }
 
@@ -32,6 +32,6 @@ class SealTaskTest {
   void forwardedShardInOlderFormatDecodesWithoutNewCallerFields() {
     Caller caller = new Caller("spiffe://a/b", "role r", "10.0.0.1");
     byte[] message = forwarded(caller);
-    assertThat(received(Arrays.copyOf(message, message.length - 2 * Short.BYTES))).isEqualTo(caller);
+    assertThat(received(Arrays.copyOf(message, message.length - 3 * Short.BYTES))).isEqualTo(caller);
   }
 }

@@ -1,5 +1,7 @@
 package io.spike.store.cluster;
 
+import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SecretBytes;
 import java.util.List;
 
 /**
@@ -14,4 +16,9 @@ import java.util.List;
  * @param startSequence sequence of the entry that introduced it
  */
 public record RootEpoch(int number, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,
-    long startSequence) {}
+    long startSequence) {
+
+  public boolean isKey(SecretBytes candidate, byte[] clusterId) {
+    return RootKey.matches(candidate, clusterId, number, keyCheck);
+  }
+}

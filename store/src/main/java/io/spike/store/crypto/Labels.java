@@ -56,6 +56,10 @@ public enum Labels {
   TRANSIT_CONTEXT("spike/v1/transit-context"),
   /** HKDF, root key: the key of an increment that starts a root key rotation; not part of the log. */
   INCREMENT("spike/v1/increment"),
+  /** HKDF, root key, followed by the name of a share set for holders: its coefficients; not part of the log. */
+  HOLDER_SHARE_SET("spike/v1/holder-share-set"),
+  /** Signature prefix: a holder's shard; not part of the log. */
+  HOLDER_SHARD("spike/v1/holder-shard"),
   /** Start of a payload's AAD. */
   PAYLOAD("spike/v1/payload"),
   /** Start of a wrapped key's AAD. */

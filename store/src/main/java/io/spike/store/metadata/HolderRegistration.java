@@ -69,6 +69,11 @@ public record HolderRegistration(List<ShardHolder> holders, int threshold, int s
     return hasEnoughHolders() && !needsApproval(cluster);
   }
 
+  /** Nobody expects to export shards in a cluster that relies on holders, so the rotation would stay open. */
+  public boolean postponesScheduledRotation(Cluster cluster) {
+    return setNumber > 0 && !holders.isEmpty() && !canReceiveNewKey(cluster);
+  }
+
   /** Whether shards of the current root key may exist for a former holder, or for a lower threshold. */
   public boolean needsRotation(Cluster cluster) {
     return lastWithdrawal > cluster.root().startSequence();

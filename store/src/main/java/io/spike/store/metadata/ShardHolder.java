@@ -1,6 +1,10 @@
 package io.spike.store.metadata;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.google.protobuf.ByteString;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SecretBytes;
 import java.util.regex.Pattern;
 
 /**
@@ -13,6 +17,16 @@ public record ShardHolder(String name, HolderKey key, ByteString challengeKey, l
 
   /** Names become part of file names. */
   public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,39}");
+
+  public static ShardHolder unconfirmed(String name, HolderKey key) {
+    return new ShardHolder(name, key, ByteString.copyFrom(Crypto.random(Crypto.KEY_BYTES)), 0);
+  }
+
+  public byte[] challengeMac(String text) {
+    try (SecretBytes macKey = SecretBytes.copyAndWipe(challengeKey.toByteArray())) {
+      return Crypto.hmac(macKey, text.getBytes(US_ASCII));
+    }
+  }
 
   /** Only a confirmed holder receives shards, and counts toward the threshold. */
   public boolean isConfirmed() {

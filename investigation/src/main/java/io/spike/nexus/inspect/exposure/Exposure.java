@@ -23,6 +23,8 @@ public enum Exposure {
   CIPHER, BACKUP,
   /** The root key, or a shard of it. */
   ROOT_KEY,
+  /** Shards of later root keys, for the holders that it registered. */
+  SHARD_HOLDERS,
   /** A tenant-held key, or a shard of it. */
   TENANT_SHARDS;
 
@@ -34,6 +36,9 @@ public enum Exposure {
     if (record.recordKind().equals(RecordKind.SECRET_ID_CREATOR.label())
         || record.recordKind().equals(RecordKind.SECRET_IDS.label())) {
       return Operation.SECRET_ID_CREATE;
+    }
+    if (record.recordKind().equals(RecordKind.SHARD_HOLDERS.label())) {
+      return Operation.HOLDERS_CHANGE;
     }
     return record.recordKind().equals(IndexedRecord.TENANT_MOVE) && !record.isSecretUse()
         ? Operation.TENANT_IMPORT
@@ -59,6 +64,7 @@ public enum Exposure {
       case CIPHER_ENCRYPT, CIPHER_DECRYPT, CIPHER_KEY_IMPORT -> CIPHER;
       case BACKUP_SAVE, BACKUP_RESTORE -> BACKUP;
       case OPERATOR_RECOVER, OPERATOR_RESTORE, BOOTSTRAP_VERIFY -> ROOT_KEY;
+      case HOLDERS_CHANGE -> SHARD_HOLDERS;
       case TENANT_HOLD_KEY, TENANT_SHARD -> TENANT_SHARDS;
       // Its writes are recorded as puts.
       case TENANT_RESTORE -> NOTHING;
@@ -73,7 +79,7 @@ public enum Exposure {
           POLICY_HISTORY, POLICY_LIST, POLICY_EXPLAIN, POLICY_LINT, TRANSIT_KEY_GET, TRANSIT_KEY_LIST, TENANT_GET,
           TENANT_LIST, SCOPE_LIST, TENANT_GRANTS, UPGRADE_CHECK, CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ,
           AUDIT_QUERY, INCIDENT_READ, LOGIN_OPTIONS, ISSUER_GET, ISSUER_LIST, SECRET_ID_LIST, CAPABILITIES_READ, WATCH,
-          HEALTH_READ, IMPORT_RECEIPTS_GET ->
+          HEALTH_READ, IMPORT_RECEIPTS_GET, HOLDERS_LIST, HOLDERS_CHALLENGE ->
         NOTHING;
       // They change state, but return no secret and give access only to those who can still authenticate.
       case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, MOUNT_CHANGE, POLICY_DELETE, TRANSIT_KEY_CHANGE,

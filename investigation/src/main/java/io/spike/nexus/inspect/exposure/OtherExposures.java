@@ -42,6 +42,7 @@ final class OtherExposures implements Consumer<IndexedRecord> {
       case TENANT_IMPORT -> "imported a tenant";
       case SECRET_ID -> "handled AppRole secret IDs";
       case ISSUER -> "changed who can log in";
+      case SHARD_HOLDERS -> "changed who receives recovery shards";
       case POLICY -> "wrote policies";
       // The report has rows or gaps for these. A token's requests count as those of its identity.
       case NOTHING, VALUES, TENANT_EXPORT, ROOT_KEY, TENANT_SHARDS, TOKEN -> "";

@@ -91,7 +91,7 @@ public final class OperatorRoutes {
   private Result<RestoreAnswer> restore(Call call, RestoreRequest request) throws Exception {
     byte[] shard = request.shard();
     Result<ShardReceipt> submitted = recovery.submitShard(call, Math.toIntExact(request.id()),
-        shard == null ? NO_BYTES : shard);
+        shard == null ? NO_BYTES : shard, request.label());
     if (submitted.value().restored() && !recovery.hasEnoughKeepers()) {
       return submitted.map(receipt -> new RestoreAnswer(receipt.collected(), 0, true,
           "too few Keepers respond and accept this root key, so a restarted node would stay sealed; check them with 'spike status'",

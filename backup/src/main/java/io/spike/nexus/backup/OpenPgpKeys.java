@@ -1,0 +1,136 @@
+package io.spike.nexus.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import io.spike.store.metadata.HolderKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bouncycastle.bcpg.ArmoredOutputStream;
+import org.bouncycastle.bcpg.PacketFormat;
+import org.bouncycastle.bcpg.PublicKeyAlgorithmTags;
+import org.bouncycastle.openpgp.PGPPublicKey;
+import org.bouncycastle.openpgp.api.OpenPGPCertificate;
+import org.bouncycastle.openpgp.api.OpenPGPCertificate.OpenPGPComponentKey;
+import org.bouncycastle.openpgp.api.OpenPGPKeyReader;
+
+/** Reads the OpenPGP public keys of holders. Throws {@link IllegalArgumentException} with a clause that quotes no input. */
+public final class OpenPgpKeys {
+
+  public static final int MAX_BYTES = 512 * 1024;
+
+  private static final String EXPORT = "'gpg --armor --export-options export-minimal --export FINGERPRINT'";
+  private static final String ARMOR = "-----BEGIN PGP ";
+  private static final String PRIVATE = "this is a private key, which only its holder may have; use the output of " + EXPORT;
+  private static final Pattern ADDRESS = Pattern.compile("(?<![^<\\s])[^<>@\\s]{1,64}@[^<>@\\s]{1,190}");
+  private static final int MAX_ADDRESSES = 8;
+  private static final int MIN_RSA_BITS = 2048;
+  private static final int MAX_RSA_BITS = 16_384;
+  /** A new key is not valid yet if the clock of its holder's machine is ahead. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  private OpenPgpKeys() {}
+
+  /** Returns the one public key in an armored or binary file, so that nothing else in it is sent to a server. */
+  public static String toArmored(byte[] file) {
+    try {
+      return parse(file).toAsciiArmoredString(PacketFormat.ROUNDTRIP, ArmoredOutputStream.builder().clearHeaders());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Verifies the self-signatures, and selects the newest encryption key that is valid, as GnuPG does. */
+  public static HolderKey read(String armored, Instant now) {
+    OpenPGPCertificate certificate = parse(armored.getBytes(UTF_8));
+    Date at = Date.from(now.plus(CLOCK_SKEW));
+    String fingerprint = HexFormat.of().withUpperCase().formatHex(certificate.getFingerprint());
+    List<String> addresses = certificate.getAllUserIds().stream()
+        .flatMap(id -> ADDRESS.matcher(id.getUserId().toLowerCase(Locale.ROOT)).results()).map(found -> found.group())
+        .distinct().limit(MAX_ADDRESSES).toList();
+    if (isRevoked(certificate)) {
+      return new HolderKey(fingerprint, ByteString.EMPTY, addresses, 0, true);
+    }
+    OpenPGPComponentKey selected = certificate.getEncryptionKeys(at).stream()
+        .filter(key -> isSupported(key.getPGPPublicKey()) && !key.getPGPPublicKey().hasRevocation()
+            && expiryOf(key, at).filter(now::isAfter).isEmpty())
+        .max(Comparator.comparing(OpenPGPComponentKey::getCreationTime))
+        .orElseThrow(() -> new IllegalArgumentException("key " + fingerprint + " has expired, or has no encryption key "
+            + "with an elliptic curve or at least " + MIN_RSA_BITS + " bits of RSA; extend it with "
+            + "'gpg --quick-set-expire', or add one with 'gpg --quick-add-key'"));
+    try {
+      HolderKey key = new HolderKey(fingerprint,
+          ByteString.copyFrom(selected.getPGPPublicKey().getPublicKeyPacket().getEncoded(PacketFormat.CURRENT)), addresses,
+          expiryOf(selected, at).map(Instant::getEpochSecond).orElse(0L), false);
+      var _ = OpenPgpMessages.encrypt(key, new byte[1]);
+      return key;
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage() + "; create a key with GnuPG's defaults", e);
+    }
+  }
+
+  private static boolean isRevoked(OpenPGPCertificate certificate) {
+    List<PGPPublicKey> subkeys = certificate.getSubkeys().values().stream().map(OpenPGPComponentKey::getPGPPublicKey)
+        .filter(PGPPublicKey::isEncryptionKey).toList();
+    return certificate.getPrimaryKey().getPGPPublicKey().hasRevocation()
+        || (!subkeys.isEmpty() && subkeys.stream().allMatch(PGPPublicKey::hasRevocation));
+  }
+
+  private static Optional<Instant> expiryOf(OpenPGPComponentKey key, Date at) {
+    return Stream.of(key, key.getCertificate().getPrimaryKey())
+        .flatMap(each -> Stream.ofNullable(each.getKeyExpirationDateAt(at))).map(Date::toInstant)
+        .min(Comparator.naturalOrder());
+  }
+
+  private static boolean isSupported(PGPPublicKey key) {
+    return switch (key.getAlgorithm()) {
+      case PublicKeyAlgorithmTags.RSA_GENERAL -> key.getBitStrength() >= MIN_RSA_BITS && key.getBitStrength() <= MAX_RSA_BITS;
+      case PublicKeyAlgorithmTags.ECDH, PublicKeyAlgorithmTags.X25519, PublicKeyAlgorithmTags.X448 -> true;
+      default -> false;
+    };
+  }
+
+  private static OpenPGPCertificate parse(byte[] file) {
+    if (file.length > MAX_BYTES) {
+      throw new IllegalArgumentException("the key is larger than " + MAX_BYTES + " bytes; use the output of " + EXPORT);
+    }
+    // Windows PowerShell saves a command's output as UTF-16.
+    String text = new String(file, file.length > 0 && (file[0] & 0xfe) == 0xfe ? StandardCharsets.UTF_16 : UTF_8);
+    if (text.contains("PRIVATE KEY")) {
+      throw new IllegalArgumentException(PRIVATE);
+    }
+    int start = text.indexOf(ARMOR);
+    List<OpenPGPCertificate> keys = parseAll(start < 0
+        ? file
+        : text.substring(start).lines().map(String::strip).collect(Collectors.joining("\n", "", "\n")).getBytes(UTF_8));
+    if (keys.stream().anyMatch(OpenPGPCertificate::isSecretKey)) {
+      throw new IllegalArgumentException(PRIVATE);
+    }
+    if (keys.size() != 1 || start != text.lastIndexOf(ARMOR)) {
+      throw new IllegalArgumentException((keys.isEmpty() ? "this is not an intact OpenPGP public key" : "there are several keys")
+          + "; use the output of " + EXPORT);
+    }
+    return keys.getFirst();
+  }
+
+  private static List<OpenPGPCertificate> parseAll(byte[] encoded) {
+    try {
+      return new OpenPGPKeyReader().parseKeysOrCertificates(encoded);
+    } catch (IOException | RuntimeException _) {
+      // The parser reports malformed packets with many kinds of exceptions.
+      return List.of();
+    }
+  }
+}
