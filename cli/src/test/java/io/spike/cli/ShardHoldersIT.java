@@ -118,7 +118,8 @@ class ShardHoldersIT {
       holders("remove carol", "");
       awaitRootEpoch(2);
       RestoreFromTargetIT.writeSafely(nexus, "second");
-      assertThat(nexus.run("status").out()).doesNotContain("shards export").containsPattern("bob: confirmed, last proof \\d");
+      assertThat(nexus.run("status").out()).doesNotContain("shards export")
+          .containsPattern("bob: confirmed, last proof \\d");
       assertThat(incident("carol@example.org")).contains("shard holder carol").doesNotContain("holders remove");
       assertThat(nexus.run("operator log").out()).contains("HolderShardsStored").doesNotContain("RecoveryShardsGiven");
     }
@@ -132,11 +133,14 @@ class ShardHoldersIT {
       String bob = shard("bob");
       String old = shard("carol --root-epoch 1 --set 2");
       assertThat(refusal("shard carol --from target", "", ExitCode.NOT_FOUND)).contains("--root-epoch 1 --set 2");
-      assertThat(run(RESTORER, "operator backup inspect before-holders --shard -", old, 0).err()).contains("takes 2 holders'");
-      assertThat(run(RESTORER, "operator backup inspect before-holders --shard -", bob, 8).err()).contains("--root-epoch 1");
+      assertThat(run(RESTORER, "operator backup inspect before-holders --shard -", old, 0).err())
+          .contains("takes 2 holders'");
+      assertThat(run(RESTORER, "operator backup inspect before-holders --shard -", bob, 8).err())
+          .contains("--root-epoch 1");
       String oldPair = old + shard("bob --root-epoch 1 --set 2");
       run(RESTORER, RESTORE + " --dry-run", oldPair + alice + alice, 8);
-      assertThat(run(RESTORER, RESTORE + " --dry-run --to " + beforeRemoval, oldPair + alice + bob, ExitCode.CHANGES).err())
+      assertThat(
+          run(RESTORER, RESTORE + " --dry-run --to " + beforeRemoval, oldPair + alice + bob, ExitCode.CHANGES).err())
           .containsPattern("shard holder carol .*: removed");
 
       run(RESTORER, RESTORE, alice + bob, 0);
@@ -172,9 +176,11 @@ class ShardHoldersIT {
       assertThat(refusal("add bob -", gpg.export("alice"), 5)).contains("alice already has this key");
       assertThat(refusal("add alice -", gpg.export("bob"), 5)).contains("--replace");
       assertThat(refusal("add ../bob -", gpg.export("bob"), 1)).contains("name must match");
-      assertThat(refusal("add bob -", new String(gpg.run("--armor", "--export-secret-keys", "bob"), UTF_8), 1)).contains("a private key");
+      assertThat(refusal("add bob -", new String(gpg.run("--armor", "--export-secret-keys", "bob"), UTF_8), 1))
+          .contains("a private key");
       holders("add bob -", gpg.export("bob"));
-      assertThat(refusal("confirm -", gpg.decrypt(holders("challenge alice", "")).replace("alice", "bob"), 1)).contains("another key");
+      assertThat(refusal("confirm -", gpg.decrypt(holders("challenge alice", "")).replace("alice", "bob"), 1))
+          .contains("another key");
       awaitStatus("too-few-holders", "shards-not-exported");
       assertThat(directory.resolve("target/shards")).doesNotExist();
 
@@ -231,7 +237,8 @@ class ShardHoldersIT {
       awaitRootEpoch(2);
       RestoreFromTargetIT.writeSafely(nexus, "second");
     }
-    List<String> shards = Stream.of("alice --root-epoch 1", "bob --root-epoch 1", "alice", "bob").map(this::shard).toList();
+    List<String> shards = Stream.of("alice --root-epoch 1", "bob --root-epoch 1", "alice", "bob").map(this::shard)
+        .toList();
     try (RealNexus _ = start("rehearsal", "unused", false)) {
       run(RESTORER, restore + " --rehearsal", String.join("", shards), 0);
       shards.subList(0, 2).forEach(this::submit);

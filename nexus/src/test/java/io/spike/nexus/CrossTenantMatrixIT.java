@@ -216,9 +216,9 @@ class CrossTenantMatrixIT {
 
   /** Whether the caller's role exists to perform this operation. */
   private static boolean isRoleOperation(String caller, Operation operation) {
-    return caller.endsWith(Role.RECOVER.path()) 
+    return caller.endsWith(Role.RECOVER.path())
         && EnumSet.of(Operation.OPERATOR_RECOVER, Operation.HOLDERS_LIST, Operation.HOLDERS_CHALLENGE,
- Operation.HOLDERS_CHANGE).contains(operation)
+            Operation.HOLDERS_CHANGE).contains(operation)
         || caller.endsWith(Role.RESTORE.path()) && operation == Operation.OPERATOR_RESTORE
         || caller.endsWith(Role.BOOTSTRAP.path()) && operation == Operation.BOOTSTRAP_VERIFY;
   }

@@ -128,7 +128,8 @@ class HolderRotationIT {
       loseAllServers(1);
       cluster.advanceAllClocks(Duration.ofDays(400));
       awaitStatus("\"epoch\":2,\"recovery\":2,\"holders\"", "the key of alice is expired");
-      assertThat(send(RECOVERER, OperatorEndpoints.CONFIRM_HOLDER, kept).header("X-Spike-Message")).contains("older than 30 days");
+      assertThat(send(RECOVERER, OperatorEndpoints.CONFIRM_HOLDER, kept).header("X-Spike-Message"))
+          .contains("older than 30 days");
 
       List<Path> files = newestSet(2).stream().map(file -> target.resolve(file.name())).toList();
       Files.delete(files.get(0));
@@ -145,7 +146,9 @@ class HolderRotationIT {
     List<byte[]> chunks = new ArrayList<>();
     try (TestCluster _ = start(1, "24h")) {
       registerHolders();
-      BackupFile.read(new ByteArrayInputStream(cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]).bytes()),
+      BackupFile.read(
+          new ByteArrayInputStream(
+              cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]).bytes()),
           (_, chunk) -> chunks.add(chunk));
     }
     Path newTarget = Files.createDirectory(data.resolve("new-target"));
@@ -157,7 +160,8 @@ class HolderRotationIT {
       cluster.stop(0);
       cluster.restart(0);
       for (byte[] chunk : chunks) {
-        assertThat(cluster.client(cluster.leader(), RESTORER).octets(Routes.BACKUP_RESTORE, chunk).status()).isEqualTo(200);
+        assertThat(cluster.client(cluster.leader(), RESTORER).octets(Routes.BACKUP_RESTORE, chunk).status())
+            .isEqualTo(200);
       }
       unseal(1);
       awaitStatus("\"epoch\":2,\"recovery\":1,\"rotation\":\"waiting", "holders-not-approved");
@@ -167,7 +171,8 @@ class HolderRotationIT {
       loseAllServers(1);
 
       long revision = call(RECOVERER, OperatorEndpoints.LIST_HOLDERS, new EmptyRequest()).revision();
-      assertThat(send(RECOVERER, OperatorEndpoints.APPROVE_HOLDERS, new ApproveHoldersRequest(revision - 1)).status()).isEqualTo(409);
+      assertThat(send(RECOVERER, OperatorEndpoints.APPROVE_HOLDERS, new ApproveHoldersRequest(revision - 1)).status())
+          .isEqualTo(409);
       call(RECOVERER, OperatorEndpoints.APPROVE_HOLDERS, new ApproveHoldersRequest(revision));
       awaitStatus("\"epoch\":2,\"recovery\":2,\"holders\"");
       loseAllServers(2);
@@ -184,7 +189,8 @@ class HolderRotationIT {
       cluster.awaitServing();
       gpg.generate("alice");
 
-      assertThat(send(RECOVERER, OperatorEndpoints.ADD_HOLDER, new AddHolderRequest("alice", gpg.export("alice"), false, false))
+      assertThat(send(RECOVERER, OperatorEndpoints.ADD_HOLDER,
+          new AddHolderRequest("alice", gpg.export("alice"), false, false))
           .header("X-Spike-Message")).contains("requires level " + FeatureLevel.SHARD_HOLDERS);
     }
   }

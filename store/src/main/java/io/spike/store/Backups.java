@@ -238,7 +238,8 @@ public final class Backups {
   public String labelHolderShard(String shareSet, RootEpoch root, int index, SecretBytes shard) {
     try (SecretBytes logKey = unsealed.get().keys().logKey()) {
       return shareSet + "." + HexFormat.of().formatHex(
-          Ed25519.sign(logKey, HolderShardLabel.signedText(shareSet, log.state().requireCluster(), root, index, shard)));
+          Ed25519.sign(logKey,
+              HolderShardLabel.signedText(shareSet, log.state().requireCluster(), root, index, shard)));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }

@@ -176,7 +176,8 @@ public final class StoredMetadata {
   /** Whether holders receive new root keys, so that nobody needs to export shards. False while sealed. */
   public boolean hasReadyHolders() {
     try {
-      return HolderRegistration.of(holders()).canReceiveNewKey(log.state().requireCluster()) && !log.origin().isRehearsal();
+      return HolderRegistration.of(holders()).canReceiveNewKey(log.state().requireCluster())
+          && !log.origin().isRehearsal();
     } catch (SealedException _) {
       return false;
     }

@@ -169,7 +169,8 @@ public final class OperatorEndpoints {
 
   /** Get a challenge that is encrypted to a holder. It is valid for 30 days. */
   public static final Endpoint<HolderChallengeRequest, HolderChallengeResponse> CHALLENGE_HOLDER = Endpoint
-      .read(Routes.HOLDERS + "/challenge", HolderChallengeRequest.class, HolderChallengeResponse.class, "holders challenge");
+      .read(Routes.HOLDERS + "/challenge", HolderChallengeRequest.class, HolderChallengeResponse.class,
+          "holders challenge");
 
   /** Confirm a holder with a decrypted challenge. Idempotent. */
   public static final Endpoint<ConfirmHolderRequest, HoldersResponse> CONFIRM_HOLDER = Endpoint

@@ -33,7 +33,8 @@ public final class OpenPgpKeys {
 
   private static final String EXPORT = "'gpg --armor --export-options export-minimal --export FINGERPRINT'";
   private static final String ARMOR = "-----BEGIN PGP ";
-  private static final String PRIVATE = "this is a private key, which only its holder may have; use the output of " + EXPORT;
+  private static final String PRIVATE = "this is a private key, which only its holder may have; use the output of "
+      + EXPORT;
   private static final Pattern ADDRESS = Pattern.compile("(?<![^<\\s])[^<>@\\s]{1,64}@[^<>@\\s]{1,190}");
   private static final int MAX_ADDRESSES = 8;
   private static final int MIN_RSA_BITS = 2048;
@@ -72,7 +73,8 @@ public final class OpenPgpKeys {
             + "'gpg --quick-set-expire', or add one with 'gpg --quick-add-key'"));
     try {
       HolderKey key = new HolderKey(fingerprint,
-          ByteString.copyFrom(selected.getPGPPublicKey().getPublicKeyPacket().getEncoded(PacketFormat.CURRENT)), addresses,
+          ByteString.copyFrom(selected.getPGPPublicKey().getPublicKeyPacket().getEncoded(PacketFormat.CURRENT)),
+          addresses,
           expiryOf(selected, at).map(Instant::getEpochSecond).orElse(0L), false);
       var _ = OpenPgpMessages.encrypt(key, new byte[1]);
       return key;
@@ -96,7 +98,8 @@ public final class OpenPgpKeys {
 
   private static boolean isSupported(PGPPublicKey key) {
     return switch (key.getAlgorithm()) {
-      case PublicKeyAlgorithmTags.RSA_GENERAL -> key.getBitStrength() >= MIN_RSA_BITS && key.getBitStrength() <= MAX_RSA_BITS;
+      case PublicKeyAlgorithmTags.RSA_GENERAL ->
+        key.getBitStrength() >= MIN_RSA_BITS && key.getBitStrength() <= MAX_RSA_BITS;
       case PublicKeyAlgorithmTags.ECDH, PublicKeyAlgorithmTags.X25519, PublicKeyAlgorithmTags.X448 -> true;
       default -> false;
     };
@@ -119,8 +122,9 @@ public final class OpenPgpKeys {
       throw new IllegalArgumentException(PRIVATE);
     }
     if (keys.size() != 1 || start != text.lastIndexOf(ARMOR)) {
-      throw new IllegalArgumentException((keys.isEmpty() ? "this is not an intact OpenPGP public key" : "there are several keys")
-          + "; use the output of " + EXPORT);
+      throw new IllegalArgumentException(
+          (keys.isEmpty() ? "this is not an intact OpenPGP public key" : "there are several keys")
+              + "; use the output of " + EXPORT);
     }
     return keys.getFirst();
   }

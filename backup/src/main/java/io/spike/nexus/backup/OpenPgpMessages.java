@@ -52,7 +52,8 @@ public final class OpenPgpMessages {
 
   /** Whether the armor is complete, and matches its checksum. That detects damage, but not forgery. */
   public static boolean isIntact(byte[] message) {
-    try (InputStream in = ArmoredInputStream.builder().setDetectMissingCRC(true).build(new ByteArrayInputStream(message))) {
+    try (InputStream in = ArmoredInputStream.builder().setDetectMissingCRC(true)
+        .build(new ByteArrayInputStream(message))) {
       return in.readAllBytes().length > 0
           && new String(message, US_ASCII).stripTrailing().endsWith("-----END PGP MESSAGE-----");
     } catch (IOException | RuntimeException _) {

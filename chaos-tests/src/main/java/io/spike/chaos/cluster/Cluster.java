@@ -96,6 +96,10 @@ public final class Cluster {
 
   /** Runs the CLI against this cluster with the SPIFFE ID path {@code identity}, and returns its output. */
   public String runCli(String identity, List<String> arguments) throws IOException, InterruptedException {
+    return runCli(identity, arguments, "");
+  }
+
+  public String runCli(String identity, List<String> arguments, String input) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory(DIRECTORY, "cli");
     Files.createDirectory(directory.resolve("tmp"));
     writeHosts(directory);
@@ -108,7 +112,7 @@ public final class Cluster {
       if (spec.needsMinio()) {
         command.environment().putAll(archive.environmentIn(directory));
       }
-      return Shell.run(command);
+      return Shell.runWithInput(command, input);
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param backupInterval between full backups; if present, continuous backup is on
  */
 public record ClusterSpec(Path launcher, int nodes, Duration svidLifetime, boolean fakeClocks, Compaction compaction,
-    boolean hasArchive, Optional<Duration> backupInterval) {
+    boolean hasArchive, Optional<Duration> backupInterval, Optional<Duration> rootRotationInterval) {
 
   boolean needsMinio() {
     return hasArchive || backupInterval.isPresent();

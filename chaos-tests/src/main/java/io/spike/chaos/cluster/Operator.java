@@ -61,7 +61,7 @@ public final class Operator {
     return sendOrThrow(SUPERUSER, call);
   }
 
-  private Response sendOrThrow(String role, Call call) throws IOException, InterruptedException {
+  Response sendOrThrow(String role, Call call) throws IOException, InterruptedException {
     Response response = send(role, call);
     if (!response.isOk()) {
       throw failure(call, response);

@@ -58,6 +58,8 @@ public final class Settings {
     if (spec.hasArchive()) {
       settings.put("SPIKE_NEXUS_AUDIT_ARCHIVE", ArchiveServer.URL);
     }
+    spec.rootRotationInterval()
+        .ifPresent(interval -> settings.put("SPIKE_NEXUS_ROOT_ROTATION_INTERVAL", interval.toSeconds() + "s"));
     spec.backupInterval().ifPresent(interval -> settings.putAll(Map.of("SPIKE_BACKUP_CONTINUOUS", "true",
         "SPIKE_NEXUS_BACKUP_TARGET", ArchiveServer.URL, "SPIKE_NEXUS_BACKUP_INTERVAL", interval.toSeconds() + "s",
         "SPIKE_NEXUS_BACKUP_KEEP", "2")));

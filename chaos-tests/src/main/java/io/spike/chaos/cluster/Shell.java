@@ -17,7 +17,12 @@ public final class Shell {
   }
 
   public static String run(ProcessBuilder command) throws IOException, InterruptedException {
+    return runWithInput(command, "");
+  }
+
+  static String runWithInput(ProcessBuilder command, String input) throws IOException, InterruptedException {
     Process process = command.redirectErrorStream(true).start();
+    process.getOutputStream().write(input.getBytes(UTF_8));
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
     int code = process.waitFor();

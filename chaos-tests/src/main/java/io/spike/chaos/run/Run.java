@@ -109,12 +109,12 @@ final class Run {
     try {
       cluster.bootstrap();
       nemesis.awaitRecovery();
-      operator.exportShards();
       if (scenario == Scenario.SITE_LOST) {
         try (SiteLoad load = new SiteLoad(cluster, operator, recorder, canary, rate)) {
           notes.add(new SiteLoss(environment, load, seed).run(schedule, directory.resolve("logs/restore.log")));
         }
       } else {
+        operator.exportShards();
         try (var _ = scenario == Scenario.SICK_NODE ? new ReadinessProbes(cluster.nodes(), monitor, recorder) : null) {
           runWorkloads(cluster, operator, recorder, nemesis);
         }

@@ -63,6 +63,9 @@ final class Sandbox {
     if (options.scenarios().contains(Scenario.AUDIT_STORAGE) || options.scenarios().contains(Scenario.SITE_LOST)) {
       missing.add("minio");
     }
+    if (options.scenarios().contains(Scenario.SITE_LOST)) {
+      missing.add("gpg");
+    }
     List<String> path = Arrays.asList(System.getenv().getOrDefault("PATH", "").split(":"));
     missing.removeIf(program -> path.stream().anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
     if (options.scenarios().stream().anyMatch(Scenario::needsFakeClocks) && !Files.exists(Settings.LIBFAKETIME)) {

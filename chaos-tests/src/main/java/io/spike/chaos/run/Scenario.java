@@ -91,7 +91,8 @@ enum Scenario {
             ? Compaction.RARE
             : this == LOST_DISKS || faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL,
         this == AUDIT_STORAGE,
-        this == SITE_LOST ? Optional.of(SiteLossPlan.of(seed).backupInterval()) : Optional.empty());
+        this == SITE_LOST ? Optional.of(SiteLossPlan.of(seed).backupInterval()) : Optional.empty(),
+        this == SITE_LOST ? SiteLossPlan.of(seed).rootRotationInterval() : Optional.empty());
   }
 
   /** Without snapshots, a node's store has never been flushed when the first fault strikes. */

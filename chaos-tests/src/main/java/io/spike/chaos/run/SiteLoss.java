@@ -5,6 +5,7 @@ import io.spike.chaos.check.RestoredHistory;
 import io.spike.chaos.cluster.ArchiveServer;
 import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.GpgHolders;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Shell;
 import io.spike.chaos.fault.Environment;
@@ -22,12 +23,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The steps of the site-lost scenario: faults under load, the loss of all servers, and a restore from the backup target. */
 final class SiteLoss {
 
   private static final long AUDIT_SIZE_LIMIT = 64 * 1024;
   private static final Pattern RESTORED_POSITION = Pattern.compile("restored to position (\\d+\\.\\d+)");
+  private static final String RESTORER = "/spike/pilot/role/restore";
   private static final String CHAIN_VERIFIED = "the increments from ";
   private static final String GAP = "continuous backup is waiting for a verified full backup";
   static final String CHAIN_FAILED = "the test restore of the previous chain failed";
@@ -53,6 +56,11 @@ final class SiteLoss {
   /** Returns a summary of what the restore had to work with. */
   String run(Schedule schedule, Path restoreLog) throws IOException, InterruptedException {
     Nemesis nemesis = new Nemesis(environment);
+    if (plan.hasHolders()) {
+      new GpgHolders(cluster, operator).register();
+    } else {
+      operator.exportShards();
+    }
     operator.sendOrThrow(Call.post("/v1/audit/storage", Map.of("sizeLimit", AUDIT_SIZE_LIMIT)));
     load.start(random);
     load.awaitSafe();
@@ -64,7 +72,10 @@ final class SiteLoss {
     if (plan.hasLaterBackups()) {
       Await.until("the first backup has been pruned", () -> !cluster.archive().fullBackups().contains(firstBackup));
       Await.until("a node has verified a chain", () -> !cluster.searchLogs(CHAIN_VERIFIED).isEmpty());
-    } else {
+    }
+    if (plan.hasHolders()) {
+      awaitScheduledRotation();
+    } else if (!plan.hasLaterBackups()) {
       load.awaitSafe();
       operator.sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "root")));
       Await.until("the new recovery shards are exported", () -> {
@@ -75,7 +86,8 @@ final class SiteLoss {
     load.awaitSafe();
     loseSite();
 
-    String summary = "target %s at the loss, %s, %d chains verified, %s".formatted(
+    String summary = "%s, target %s at the loss, %s, %d chains verified, %s".formatted(
+        plan.hasHolders() ? "holders' shards" : "plain shards",
         plan.finalOutage().map(Options::toKebabCase).orElse("healthy"),
         cluster.archive().fullBackups().equals(List.of(firstBackup))
             ? "only the first full backup"
@@ -86,6 +98,16 @@ final class SiteLoss {
     load.recordRestoredState();
     nemesis.awaitRecovery();
     return summary + "; " + RestoredHistory.of(recorder.history()).summary();
+  }
+
+  private void awaitScheduledRotation() throws IOException, InterruptedException {
+    long before = operator.status().path("rootKey").path("epoch").asLong();
+    if (!Await.within(plan.rootRotationInterval().orElseThrow().plus(Await.DEFAULT_TIMEOUT), () -> {
+      JsonNode key = operator.status().path("rootKey");
+      return key.path("epoch").asLong() > before && !key.hasNonNull("rotation");
+    })) {
+      throw new IOException("no scheduled root key rotation has closed: " + operator.status());
+    }
   }
 
   private long packedUpTo() throws IOException, InterruptedException {
@@ -117,16 +139,24 @@ final class SiteLoss {
   private void restore(Path log) throws IOException, InterruptedException {
     cluster.startNewSite();
     Await.until("the empty node leads", () -> operator.status().hasNonNull("leader"));
-    String output = cluster.runCli("/spike/pilot/role/restore",
+    List<String> shards = plan.hasHolders() ? new GpgHolders(cluster, operator).decryptShards() : List.of();
+    String output = cluster.runCli(RESTORER,
         Shell.toArguments("operator", "backup", "restore", "--from",
             ArchiveServer.URL, "--temp-dir", Cluster.DIRECTORY, "--shard",
-            operator.writeShards(Cluster.DIRECTORY.resolve("shards"))));
+            plan.hasHolders() ? "-" : operator.writeShards(Cluster.DIRECTORY.resolve("shards"))),
+        String.join("\n", shards));
     Files.writeString(log, output);
     Matcher position = RESTORED_POSITION.matcher(output);
     if (!position.find()) {
       throw new IOException("the restore printed no position: " + output);
     }
     recorder.add(new Event.Restored(recorder.elapsedNanos(), Position.parse(position.group(1)).sequence()));
-    operator.unsealWithRecoveryShards();
+    if (plan.hasHolders()) {
+      for (String shard : shards) {
+        cluster.runCli(RESTORER, List.of("operator", "shards", "submit"), shard);
+      }
+    } else {
+      operator.unsealWithRecoveryShards();
+    }
   }
 }

@@ -11,17 +11,24 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * What a seed of the site-lost scenario does. Any eight consecutive seeds cover all combinations.
+ * What a seed of the site-lost scenario does. Any eight consecutive seeds cover all combinations of the first two
+ * choices, and any three both kinds of shards.
  *
  * @param hasLaterBackups whether full backups are frequent; otherwise the restore should need the whole chain
  * @param finalOutage the state of the target when the site is lost; empty if it is healthy
+ * @param hasHolders whether holders receive the shards, and the root key rotates on a schedule; otherwise they are exported
  */
-record SiteLossPlan(boolean hasLaterBackups, Optional<TargetOutage> finalOutage) {
+record SiteLossPlan(boolean hasLaterBackups, Optional<TargetOutage> finalOutage, boolean hasHolders) {
 
   static SiteLossPlan of(long seed) {
     return new SiteLossPlan(seed % 2 == 1, seed / 2 % 2 == 0
         ? Optional.empty()
-        : Optional.of(seed / 4 % 2 == 0 ? TargetOutage.STOPPED : TargetOutage.HANGING));
+        : Optional.of(seed / 4 % 2 == 0 ? TargetOutage.STOPPED : TargetOutage.HANGING), seed % 3 != 0);
+  }
+
+  /** Long enough that the site is lost between two rotations. */
+  Optional<Duration> rootRotationInterval() {
+    return Optional.of(Duration.ofSeconds(75)).filter(_ -> hasHolders);
   }
 
   Duration backupInterval() {
@@ -40,7 +47,7 @@ record SiteLossPlan(boolean hasLaterBackups, Optional<TargetOutage> finalOutage)
     }
     entries.add(entry(random, 0, Fault.TENANT_KEY_ROTATION));
     // Its completion causes a full backup, so the other seeds rotate just before the loss.
-    if (hasLaterBackups) {
+    if (hasLaterBackups && !hasHolders) {
       entries.add(entry(random, 0, Fault.ROOT_KEY_ROTATION));
     }
     Collections.shuffle(entries, random);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,9 @@ class FaultScenarioTest {
 
   @Test
   void siteLossScenarioCoversEachTargetStateWithAndWithoutLaterBackups() {
-    assertThat(LongStream.range(5, 13).mapToObj(SiteLossPlan::of).distinct()).hasSize(6);
+    assertThat(LongStream.range(5, 13).mapToObj(SiteLossPlan::of)
+        .map(plan -> List.of(plan.hasLaterBackups(), plan.finalOutage())).distinct()).hasSize(6);
+    assertThat(LongStream.range(5, 29).mapToObj(SiteLossPlan::of).distinct()).hasSize(12);
   }
 
   @Test

@@ -62,7 +62,8 @@ final class BackupUnsealer {
   static boolean belongsTo(RestoreRequest shard, Cluster cluster, RootEpoch epoch) {
     try (SecretBytes value = valueOf(shard)) {
       if (!shard.label().isEmpty())
-        return HolderShardLabel.parse(shard.label()).filter(label -> label.isValidFor(cluster, epoch, shard.id(), value))
+        return HolderShardLabel.parse(shard.label())
+            .filter(label -> label.isValidFor(cluster, epoch, shard.id(), value))
             .isPresent();
       return ShareCommitments.ofStored(cluster.clusterId(), epoch.number(), epoch.threshold(), epoch.shardCommitments())
           .indexOf(value).equals(OptionalInt.of((int) shard.id()));

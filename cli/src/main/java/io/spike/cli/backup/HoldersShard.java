@@ -23,7 +23,8 @@ public final class HoldersShard implements Verb {
             + "\n  gpg --decrypt shard.asc | spike operator shards submit")
         .with(Flag.value("URL", "a directory or a bucket (env: " + TargetFlags.TARGET_VARIABLE + ")", TargetFlags.FROM))
         .with(Flag.value("N", "the root epoch that the backup needs (default: the newest)", ROOT_EPOCH))
-        .with(Flag.value("ID", "the history, as in 'backup list' (default: the one after the last restore)", TargetFlags.HISTORY))
+        .with(Flag.value("ID", "the history, as in 'backup list' (default: the one after the last restore)",
+            TargetFlags.HISTORY))
         .with(Flag.value("N", "a share set from before a change of the holders (default: the newest)", SET))
         .with(TargetFlags.originalVersions());
   }

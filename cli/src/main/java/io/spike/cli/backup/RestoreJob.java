@@ -45,7 +45,8 @@ final class RestoreJob implements AutoCloseable {
       if (!shards.addAll(ShardReader.readAll(console, file)))
         throw CommandException.usage(BackupRestore.SHARD + ": the input has no recovery shard; check the file.");
     }
-    List<HolderShardLabel> labels = shards.stream().flatMap(shard -> HolderShardLabel.parse(shard.label()).stream()).toList();
+    List<HolderShardLabel> labels = shards.stream().flatMap(shard -> HolderShardLabel.parse(shard.label()).stream())
+        .toList();
     if (labels.stream().map(HolderShardLabel::shareSet).distinct().count() > labels.stream()
         .map(HolderShardLabel::rootEpoch).distinct().count())
       console.notice("warning: shards of different share sets cannot be combined; fetch them again with "

@@ -38,7 +38,8 @@ final class ShardCheck {
    */
   void requireUsable(LogStore latest) throws CommandException {
     List<RootEpoch> epochs = RootRotation.epochsOf(latest);
-    boolean canUnseal = restored.validRootEpochs().stream().anyMatch(epoch -> BackupUnsealer.canUnseal(job.shards, restored, epoch));
+    boolean canUnseal = restored.validRootEpochs().stream()
+        .anyMatch(epoch -> BackupUnsealer.canUnseal(job.shards, restored, epoch));
     for (RestoreRequest shard : job.shards) {
       if (reportIfValid(shard))
         continue;
@@ -69,7 +70,9 @@ final class ShardCheck {
         + "; unsealing takes " + HolderShardLabel.parse(shard.label())
             .map(label -> label.threshold() + " holders' shards of set " + label.setNumber())
             .orElse(epoch.threshold() + " of its " + epoch.shares() + " shards")
-        + (epoch.number() == restored.rootEpoch() || !shard.label().isEmpty() ? "" : ". A rotation is replacing them, so export the new ones")));
+        + (epoch.number() == restored.rootEpoch() || !shard.label().isEmpty()
+            ? ""
+            : ". A rotation is replacing them, so export the new ones")));
     return found.isPresent();
   }
 

@@ -42,8 +42,10 @@ final class HoldersAdd extends ClusterVerb {
     return client -> {
       HoldersResponse holders = client.call(OperatorEndpoints.ADD_HOLDER, request);
       HolderTable.print(holders, console.out());
-      if (holders.holders().stream().anyMatch(holder -> holder.name().equals(name) && holder.state().equals("unconfirmed")))
-        console.notice("compare the fingerprint with its holder, then run 'spike operator holders challenge " + name + "'");
+      if (holders.holders().stream()
+          .anyMatch(holder -> holder.name().equals(name) && holder.state().equals("unconfirmed")))
+        console.notice(
+            "compare the fingerprint with its holder, then run 'spike operator holders challenge " + name + "'");
       return ExitCode.OK;
     };
   }

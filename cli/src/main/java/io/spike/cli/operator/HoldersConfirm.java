@@ -28,8 +28,9 @@ final class HoldersConfirm extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String proof = TextFile.read(parsed.arguments(1, 1).getFirst(), console).strip();
     if (!proof.startsWith(ConfirmHolderRequest.PREFIX))
-      throw CommandException.usage("this is not a decrypted challenge, which starts with '" + ConfirmHolderRequest.PREFIX
-          + "'; have the holder run 'gpg --decrypt' on the output of 'spike operator holders challenge'.");
+      throw CommandException
+          .usage("this is not a decrypted challenge, which starts with '" + ConfirmHolderRequest.PREFIX
+              + "'; have the holder run 'gpg --decrypt' on the output of 'spike operator holders challenge'.");
     return client -> {
       HolderTable.print(client.call(OperatorEndpoints.CONFIRM_HOLDER, new ConfirmHolderRequest(proof)), console.out());
       return ExitCode.OK;

@@ -37,7 +37,7 @@ public final class OperatorRotateRoot extends ClusterVerb {
         "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. Then export\n"
             + "the new recovery shards at once with 'spike operator shards export', which completes the rotation. Until\n"
             + "then, the old shards unseal this cluster, but restore no later change from a continuous backup.\n"
- + "With 'spike operator holders', no export is needed.")
+            + "With 'spike operator holders', no export is needed.")
         .with(Flag.value("N", "split the new key among the first N Keepers of SPIKE_NEXUS_KEEPER_PEERS", KEEPERS))
         .with(Flag.value("K", "with --keepers, how many of them unseal a node (default: a majority)", THRESHOLD))
         .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
@@ -70,12 +70,12 @@ public final class OperatorRotateRoot extends ClusterVerb {
       if (before != null && before.hasReadyHolders()) {
         console.notice("the rotation closes by itself once the holders' new shards are at the backup target");
       } else {
-      console.notice("run 'spike operator shards export' now: until you do, nobody can restore later changes from a "
-          + "continuous backup");
-      console.notice(
-          "existing backups can be decrypted only with the old recovery shards; keep those shards until "
-              + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "
-              + "the rotation is complete.");
+        console.notice("run 'spike operator shards export' now: until you do, nobody can restore later changes from a "
+            + "continuous backup");
+        console.notice(
+            "existing backups can be decrypted only with the old recovery shards; keep those shards until "
+                + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "
+                + "the rotation is complete.");
       }
       console.notice(
           "if the old root key may have leaked, this is not enough: run 'spike operator rotate all' once the rotation is complete");

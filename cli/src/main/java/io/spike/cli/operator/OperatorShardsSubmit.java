@@ -22,7 +22,8 @@ public final class OperatorShardsSubmit extends ClusterVerb {
     return Command.named("submit", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
         "Prompts for the shard without echoing it, or reads a recovery file from standard input. Repeat with",
         "other shards until the threshold is reached. Submit them in one sitting: a leader change "
-            + "resets progress.\nExits with 6 if the root key is restored but too few Keepers respond." + "\n\nExamples:"
+            + "resets progress.\nExits with 6 if the root key is restored but too few Keepers respond."
+            + "\n\nExamples:"
             + "\n  spike operator shards submit < spike.recovery.1.txt"
             + "\n  gpg --decrypt shard.asc | spike operator shards submit");
   }

@@ -32,11 +32,13 @@ record HolderItems(ScanContext scan) {
     }
     List<String> names = Stream.concat(Stream.of(EscapedIds.toReadable(scan.opening().name())),
         scan.incident().items(Kind.LOGIN).stream().map(item -> item.finding.name()))
-        .map(name -> name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf(':')) + 1).toLowerCase(Locale.ROOT))
+        .map(
+            name -> name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf(':')) + 1).toLowerCase(Locale.ROOT))
         .toList();
     return scan.store().metadata().entries(SYSTEM, RecordKind.SHARD_HOLDERS.name(), 0).stream()
         .flatMap(entry -> addedBy(entry)
-            .filter(holder -> names.contains(holder.name()) || holder.key().addresses().stream().anyMatch(names::contains))
+            .filter(
+                holder -> names.contains(holder.name()) || holder.key().addresses().stream().anyMatch(names::contains))
             .map(holder -> findingOf(holder).addEntry(entry).addOrigin(Finding.DIRECT)))
         .toList();
   }
@@ -67,7 +69,8 @@ record HolderItems(ScanContext scan) {
     }
     return scan.store().state().requireCluster().validRootEpochs().stream()
         .anyMatch(root -> root.startSequence() < current.lastWithdrawal())
-            ? Status.exposed(label, detail + "; the holder is removed, but the root key is not replaced yet", "spike status")
+            ? Status.exposed(label, detail + "; the holder is removed, but the root key is not replaced yet",
+                "spike status")
             : Status.of(State.UNKNOWN, label, detail + "; the holder is removed, but keeps the shards of earlier root"
                 + " keys; confirm that it cannot reach their threshold, or else treat the root key as compromised",
                 List.of(scan.resolveCommand(item)));

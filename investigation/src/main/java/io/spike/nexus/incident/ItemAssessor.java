@@ -95,7 +95,8 @@ final class ItemAssessor {
       case ROLE -> new GrantStatus(scan).ofRole(item);
       case POLICY -> new GrantStatus(scan).ofPolicy(item);
       case ROOT_KEY -> HolderItems.isAboutHolder(item)
- ? new HolderItems(scan).statusOf(item) : new KeyStatus(scan).ofRootKey(item);
+          ? new HolderItems(scan).statusOf(item)
+          : new KeyStatus(scan).ofRootKey(item);
       case TENANT_SHARDS -> new KeyStatus(scan).ofTenantShards(item);
       case BACKUP -> new KeyStatus(scan).ofBackup(item);
       case EXPORT -> new KeyStatus(scan).ofExport(item);

@@ -73,7 +73,7 @@ public final class ClusterStatusCollector {
       Function<String, Optional<String>> divergenceOfNode,
       Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus,
       Supplier<Optional<ContinuousBackupStatus>> continuousBackup, Supplier<Optional<HoldersResponse>> holders,
- Set<ProblemCode> acceptedProblems) {
+      Set<ProblemCode> acceptedProblems) {
     this.holders = holders;
     this.acceptedProblems = acceptedProblems;
     this.continuousBackup = continuousBackup;
@@ -125,13 +125,14 @@ public final class ClusterStatusCollector {
     Optional<StoredStatus> fresh = storeRead
         .read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
             cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null),
- holders.get().orElse(null)));
+            holders.get().orElse(null)));
     StoredStatus stored = fresh.orElseGet(storeRead::last);
     Optional<HistoryOrigin> origin = stored.origin;
     ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()),
         initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
-        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster, stored.holders),
+        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm,
+        RootKeyReport.status(cluster, stored.holders),
         backupStatus.get().orElse(null), stored.growth, origin.map(HistoryOrigin::id).orElse(null),
         origin.filter(HistoryOrigin::isRehearsal).isPresent(), stored.upgrade,
         // An outdated value would report recent changes as safe.

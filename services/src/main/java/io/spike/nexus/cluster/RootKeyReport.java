@@ -18,8 +18,8 @@ public final class RootKeyReport {
     return cluster == null
         ? null
         : new RootKeyStatus(Integer.toUnsignedLong(cluster.rootEpoch()),
-            Integer.toUnsignedLong(cluster.recoveryShardsEpoch()), 
-describeRotation(cluster, holders != null && holders.ready()), holders);
+            Integer.toUnsignedLong(cluster.recoveryShardsEpoch()),
+            describeRotation(cluster, holders != null && holders.ready()), holders);
   }
 
   /** A rotation's progress and what it is waiting for, as a clause; null if none is in progress. */
@@ -41,7 +41,9 @@ describeRotation(cluster, holders != null && holders.ready()), holders);
     }
     return rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()
         ? "closing epoch " + oldEpoch + validityNote
-        : (hasHolders ? "storing the holders' shards at the backup target" : "waiting for 'spike operator shards export'")
- + " before closing epoch " + oldEpoch + validityNote;
+        : (hasHolders
+            ? "storing the holders' shards at the backup target"
+            : "waiting for 'spike operator shards export'")
+            + " before closing epoch " + oldEpoch + validityNote;
   }
 }

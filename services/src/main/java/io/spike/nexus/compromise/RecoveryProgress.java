@@ -59,7 +59,8 @@ public record RecoveryProgress(EventStore store, BackupTask backups) {
     List<String> steps = new ArrayList<>();
     Cluster cluster = store.state().requireCluster();
     if (store.compromisedKeys().isRootKeyBeingReplaced(cluster)) {
-      steps.add("replacing the root key: " + RootKeyReport.describeRotation(cluster, store.metadata().hasReadyHolders()));
+      steps.add(
+          "replacing the root key: " + RootKeyReport.describeRotation(cluster, store.metadata().hasReadyHolders()));
     }
     if (!tenants.isEmpty()) {
       long busy = tenants.stream().filter(Tenant::isReencrypting).count();

@@ -44,7 +44,8 @@ record BackupCoverage(List<UncoveredBackup> uncovered, List<Integer> lostEpochs,
     int current = epochs.getFirst().number();
     return new BackupCoverage(uncovered,
         issued.stored().stream()
-            .filter(epoch -> HolderShardFile.newestUsableSet(files.getOrDefault(epoch, List.of())).isEmpty()).sorted().toList(),
+            .filter(epoch -> HolderShardFile.newestUsableSet(files.getOrDefault(epoch, List.of())).isEmpty()).sorted()
+            .toList(),
         files.getOrDefault(current, List.of()).containsAll(registration.confirmed().stream()
             .map(holder -> HolderShardFile.of(catalog, current, registration, holder)).toList()));
   }

@@ -28,7 +28,8 @@ final class Challenges {
     if (holder.key().isRevoked()) {
       throw Failure.badRequest("this holder's key is revoked; register a new one with --replace");
     }
-    return new String(OpenPgpMessages.encrypt(holder.key(), (proofAt(holder, now.getEpochSecond()) + "\n").getBytes(US_ASCII)),
+    return new String(
+        OpenPgpMessages.encrypt(holder.key(), (proofAt(holder, now.getEpochSecond()) + "\n").getBytes(US_ASCII)),
         US_ASCII);
   }
 

@@ -33,7 +33,8 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
     }
     if (registration.needsRotation(cluster)) {
       found.add(new NodeProblem(ProblemCode.HOLDER_ROTATION_PENDING, check.map(HolderTask.Check::rotationError)
-          .filter(error -> !error.isEmpty()).orElse("root epoch " + cluster.rootEpoch() + " is from before the change")));
+          .filter(error -> !error.isEmpty())
+          .orElse("root epoch " + cluster.rootEpoch() + " is from before the change")));
     }
     if (!coverage().lostEpochs().isEmpty()) {
       found.add(new NodeProblem(ProblemCode.HOLDER_SHARDS_MISSING,
@@ -70,7 +71,9 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
       clauses.add("too few to receive shards");
     } else if (registration.canReceive(cluster.root(), cluster)) {
       clauses.add("their shards of root epoch " + cluster.rootEpoch()
-          + (coverage().coversCurrentKey() ? " are at the backup target" : " are not verified at the backup target yet"));
+          + (coverage().coversCurrentKey()
+              ? " are at the backup target"
+              : " are not verified at the backup target yet"));
     }
     if (registration.needsApproval(cluster)) {
       clauses.add("after the restore, they receive no new root key until 'spike operator holders approve'");

@@ -38,7 +38,8 @@ final class HolderRules {
       return next;
     }
     for (ShardHolder other : current.without(List.of(name)).holders()) {
-      if (other.key().fingerprint().equals(key.fingerprint()) || other.key().encryptionKey().equals(key.encryptionKey())) {
+      if (other.key().fingerprint().equals(key.fingerprint())
+          || other.key().encryptionKey().equals(key.encryptionKey())) {
         throw conflict("holder " + other.name() + " already has this key; each holder needs a different one");
       }
     }

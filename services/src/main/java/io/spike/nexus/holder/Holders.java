@@ -57,7 +57,8 @@ public final class Holders {
 
   public Result<HolderChallengeResponse> challenge(Call call, HolderChallengeRequest request) throws Exception {
     return reader.read(call, _ -> new HolderChallengeResponse(Challenges
-        .create(HolderRules.require(HolderRegistration.of(store.metadata().holders()), request.name()), clock.instant())));
+        .create(HolderRules.require(HolderRegistration.of(store.metadata().holders()), request.name()),
+            clock.instant())));
   }
 
   public Result<HoldersResponse> add(Call call, AddHolderRequest request) throws Exception {
@@ -69,7 +70,8 @@ public final class Holders {
     }
     return change(call, "add " + request.name() + " " + key.fingerprint(), (current, _) -> {
       if (!task.hasTarget()) {
-        throw Failure.badRequest("holders' shards are kept beside the backups; set SPIKE_NEXUS_BACKUP_TARGET on every node");
+        throw Failure
+            .badRequest("holders' shards are kept beside the backups; set SPIKE_NEXUS_BACKUP_TARGET on every node");
       }
       return HolderRules.add(current.holders().isEmpty() ? current.withApproval(cluster()) : current, request, key);
     });

@@ -63,7 +63,8 @@ public final class HolderShardPublisher {
     if (registration.canReceive(cluster.root(), cluster) && !cluster.isFrozen()
         && !IssuedShards.since(store.log(), cluster.root()).stored().contains(cluster.rootEpoch())) {
       Outcome outcome = writer.submitControlEntry(
-          () -> store.controlProposals().recordHolderShardsStored(self, cluster.rootEpoch()), Instant.now().plus(TIMEOUT));
+          () -> store.controlProposals().recordHolderShardsStored(self, cluster.rootEpoch()),
+          Instant.now().plus(TIMEOUT));
       if (outcome instanceof Outcome.Refused refused) {
         throw new IllegalStateException("cannot record the holders' shards: " + refused.refusal());
       }

@@ -32,12 +32,14 @@ final class HolderShards {
     Cluster cluster = store.state().requireCluster();
     List<ShardHolder> holders = registration.confirmed();
     String name = HolderShardLabel.nameShareSet(cluster, root, registration.setNumber(), registration.threshold(),
-        Crypto.sha256(holders.stream().map(holder -> holder.key().encryptionKey().toByteArray()).toArray(byte[][]::new)));
+        Crypto
+            .sha256(holders.stream().map(holder -> holder.key().encryptionKey().toByteArray()).toArray(byte[][]::new)));
     byte[] context = ByteBuffer.allocate(Labels.HOLDER_SHARE_SET.length() + name.length())
         .put(Labels.HOLDER_SHARE_SET.bytes()).put(name.getBytes(US_ASCII)).array();
     List<Shard> shards;
     try (SecretBytes key = RootKeyAccess.of(store).copy(root.number());
-        ShareSet set = Shamir.deriveShareSet(key, registration.threshold(), holders.size(), cluster.clusterId(), context)) {
+        ShareSet set = Shamir.deriveShareSet(key, registration.threshold(), holders.size(), cluster.clusterId(),
+            context)) {
       shards = set.shards(key);
     }
     try {

@@ -65,7 +65,9 @@ public record KeeperCountChange(EventStore store, LogReader reader, LogWriter wr
       call.audit().setRecordedByEntry();
     }
     Cluster after = store.state().requireCluster();
-    return new Result<>(new RotateAnswer(after.rootEpoch(), RootKeyReport.describeRotation(after, store.metadata().hasReadyHolders()), null),
+    return new Result<>(
+        new RotateAnswer(after.rootEpoch(), RootKeyReport.describeRotation(after, store.metadata().hasReadyHolders()),
+            null),
         store.state().position());
   }
 

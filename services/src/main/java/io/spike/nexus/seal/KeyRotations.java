@@ -78,7 +78,8 @@ public final class KeyRotations {
     LogState after = store.state();
     Cluster cluster = after.requireCluster();
     return new Result<>(
-        new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster, store.metadata().hasReadyHolders())),
+        new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()),
+            RootKeyReport.describeRotation(cluster, store.metadata().hasReadyHolders())),
         after.position());
   }
 

@@ -91,7 +91,8 @@ public final class RootKeyRestorer implements AutoCloseable {
    * @param shard still owned by the caller
    * @param label that of a holder's shard; otherwise empty
    */
-  ShardReceipt submit(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline) throws Exception {
+  ShardReceipt submit(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline)
+      throws Exception {
     while (true) {
       ShardReceipt receipt = trySubmit(tenant, caller, index, shard, label, deadline);
       if (receipt.status() != ShardReceipt.Status.NOT_LEADER) {
@@ -104,7 +105,8 @@ public final class RootKeyRestorer implements AutoCloseable {
     }
   }
 
-  private ShardReceipt trySubmit(int tenant, Caller caller, int index, SecretBytes shard, String label, Instant deadline)
+  private ShardReceipt trySubmit(int tenant, Caller caller, int index, SecretBytes shard, String label,
+      Instant deadline)
       throws Exception {
     RaftStatus status = raft.status();
     String leader = status.leader();
@@ -141,7 +143,8 @@ public final class RootKeyRestorer implements AutoCloseable {
       case KeyPeerRequest.GetTenantKey t -> tenantKeyShards.keyForPeer(t.tenant());
       case KeyPeerRequest.SubmitShard t -> {
         try (SecretBytes shard = t.shard()) {
-          yield collect(t.tenant(), t.caller(), t.index(), shard, t.label(), Instant.now().plusMillis(t.timeoutMillis())).encode();
+          yield collect(t.tenant(), t.caller(), t.index(), shard, t.label(),
+              Instant.now().plusMillis(t.timeoutMillis())).encode();
         } catch (UnavailableException e) {
           LOG.info("a shard was not accepted: {}", e.getMessage());
           yield ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "").encode();
@@ -194,7 +197,9 @@ public final class RootKeyRestorer implements AutoCloseable {
           ? "shard " + index + " was already submitted"
           : startsOver
               ? "the leader changed, so the restore started over; submit the earlier shards again"
-              : collections.size() > 1 ? "shards of different share sets were submitted; each set counts separately" : "";
+              : collections.size() > 1
+                  ? "shards of different share sets were submitted; each set counts separately"
+                  : "";
       return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collectedCount(), current.remainingCount(), false,
           message);
     }

@@ -224,7 +224,8 @@ public final class RootRotations {
   private void startWhenDue() throws Exception {
     if (!interval.isZero()
         && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()
- && !HolderRegistration.of(store.metadata().holders()).postponesScheduledRotation(store.state().requireCluster())) {
+        && !HolderRegistration.of(store.metadata().holders())
+            .postponesScheduledRotation(store.state().requireCluster())) {
       start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     }
   }

@@ -112,7 +112,9 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
     }
     if (cluster.recoveryShardsEpoch() != cluster.rootEpoch()) {
       return Optional.of("a restore needs the recovery shards of root epoch " + cluster.rootEpoch()
-          + (store.metadata().hasReadyHolders() ? ", which are not stored for the holders yet" : "; export them with 'spike operator shards export'"));
+          + (store.metadata().hasReadyHolders()
+              ? ", which are not stored for the holders yet"
+              : "; export them with 'spike operator shards export'"));
     }
     ChainState state = progress.state();
     return state.problem()

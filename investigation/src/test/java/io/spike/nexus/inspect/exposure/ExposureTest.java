@@ -18,7 +18,9 @@ class ExposureTest {
     Set<String> kept = new HashSet<>(OperationNames.all());
     kept.addAll(IndexedRecord.OTHER_USES);
     // The summary has the uses of secrets. The others write entries under the names of their records.
-    Stream.of(Operation.SECRET_GET, Operation.TENANT_EXPORT, Operation.SECRET_ID_CREATE, Operation.TENANT_IMPORT, Operation.HOLDERS_CHANGE)
+    Stream
+        .of(Operation.SECRET_GET, Operation.TENANT_EXPORT, Operation.SECRET_ID_CREATE, Operation.TENANT_IMPORT,
+            Operation.HOLDERS_CHANGE)
         .forEach(operation -> kept.add(operation.auditName()));
 
     assertThat(Operation.values()).filteredOn(operation -> Exposure.of(operation) != Exposure.NOTHING)
