@@ -136,6 +136,19 @@ class AccessCommandsIT {
     assertThat(access.run(1, "audit blast-radius group:same:ops")).contains("spike access list group:same:ops");
   }
 
+  @Test
+  void revokeChecksAnIssuerThatNamesServiceAccountsOnlyBySubject() throws Exception {
+    access.put("tenants/bare/db");
+    access.apply(access.issuer(
+        "name: bare, roles: [{name: job, spiffeId: /bare-job, boundClaims: {sub: ['system:serviceaccount:bare:*']}}]"));
+    access.run(0, "access grant role:bare:job tenants/bare/ --as reader");
+
+    assertThat(access.nexus.shell().run("access revoke serviceaccount:bare:job tenants/bare/").toString())
+        .contains("role:bare:job");
+    assertThat(access.canRead(access.logIn("", "bare", "job", Map.of("sub", "system:serviceaccount:bare:job")),
+        "tenants/bare/db")).isTrue();
+  }
+
   private static String pod(String namespace, String role) throws Exception {
     return access.logIn("", "pods", role, Map.of("sub", "system:serviceaccount:" + namespace + ":shop", "kubernetes.io",
         Map.of("namespace", namespace, "serviceaccount", Map.of("name", "shop"))));

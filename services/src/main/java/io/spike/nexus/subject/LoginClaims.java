@@ -45,8 +45,12 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
 
   /** Whether that cannot be ruled out. */
   static boolean mayHaveNamesLike(IssuerView issuer, String name) {
-    return hasNamesLike(issuer, name) || (!isServiceAccount(name) && (!issuer.definition().clientId().isEmpty()
-        || issuer.roles().stream().anyMatch(role -> role.hasGroups() || role.dependsOn(EMAIL))));
+    boolean mayHavePeople = issuer.namesPeople() || !issuer.definition().clientId().isEmpty()
+        || issuer.roles().stream().anyMatch(role -> role.hasGroups() || role.dependsOn(EMAIL));
+    return hasNamesLike(issuer, name) || (isServiceAccount(name)
+        ? !mayHavePeople && !issuer.definition().isAppRole()
+            && issuer.roles().stream().noneMatch(role -> role.dependsOn(REPOSITORY) || role.dependsOn(REPOSITORY_OWNER))
+        : mayHavePeople);
   }
 
   private static boolean separatesByEmail(IssuerView issuer) {

@@ -84,9 +84,12 @@ public final class SubjectIdentities {
     if (LoginClaims.hasNamesLike(issuer, name) || !recorded.spellingsOf(issuer, name).isEmpty()) {
       return ofLogin(issuer, name);
     }
-    return LoginClaims.mayHaveNamesLike(issuer, name)
-        ? ofClaims(LoginClaims.ofEmail(issuer, name), "")
-        : Stream.empty();
+    if (!LoginClaims.mayHaveNamesLike(issuer, name)) {
+      return Stream.empty();
+    }
+    return LoginClaims.isServiceAccount(name)
+        ? ofClaims(LoginClaims.of(issuer, name), "the issuer may be that of the service account's Kubernetes cluster")
+        : ofClaims(LoginClaims.ofEmail(issuer, name), "");
   }
 
   private Stream<SubjectIdentity> ofLogin(IssuerView issuer, String name) {
