@@ -9,7 +9,7 @@ import java.util.List;
  * @param failure why the server did not report; empty if it did
  * @param instance a random ID of a Keeper's process, which shows whether two addresses lead to the same Keeper
  * @param svidSeconds for how long its own certificate was issued
- * @param authorities the CAs that it trusts for nodes, Keepers and the recover role, as Base64 of DER
+ * @param authorities the CAs that it trusts for nodes, Keepers, superusers and the recover role, as Base64 of DER
  */
 @Json
 public record ServerReport(String name, String failure, String instance, long svidSeconds, List<String> authorities) {

@@ -17,6 +17,9 @@ import io.spike.keeper.ServerReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +161,9 @@ class CompromiseRecoveryIT {
       prepare(site);
       site.run("operator backup save earlier.backup");
       replaceAuthority(site);
+      Files.createFile(
+          directory.resolve("target/keys-replaced-" + HexFormat.of().formatHex(site.cluster().clusterId(), 0, 4)
+              + "-" + Instant.now().plus(Duration.ofDays(365)).toEpochMilli()));
       recover(site, "new");
     }
     try (RestartableSite site = new RestartableSite(directory, 1, 1, "target")) {

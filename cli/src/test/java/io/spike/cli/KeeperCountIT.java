@@ -27,6 +27,7 @@ class KeeperCountIT {
   @Test
   void oneNodeGrowsToThreeKeepers() throws Exception {
     try (RestartableSite site = new RestartableSite(directory, 1, 1, "")) {
+      prepare(site);
       grow(site);
     }
   }
@@ -35,6 +36,7 @@ class KeeperCountIT {
   @Tag("nightly")
   void threeNodesGrowAndShrink() throws Exception {
     try (RestartableSite site = new RestartableSite(directory, 3, 1, "")) {
+      prepare(site);
       grow(site);
       site.startKeeper(0);
       site.stopNode(2);
@@ -52,11 +54,28 @@ class KeeperCountIT {
     }
   }
 
-  /** Ends without the first Keeper. */
-  private static void grow(RestartableSite site) throws Exception {
+  @Test
+  @Tag("nightly")
+  void restoredClusterGrowsOnlyOnRequest() throws Exception {
+    try (RestartableSite site = new RestartableSite(directory, 1, 1, "")) {
+      prepare(site);
+      site.run("operator backup save first.backup");
+    }
+    try (RestartableSite site = new RestartableSite(directory, 1, 1, "")) {
+      site.restore("first.backup", "first");
+      site.awaitSavedShards();
+      grow(site);
+    }
+  }
+
+  private static void prepare(RestartableSite site) throws Exception {
     site.bootstrap();
     site.exportShards("first");
     site.run("secret put db password=first");
+  }
+
+  /** Ends without the first Keeper. */
+  private static void grow(RestartableSite site) throws Exception {
     assertThat(site.runAs(SUPERUSER, GROW, 5).err()).contains("lists only 1 of the 3 Keepers");
     assertThat(site.runAs(SUPERUSER, GROW + " --threshold 1", 1).err()).contains("threshold must be from 2");
     site.listKeepers(site.keeperAddresses);

@@ -132,7 +132,7 @@ class OperatorCommandsTest {
     Result rotated = shell.run("operator rotate root");
     assertThat(rotated.out()).isEqualTo("The root key is now at epoch 2: waits for something.\n");
     assertThat(rotated.err()).contains("existing backups can be decrypted only with the old recovery shards",
-        "including any that you rotated before", "run 'spike operator shards export' now")
+        "spike operator rotate all", "run 'spike operator shards export' now")
         .doesNotContain("never exported");
     nexus.respond(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())

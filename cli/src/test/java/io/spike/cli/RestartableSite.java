@@ -56,7 +56,9 @@ final class RestartableSite extends InProcessCluster<Integer, NexusNode> {
   private final Path data;
   private final Map<Integer, KeeperServer> keepers = new TreeMap<>();
   private final AuditStream audit = new AuditStream(_ -> {}, true);
-  private final Map<String, String> variables = new HashMap<>();
+  /** Small values, because the erasure after a rotation pushes a whole segment and the kept entries out of the Raft log. */
+  private final Map<String, String> variables = new HashMap<>(
+      Map.of("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", "1048576", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES", "100"));
   private final List<URI> listedKeepers = new ArrayList<>();
 
   /** Starts an empty cluster; {@code target} is empty for no backups. */
@@ -97,6 +99,10 @@ final class RestartableSite extends InProcessCluster<Integer, NexusNode> {
             nodeAddresses, listedKeepers.size(), listedKeepers.size() / 2 + 1, false, TIMEOUT),
         _ -> {}).run();
     awaitServing();
+    awaitSavedShards();
+  }
+
+  void awaitSavedShards() {
     await("the Keepers have saved their shards",
         () -> shell(SUPERUSER).run("status --require-saved-shards").exitCode() == 0);
   }

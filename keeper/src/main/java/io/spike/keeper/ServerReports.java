@@ -16,8 +16,8 @@ import java.util.List;
 /** Describes a node or Keeper for the checks that precede a new root key. */
 public final class ServerReports {
 
-  /** The roles whose certificates lead to the root key. */
-  private static final List<Role> KEY_ROLES = List.of(Role.NEXUS, Role.KEEPER, Role.RECOVER);
+  /** The roles whose certificates lead to the root key, or to all values. */
+  private static final List<Role> KEY_ROLES = List.of(Role.NEXUS, Role.KEEPER, Role.RECOVER, Role.SUPERUSER);
 
   private ServerReports() {}
 

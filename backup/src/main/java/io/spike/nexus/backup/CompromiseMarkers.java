@@ -14,17 +14,18 @@ import java.util.Optional;
 public record CompromiseMarkers(BackupTarget target, String cluster) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   /** Whether a recovery at this time is missing from a log whose latest one is {@code own}. */
   public static boolean isLater(Instant time, Optional<Recovery> own) {
     return own.filter(recovery -> !recovery.time().isBefore(time)).isEmpty();
   }
 
-  /** The time of the latest recovery. */
+  /** The time of the latest recovery. Ignores a marker from the future, which no new recovery could supersede. */
   public Optional<Instant> latest() throws IOException, InterruptedException {
     return target.list(prefix()).stream().map(name -> name.substring(prefix().length()))
         .filter(millis -> millis.matches("\\d{1,15}")).map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)))
-        .max(Comparator.naturalOrder());
+        .filter(Instant.now().plus(MAX_CLOCK_SKEW)::isAfter).max(Comparator.naturalOrder());
   }
 
   /** Adds the marker of a log's own latest recovery if it is missing, and returns {@link #latest}. */
@@ -34,7 +35,7 @@ public record CompromiseMarkers(BackupTarget target, String cluster) {
       return latest;
     }
     target.putBytes(prefix() + own.get().time().toEpochMilli(), new byte[0], TIMEOUT);
-    return latest();
+    return own.map(Recovery::time);
   }
 
   public static boolean covers(Optional<Instant> marked, Recovery recovery) {

@@ -81,7 +81,8 @@ public final class OperatorRotateAll extends ClusterVerb {
       Instant startedAt = state.startedAt();
       boolean isNew = plan != null
           && (startedAt == null || parsed.has(AGAIN)
-              || startedAt.isBefore(Objects.requireNonNull(request.isolatedAt())));
+              || startedAt
+                  .isBefore(Objects.requireNonNull(request.isolatedAt()).plusSeconds(request.svidLifetimeSeconds())));
       if (plan != null && !plan.certificateProblems().isEmpty()) {
         printer.printList("Old certificates may still work:", plan.certificateProblems());
         throw new CommandException(ExitCode.CONFLICT, "no key was replaced; correct that, and run the command again"

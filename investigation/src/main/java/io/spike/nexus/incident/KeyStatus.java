@@ -3,8 +3,8 @@ package io.spike.nexus.incident;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.TransitPaths;
 import io.spike.nexus.access.Operation;
-import io.spike.store.TransitKeyCatalog;
 import io.spike.store.CompromisedKeys;
+import io.spike.store.TransitKeyCatalog;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.metadata.RecordKind;
@@ -27,7 +27,7 @@ record KeyStatus(ScanContext scan) {
     if (compromised.latestRecovery().filter(recovery -> scan.names().timeOf(recovery.sequence()) > item.finding.last())
         .isPresent() && !compromised.isRootKeyBeingReplaced(cluster) && compromised.tenants().isEmpty()) {
       return Status.of(State.UNKNOWN, "root key",
-          detail + "; all keys and tokens are replaced; confirm that it never got "
+          detail + "; 'spike operator rotate all' has run since; confirm that it never got "
               + "an earlier backup or disk, or that the secrets of that time are replaced",
           List.of(scan.resolveCommand(item)));
     }

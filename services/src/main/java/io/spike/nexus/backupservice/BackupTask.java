@@ -26,6 +26,7 @@ import io.spike.store.EventStore;
 import io.spike.store.RootKeyAccess;
 import io.spike.store.backup.RowHash;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -228,7 +229,8 @@ public final class BackupTask implements AutoCloseable {
     Cluster cluster = store.state().requireCluster();
     Instant start = Clocks.instant(store.log().requireEntry(cluster.root().startSequence()).header().logTime());
     return store.compromisedKeys().isRootKeyBeingReplaced(cluster) || (cluster.rotation() != null
-        && lastVerifiedTime().isPresent() && Instant.now().isBefore(start.plus(MAX_ROTATION_WAIT)));
+        && cluster.featureLevel() >= FeatureLevel.COMPROMISE_RECOVERY && lastVerifiedTime().isPresent()
+        && Instant.now().isBefore(start.plus(atMost(MAX_ROTATION_WAIT, interval()))));
   }
 
   private long epoch() {

@@ -22,7 +22,8 @@ public record RecoveryProgress(EventStore store, BackupTask backups) {
 
   private static final int MAX_NAMES = 20;
   private static final String RESTORED = "this cluster was restored from before the keys were replaced at %s; replace "
-      + "them again with 'spike operator rotate all --isolated-at TIME'";
+      + "them again with 'spike operator rotate all --isolated-at TIME'. If no such recovery took place, delete the newest "
+      + "keys-replaced- object at the backup target";
 
   /** For the status, which names no tenant. */
   public List<NodeProblem> problems() {
@@ -74,6 +75,8 @@ public record RecoveryProgress(EventStore store, BackupTask backups) {
     List<String> steps = new ArrayList<>();
     steps.add("Remove the access that the attacker may have added. Review all policies, issuers and roles ('spike "
         + "config export'), and replace the AppRole secret IDs. A compromised node can write under any actor's name.");
+    steps.add("Then end the tokens that this access may have obtained meanwhile: run 'spike auth revoke-tokens' for "
+        + "each such role, or repeat this command with --again.");
     steps.add("Then replace every stored credential, including the issuers' client secrets. The attacker has all "
         + "earlier values, and can decrypt all earlier ciphertexts.");
     List<Tenant> tenants = store.state().tenants().values().stream()
@@ -89,8 +92,9 @@ public record RecoveryProgress(EventStore store, BackupTask backups) {
             .add("Have the pilots replace their tenant-held keys with 'spike tenant hold-key'. Tenants: " + names
                 + "."));
     steps
-        .add("Replace what the machines held: the credentials of the backup target and the audit archive, the Keepers' "
-            + "sealer keys, and the token listener's certificate.");
+        .add("Replace what the machines held, if you have not: the credentials of the backup target and the audit "
+            + "archive, the token listener's certificate, any key that signs JWT-SVIDs, and the Keepers' sealer keys. After "
+            + "replacing either of the last two, repeat this command with --again.");
     if (backups.catalog().isEmpty()) {
       steps.add("Save a backup with 'spike operator backup save'. Restoring an earlier file brings the old keys back.");
     }

@@ -131,8 +131,7 @@ public final class LeaderKeyTask implements AutoCloseable {
     if (!activeReconciler.distribute()) {
       return DISTRIBUTION_RETRY;
     }
-    // A restored cluster closes the rotation with the Keepers that it has, and then rotates to a share set for them.
-    if (keepers.size() < cluster.shares() && !RootRotations.isRootKeyRestored(cluster)) {
+    if (keepers.size() < cluster.shares() && !canCloseWithFewerKeepers(cluster)) {
       return DISTRIBUTION_RETRY;
     }
     // Otherwise the rotation would leave saved shards that cannot unseal the cluster.
@@ -141,6 +140,14 @@ public final class LeaderKeyTask implements AutoCloseable {
     }
     recordDistributed(cluster.rootEpoch());
     return TICK;
+  }
+
+  /** A restored cluster closes an open rotation with the Keepers that it has, and then rotates to a share set for them. */
+  private static boolean canCloseWithFewerKeepers(Cluster cluster) {
+    Rotation rotation = cluster.rotation();
+    // Until then, recovery shards may be the only way to unseal.
+    return rotation != null && RootRotations.isRootKeyRestored(cluster)
+        && (!rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch());
   }
 
   /** Each share set needs its own reconciler. */

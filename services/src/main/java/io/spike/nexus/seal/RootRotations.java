@@ -2,6 +2,7 @@ package io.spike.nexus.seal;
 
 import io.spike.api.ErrorCode;
 import io.spike.keeper.KeeperClient;
+import io.spike.keeper.KeeperException;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardReconciler;
@@ -11,6 +12,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.Rotation;
 import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.SecretBytes;
@@ -51,6 +53,8 @@ public final class RootRotations {
   private final InstantSource clock;
   private final Duration interval;
   private final Caller self;
+  /** The root epoch whose shards were found on Keepers to which others have been added. */
+  private volatile int growingEpoch;
   private final SecureRandom random = new SecureRandom();
   private final RepeatedWarning warning = new RepeatedWarning(LOG);
 
@@ -106,7 +110,7 @@ public final class RootRotations {
    */
   boolean reshareIfKeepersChanged(Cluster cluster) throws InterruptedException {
     boolean matchesKeepers = cluster.shares() == keepers.size() && cluster.threshold() == threshold;
-    if (matchesKeepers || cluster.rotation() != null || !isRootKeyRestored(cluster)) {
+    if (matchesKeepers || cluster.rotation() != null || !isRootKeyRestored(cluster) || isGrowing(cluster)) {
       return false;
     }
     try {
@@ -153,6 +157,23 @@ public final class RootRotations {
     LOG.warn("{} started a root key rotation to epoch {}; run 'spike operator shards export' now, because the "
         + "recovery shards of epoch {} restore no later change from a continuous backup",
         caller.spiffeId(), formatEpoch(nextEpoch), formatEpoch(cluster.rootEpoch()));
+  }
+
+  /** Whether Keepers were added to some that hold this root key. {@link KeeperCountChange} then checks them first. */
+  private boolean isGrowing(Cluster cluster) throws InterruptedException {
+    if (cluster.featureLevel() < FeatureLevel.COMPROMISE_RECOVERY || keepers.size() <= cluster.shares()) {
+      return false;
+    }
+    for (int index = 1; index <= cluster.shares() && growingEpoch != cluster.rootEpoch(); index++) {
+      try (SecretBytes shard = keepers.fetchShard(index).orElse(null)) {
+        if (shard != null && ShareSets.commitments(cluster, cluster.root()).indexOf(shard).isPresent()) {
+          growingEpoch = cluster.rootEpoch();
+        }
+      } catch (KeeperException e) {
+        LOG.debug("cannot tell whether a Keeper has a restored shard: {}", e.getMessage());
+      }
+    }
+    return growingEpoch == cluster.rootEpoch();
   }
 
   /** Whether the current root key comes from a backup, so that its shards were made for another cluster's Keepers. */
