@@ -45,6 +45,9 @@ components:
     Reason:
       description: Why the node is not ready. Sent only with status 503.
       schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending, frozen] }
+    Cause:
+      description: Distinguishes errors that share a code. Treat an unknown value as `other`.
+      schema: { type: string, enum: [other, invalid-token, explained-denial, jwt-rejected, secret-id-rejected, unknown-route, issuer-of-closed-tenant, node-not-waiting, already-unsealed] }
   responses:
     Error:
       description: >-
@@ -54,6 +57,7 @@ components:
       headers:
         X-Spike-Message: { $ref: '#/components/headers/Message' }
         X-Spike-Reason: { $ref: '#/components/headers/Reason' }
+        X-Spike-Cause: { $ref: '#/components/headers/Cause' }
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Error' }

@@ -15,13 +15,25 @@ export class ApiError extends Error {
     /** Why the node is not ready. */
     readonly reason = "",
     readonly requestId = "",
+    /** Distinguishes errors that share a code. */
+    readonly errorCause = "",
   ) {
     super(message);
   }
 
   get isInvalidToken(): boolean {
-    return this.status === 401 && this.message.startsWith("invalid token");
+    return this.errorCause === "invalid-token";
   }
+
+  get isUnknownRoute(): boolean {
+    return this.errorCause === "unknown-route";
+  }
+}
+
+/** The fallback for nodes up to 0.3.0, which send no cause. */
+function legacyCause(status: number, message: string): string {
+  if (status === 401 && message.startsWith("invalid token")) return "invalid-token";
+  return message.startsWith("unknown route") ? "unknown-route" : "other";
 }
 
 let sessionToken = "";
@@ -76,5 +88,6 @@ async function sendOnce(target: string, body: string | undefined, { signal, asOf
   const header = (name: string) => response.headers.get(`X-Spike-${name}`) ?? "";
   const message = header("Message") || `the server responded with status ${response.status}`;
   const code = /"err":"(\w+)"/.exec(text)?.[1];
-  throw new ApiError(message, response.status, code, header("Reason"), header("Request-Id"));
+  const cause = header("Cause") || legacyCause(response.status, message);
+  throw new ApiError(message, response.status, code, header("Reason"), header("Request-Id"), cause);
 }

@@ -26,7 +26,7 @@ export async function resolveSubject(text: string | undefined, signal: AbortSign
     return { actor, login };
   } catch (error) {
     // A node of 0.3.0 resolves no subjects.
-    if (error instanceof ApiError && error.message.startsWith("unknown route")) return toFilter(subject);
+    if (error instanceof ApiError && error.isUnknownRoute) return toFilter(subject);
     throw error;
   }
 }

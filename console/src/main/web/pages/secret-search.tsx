@@ -27,7 +27,7 @@ async function search(request: Schema["ListKeysRequest"], options: Options): Pro
     const hidden = unsearched > 0 ? [keysGap("key names that you may not see were not searched")] : [];
     return { items: secrets, next, gaps: [...toGaps(skippedTenants), ...hidden] };
   } catch (error) {
-    if (!(error instanceof ApiError && error.message.includes("unknown route"))) throw error;
+    if (!(error instanceof ApiError && error.isUnknownRoute)) throw error;
     const { prefix, words: contains, withDeleted, after, limit } = request;
     const { names, next } = await api.names({ prefix, contains, deep: true, withDeleted, after, limit }, options);
     const gap = keysGap(

@@ -42,6 +42,9 @@ public final class Headers {
   /** A {@link Reason}, on 503 responses. */
   public static final String REASON = "X-Spike-Reason";
 
+  /** An {@link ErrorCause}, on error responses. */
+  public static final String CAUSE = "X-Spike-Cause";
+
   /** An error or warning in printable ASCII, if there is one; never contains a secret value. */
   public static final String MESSAGE = "X-Spike-Message";
 

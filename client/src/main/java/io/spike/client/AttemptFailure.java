@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import java.net.URI;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason,
     RetryDecision retryDecision,
-    long currentVersion, @Nullable String similarPath, @Nullable Exception cause) {
+    long currentVersion, @Nullable String similarPath, ErrorCause errorCause, @Nullable Exception cause) {
 
   /** Precedes the server's message in {@code text}. */
   static final String SERVER_MESSAGE_PREFIX = "responded: ";
@@ -29,12 +30,12 @@ record AttemptFailure(URI address, String text, int status, ErrorCode code, @Nul
   AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason,
       RetryDecision retryDecision,
       @Nullable Exception cause) {
-    this(address, text, status, code, reason, retryDecision, -1, null, cause);
+    this(address, text, status, code, reason, retryDecision, -1, null, ErrorCause.OTHER, cause);
   }
 
   /** Whether Nexus rejected the token itself, as opposed to denying the operation. */
   boolean isInvalidToken() {
-    return status == 401 && text.startsWith(SERVER_MESSAGE_PREFIX + "invalid token");
+    return errorCause == ErrorCause.INVALID_TOKEN;
   }
 
   /** What to do next. */

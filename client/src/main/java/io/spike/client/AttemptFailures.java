@@ -2,6 +2,7 @@ package io.spike.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Reason;
@@ -69,8 +70,12 @@ final class AttemptFailures {
         .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
         + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
     return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response),
-        similarPath,
-        null);
+        similarPath, errorCause(response), null);
+  }
+
+  private static ErrorCause errorCause(HttpResponse<byte[]> response) {
+    return response.headers().firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElseGet(
+        () -> LegacyErrorText.causeOf(response.statusCode(), response.headers().firstValue(Headers.MESSAGE).orElse("")));
   }
 
   private static @Nullable String similarPath(HttpResponse<byte[]> response) {

@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import java.net.URI;
@@ -39,7 +40,7 @@ public final class SpikeException extends RuntimeException {
   private final @Nullable Reason reason;
   private final String requestId;
   private final boolean outcomeUnknown;
-  private final boolean invalidToken;
+  private final ErrorCause errorCause;
   /** -1 if the response did not report it. */
   private final long currentVersion;
   private final @Nullable String neighbour;
@@ -52,7 +53,7 @@ public final class SpikeException extends RuntimeException {
     this.reason = failure.reason();
     this.requestId = requestId;
     this.outcomeUnknown = outcomeUnknown;
-    this.invalidToken = failure.isInvalidToken();
+    this.errorCause = failure.errorCause();
     this.currentVersion = failure.currentVersion();
     this.neighbour = failure.similarPath();
   }
@@ -77,6 +78,11 @@ public final class SpikeException extends RuntimeException {
   /** Returns the error code of the last response, or {@link ErrorCode#GEN_GENERAL_FAILURE} if there was none. */
   public ErrorCode code() {
     return code;
+  }
+
+  /** Returns what distinguishes this failure from others with the same {@link #code()}. */
+  public ErrorCause errorCause() {
+    return errorCause;
   }
 
   /** Returns the HTTP status of the last response, or 0 if there was none. */
@@ -107,7 +113,7 @@ public final class SpikeException extends RuntimeException {
    * {@link Kind#DENIED}.
    */
   public boolean invalidToken() {
-    return invalidToken;
+    return errorCause == ErrorCause.INVALID_TOKEN;
   }
 
   /** Returns the current version (0 for none) after a failed check-and-set; empty for any other failure. */

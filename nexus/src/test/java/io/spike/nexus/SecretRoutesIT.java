@@ -206,6 +206,7 @@ class SecretRoutesIT {
   @Test
   void unknownRouteErrorNamesMethodPathAndAction() throws Exception {
     assertThat(message(follower.post("/v1/store/secret", "{}"))).isEqualTo("unknown route POST /v1/store/secret");
+    assertThat(follower.post("/v1/store/secret", "{}").header("X-Spike-Cause")).isEqualTo("unknown-route");
     assertThat(message(follower.post("/v1/store/secrets?action=bogus", "{}")))
         .isEqualTo("unknown route POST /v1/store/secrets?action=bogus");
     assertThat(message(follower.get("/v1/store/secrets?action=get")))

@@ -1,5 +1,6 @@
 package io.spike.cli.command;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import io.spike.api.ShellWord;
@@ -15,8 +16,8 @@ import java.util.OptionalLong;
  */
 public final class CallErrors {
 
-  /** Starts the message of a denial whose reason the server discloses. */
-  private static final String DENIAL_REASON_PREFIX = "permission denied: ";
+  /** What precedes the reason of an explained denial, and is not worth printing. */
+  private static final String BEFORE_DENIAL_REASON = "^: (.*?permission denied: )?";
 
   private CallErrors() {}
 
@@ -33,9 +34,9 @@ public final class CallErrors {
       return new CommandException(ExitCode.DENIED, "The secret cannot be read" + detail);
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
-      case DENIED -> new CommandException(ExitCode.DENIED, detail.contains(DENIAL_REASON_PREFIX)
+      case DENIED -> new CommandException(ExitCode.DENIED, hasDenialReason(e)
           ? "Unauthorized access: "
-              + detail.substring(detail.indexOf(DENIAL_REASON_PREFIX) + DENIAL_REASON_PREFIX.length())
+              + detail.replaceFirst(BEFORE_DENIAL_REASON, "")
           : "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
       case NOT_FOUND -> notFound(e);
       case CONFLICT -> new CommandException(ExitCode.CONFLICT, conflictMessage(e, detail));
@@ -64,7 +65,7 @@ public final class CallErrors {
 
   /** Whether the server has disclosed the reason for a denial. */
   public static boolean hasDenialReason(SpikeException e) {
-    return isOutsideValidity(e) || String.valueOf(e.getMessage()).contains(DENIAL_REASON_PREFIX);
+    return isOutsideValidity(e) || e.errorCause() == ErrorCause.EXPLAINED_DENIAL;
   }
 
   /** Includes the current version, for retrying a check-and-set. */

@@ -98,6 +98,7 @@ final class IssuerCreate extends ClusterVerb {
     try {
       writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
     } catch (SpikeException e) {
+      // The text is a fallback for nodes up to 0.3.0, which do not know the field.
       if (e.reason() != Reason.UPGRADE_PENDING
           && !String.valueOf(e.getMessage()).contains("unknown field 'expireAtWarnAfter'"))
         throw e;

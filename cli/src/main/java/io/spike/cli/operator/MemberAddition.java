@@ -1,6 +1,6 @@
 package io.spike.cli.operator;
 
-import io.spike.api.ErrorCode;
+import io.spike.api.ErrorCause;
 import io.spike.api.GoDuration;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
@@ -60,17 +60,12 @@ final class MemberAddition {
       try {
         return client.members().add(node);
       } catch (SpikeException e) {
-        if (!isStarting(e) || !pause())
+        if (e.errorCause() != ErrorCause.NODE_NOT_WAITING || !pause())
           throw e;
         if (isFirst)
           console.notice("waiting for node " + node + " to start and request to join");
       }
     }
-  }
-
-  /** Released servers mark this conflict only by its text. */
-  private static boolean isStarting(SpikeException e) {
-    return e.code() == ErrorCode.ENTITY_EXISTS && String.valueOf(e.getMessage()).contains("to join");
   }
 
   private static boolean isVoter(List<MemberDetails> members, String node) {

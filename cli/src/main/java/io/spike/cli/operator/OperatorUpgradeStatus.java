@@ -1,6 +1,7 @@
 package io.spike.cli.operator;
 
 import io.spike.api.EmptyRequest;
+import io.spike.api.ErrorCause;
 import io.spike.api.UpgradeNode;
 import io.spike.api.UpgradeStatus;
 import io.spike.api.endpoint.OperatorEndpoints;
@@ -49,7 +50,7 @@ final class OperatorUpgradeStatus extends ClusterVerb {
     try {
       return client.call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest());
     } catch (SpikeException e) {
-      if (e.kind() != SpikeException.Kind.INVALID || !String.valueOf(e.getMessage()).contains("unknown route"))
+      if (e.errorCause() != ErrorCause.UNKNOWN_ROUTE)
         throw e;
       throw new CommandException(ExitCode.NOT_READY, "No node that responded runs 0.3.0 or later. Upgrade one node"
           + " with SPIKE_UPGRADE_HOLD=true, and run this command again.");

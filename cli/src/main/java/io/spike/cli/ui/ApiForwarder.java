@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.spike.api.AsOf;
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Limits;
@@ -109,12 +110,17 @@ final class ApiForwarder {
   }
 
   static Response failure(ErrorCode code, String message) {
-    return failure(code.status(), code, message, new HashMap<>());
+    return failure(code.status(), code, message, new HashMap<>(Map.of(Headers.CAUSE, ErrorCause.OTHER.wire())));
+  }
+
+  static Response invalidToken(String message) {
+    ErrorCode code = ErrorCode.ACCESS_UNAUTHORIZED;
+    return failure(code.status(), code, message, new HashMap<>(Map.of(Headers.CAUSE, ErrorCause.INVALID_TOKEN.wire())));
   }
 
   /** Restores what the server sent, so that the console cannot tell the proxy from a node. */
   private static Response failure(SpikeException e) {
-    Map<String, String> headers = new HashMap<>(Map.of(Headers.REQUEST_ID, e.requestId()));
+    Map<String, String> headers = new HashMap<>(Map.of(Headers.REQUEST_ID, e.requestId(), Headers.CAUSE, e.errorCause().wire()));
     Reason reason = e.reason();
     if (reason != null)
       headers.put(Headers.REASON, reason.wire());

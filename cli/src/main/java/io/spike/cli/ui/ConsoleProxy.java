@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.spike.api.ErrorCode;
 import io.spike.client.SpikeClient;
 import io.spike.console.ConsoleSite;
 import io.spike.console.ConsoleSite.Response;
@@ -90,7 +89,7 @@ public final class ConsoleProxy implements AutoCloseable {
   }
 
   private static Response invalidToken() {
-    return ApiForwarder.failure(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token; run 'spike ui' for a new link");
+    return ApiForwarder.invalidToken("invalid token; run 'spike ui' for a new link");
   }
 
   private static boolean hasBearerToken(HttpExchange exchange, String token) {

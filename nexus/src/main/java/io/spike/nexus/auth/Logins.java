@@ -1,5 +1,6 @@
 package io.spike.nexus.auth;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
@@ -126,7 +127,7 @@ public final class Logins {
       Optional<String> refusal = findJwtRefusal(
           new IssuerScopedName(definition.tenant(), definition.name(), identity.subject()), issuedAt);
       if (refusal.isPresent()) {
-        throw rejection(request, definition, identity.subject(), true, refusal.get(), refusal.get());
+        throw rejection(request, definition, identity.subject(), true, refusal.get(), failure(ErrorCause.JWT_REJECTED, refusal.get()));
       }
       return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
@@ -139,7 +140,7 @@ public final class Logins {
         roles.recordRejection(definition, e.claimed().get(), request.address());
       }
       String reason = String.valueOf(e.getMessage());
-      throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, reason);
+      throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, failure(ErrorCause.JWT_REJECTED, reason));
     }
   }
 
@@ -165,12 +166,12 @@ public final class Logins {
               + accepted.role().name() + IndexedRecord.ACCESSOR_SEGMENT + accepted.details().accessor(),
           null, accepted, null);
       case SecretIds.Rejected rejected -> throw rejection(request, definition, rejected.role(), rejected.isAuthentic(),
-          rejected.reason(), rejected.clientMessage());
+          rejected.reason(), failure(ErrorCause.SECRET_ID_REJECTED, rejected.clientMessage()));
     };
   }
 
   private RejectedCredentialException rejection(HttpRequest request, Issuer issuer, String subject,
-      boolean isAuthentic, String reason, String clientMessage) {
+      boolean isAuthentic, String reason, Failure response) {
     String resource = IssuerNames.resource(issuer.tenant(), issuer.name());
     OptionalLong unrecordedRejections = budget.tryAcquire(resource, isAuthentic);
     Credential presenter = Authenticator.certificate(request).orElse(Credential.ANONYMOUS);
@@ -182,8 +183,12 @@ public final class Logins {
             + (unrecordedRejections.orElse(0) == 0
                 ? ""
                 : "; " + unrecordedRejections.getAsLong() + " earlier rejections were not recorded"),
-        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + clientMessage));
+        response);
     return unrecordedRejections.isPresent() ? rejection : rejection.unrecorded();
+  }
+
+  private static Failure failure(ErrorCause cause, String reason) {
+    return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + reason).because(cause);
   }
 
   /** Issues the token; {@code type} applies if the role sets none. */
@@ -194,7 +199,7 @@ public final class Logins {
     requireJwtStillAccepted(login);
     TokenCutoff roleCutoff = login.identity() == null ? TokenCutoff.NONE : record(call, login.identity());
     if (login.secretId() != null && !secretIds.consumeUse(call, login.secretId())) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + SecretIds.INVALID);
+      throw failure(ErrorCause.SECRET_ID_REJECTED, SecretIds.INVALID);
     }
     IssuerRole role = login.role();
     Tokens.Lifetime lifetime = new Tokens.Lifetime(
@@ -208,12 +213,11 @@ public final class Logins {
     try {
       accounts.record(call, identity);
       if (identity.groups() != null && !groups.record(call, identity.groups())) {
-        throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
-            REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+        throw failure(ErrorCause.JWT_REJECTED, "a newer JWT of this identity had other groups; get a new JWT");
       }
       return roles.record(call, identity);
     } catch (InvalidJwtException e) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + e.getMessage());
+      throw failure(ErrorCause.JWT_REJECTED, e.getMessage());
     }
   }
 
@@ -224,7 +228,7 @@ public final class Logins {
         : findJwtRefusal(new IssuerScopedName(verified.credential().tenant(), login.issuer(), login.subject()),
             verified.jwtIssuedAt());
     if (refusal.isPresent()) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + refusal.get());
+      throw failure(ErrorCause.JWT_REJECTED, refusal.get());
     }
   }
 

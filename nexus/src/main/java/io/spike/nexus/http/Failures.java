@@ -1,5 +1,6 @@
 package io.spike.nexus.http;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import io.spike.api.wire.BadMessageException;
@@ -52,7 +53,8 @@ final class Failures {
       case DeniedException e -> switch (e.disclosure()) {
         case NOTHING -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
         case INVALID_TOKEN -> Failure.INVALID_TOKEN;
-        case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIAL_REASON_PREFIX + e.caller().policy());
+        case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIAL_REASON_PREFIX + e.caller().policy())
+.because(ErrorCause.EXPLAINED_DENIAL);
       };
       case TenantClosedException e -> tenantNotServing(e.state());
       case RefusedException e -> of(e.refusal(), e.scope());

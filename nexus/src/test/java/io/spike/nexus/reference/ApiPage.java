@@ -60,7 +60,8 @@ final class ApiPage {
             ## Errors
 
             An error response has the code in the JSON field `err` and an explanation in the `X-Spike-Message` header. With status 503,
-            `X-Spike-Reason` says why the node is not ready.
+            `X-Spike-Reason` says why the node is not ready. `X-Spike-Cause` distinguishes errors that share a code, such as
+            `invalid-token` and `unknown-route`; the OpenAPI document lists its values. Programs must not depend on the message.
 
             | Status | Codes |
             |---|---|

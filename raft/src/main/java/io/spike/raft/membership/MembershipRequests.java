@@ -1,5 +1,6 @@
 package io.spike.raft.membership;
 
+import io.spike.raft.model.JoinRefusal;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
@@ -152,13 +153,12 @@ public final class MembershipRequests {
       return respond(refusal.get());
     }
     if (announcement.isEmpty()) {
-      return respond("node '" + name + "' has not requested to join; start it first");
+      return respond(JoinRefusal.notRequested(name));
     }
     Member member = new Member(name, announcement.get().address());
     return send(member, request.dryRun() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, RPC_TIMEOUT)
         .thenApply(_ -> new byte[0])
-        .exceptionallyCompose(_ -> respond("node " + name
-            + " requested to join but is unreachable at its advertised address " + member.raftAddress()));
+        .exceptionallyCompose(_ -> respond(JoinRefusal.unreachable(member)));
   }
 
   private CompletableFuture<byte[]> remove(MembershipRequest request, ChangeRules.GroupState state) {

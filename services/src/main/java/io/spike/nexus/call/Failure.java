@@ -1,5 +1,6 @@
 package io.spike.nexus.call;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import java.util.List;
@@ -14,28 +15,31 @@ import org.jspecify.annotations.Nullable;
 public final class Failure extends Exception {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // immutable, without a stack trace
-  public static final Failure INVALID_TOKEN = of(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token");
+  public static final Failure INVALID_TOKEN = of(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token")
+      .because(ErrorCause.INVALID_TOKEN);
   @SuppressWarnings("StaticAssignmentOfThrowable") // likewise
   public static final Failure NO_CREDENTIALS = of(ErrorCode.ACCESS_UNAUTHORIZED,
-      "invalid token: the request has neither a token nor a client certificate");
+      "invalid token: the request has neither a token nor a client certificate").because(ErrorCause.INVALID_TOKEN);
   @SuppressWarnings("StaticAssignmentOfThrowable") // likewise
   public static final Failure REQUEST_REUSED = of(ErrorCode.ENTITY_EXISTS,
       "the request ID was already used for a different request; use a new ID");
 
-  /** Starts the message of a denial whose reason the caller may know. */
+  /** Starts the message of a denial whose reason the caller may know. Clients up to 0.3.0 look for it. */
   public static final String DENIAL_REASON_PREFIX = "permission denied: ";
 
   private static final long serialVersionUID = 1L;
 
   private final ErrorCode code;
+  private final ErrorCause errorCause;
   private final @Nullable Reason reason;
   private final OptionalLong currentVersion;
   private final Optional<String> similarPath;
   private final List<String> violations;
 
   private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String message, OptionalLong currentVersion,
-      Optional<String> similarPath, List<String> violations) {
+      Optional<String> similarPath, List<String> violations, ErrorCause errorCause) {
     super(message, null, false, false);
+    this.errorCause = errorCause;
     this.code = code;
     this.reason = reason;
     this.currentVersion = currentVersion;
@@ -44,19 +48,19 @@ public final class Failure extends Exception {
   }
 
   private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String message) {
-    this(code, reason, message, OptionalLong.empty(), Optional.empty(), List.of());
+    this(code, reason, message, OptionalLong.empty(), Optional.empty(), List.of(), ErrorCause.OTHER);
   }
 
   /** A failed check-and-set; {@code currentVersion} is 0 if there is no version. */
   public static Failure conflict(long currentVersion) {
     return new Failure(ErrorCode.ENTITY_EXISTS, null, "the current version is " + currentVersion,
-        OptionalLong.of(currentVersion), Optional.empty(), List.of());
+        OptionalLong.of(currentVersion), Optional.empty(), List.of(), ErrorCause.OTHER);
   }
 
   /** There is no such secret, but one at {@code similarPath}, which the caller may see. */
   public static Failure secretNotFound(Optional<String> similarPath) {
     return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), similarPath,
-        List.of());
+        List.of(), ErrorCause.OTHER);
   }
 
   /**
@@ -75,7 +79,7 @@ public final class Failure extends Exception {
   /** A bad request that breaks these validation rules. */
   public static Failure invalid(List<String> violations) {
     return new Failure(ErrorCode.API_BAD_REQUEST, null, String.join("; ", violations), OptionalLong.empty(),
-        Optional.empty(), List.copyOf(violations));
+        Optional.empty(), List.copyOf(violations), ErrorCause.OTHER);
   }
 
   /** The data does not exist. Never use this for a problem with the node. */
@@ -91,6 +95,15 @@ public final class Failure extends Exception {
   /** An internal error whose details are hidden from the caller. */
   public static Failure internal() {
     return new Failure(ErrorCode.API_INTERNAL_ERROR, null, null);
+  }
+
+  /** The same failure, with a cause on which programs can decide. */
+  public Failure because(ErrorCause cause) {
+    return new Failure(code, reason, getMessage(), currentVersion, similarPath, violations, cause);
+  }
+
+  public ErrorCause errorCause() {
+    return errorCause;
   }
 
   public ErrorCode code() {

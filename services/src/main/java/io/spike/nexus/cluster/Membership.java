@@ -1,5 +1,6 @@
 package io.spike.nexus.cluster;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
@@ -12,6 +13,7 @@ import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.JoinRefusal;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
 import io.spike.raft.model.PeerReport;
@@ -184,7 +186,8 @@ public final class Membership {
   private void submit(MembershipRequest request, Instant deadline) throws Exception {
     Optional<String> refusal = Await.on(raft.changeMembership(request, deadline), deadline);
     if (refusal.isPresent()) {
-      throw conflict(refusal.get());
+      throw conflict(refusal.get())
+.because(JoinRefusal.matches(refusal.get()) ? ErrorCause.NODE_NOT_WAITING : ErrorCause.OTHER);
     }
   }
 

@@ -2,6 +2,7 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.BlockLoginResponse;
+import io.spike.api.ErrorCause;
 import io.spike.api.Headers;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerChange;
@@ -303,7 +304,7 @@ public final class Issuers {
 
   private static void requireOpenToCaller(Call call, LogState view, int tenant) throws Failure {
     if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
-      throw Failure.badRequest(OperatorLockout.ISSUER_WRITE_DENIED);
+      throw Failure.badRequest(OperatorLockout.ISSUER_WRITE_DENIED).because(ErrorCause.ISSUER_OF_CLOSED_TENANT);
     }
   }
 

@@ -41,10 +41,7 @@ public final class SecretIds {
   /** Vault's wording. It does not reveal which of the two is wrong. */
   public static final String INVALID = "invalid role or secret ID";
 
-  /** Starts the message for a login from outside the address ranges. */
-  public static final String WRONG_ADDRESS = "source address ";
-
-  /** Starts the reason in the entry of a creation. */
+  /** Starts the reason in the entry of a creation. Reports parse it, so it is part of the stored format. */
   public static final String CREATED = "created secret ID ";
 
   private static final int MAX_PER_BUCKET = 64;
@@ -227,7 +224,7 @@ public final class SecretIds {
     if (!AddressRange.isAllowed(role.settings().boundCidrs(), address)
         || !AddressRange.isAllowed(found.details().boundCidrs(), address)) {
       return new Rejected(name, true,
-          WRONG_ADDRESS + "\"" + address + "\" unauthorized by CIDR restrictions on the role"
+          "source address \"" + address + "\" unauthorized by CIDR restrictions on the role"
               + " or on the secret ID with accessor " + found.details().accessor());
     }
     return new Accepted(role.spiffeId(), role.role(), found.details(), found.hash());

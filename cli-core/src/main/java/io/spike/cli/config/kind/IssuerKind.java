@@ -1,6 +1,7 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.AppRoleSettings;
+import io.spike.api.ErrorCause;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuerRole;
@@ -129,7 +130,7 @@ final class IssuerKind implements ObjectKind {
       cluster.check(tenant, () -> responses.add(write.send(cluster.client(), true)));
     } catch (SpikeException e) {
       // The server rejects a widening in a closed tenant as invalid, but a plan reports it as a denial.
-      if (e.kind() == SpikeException.Kind.INVALID && String.valueOf(e.getMessage()).contains("closed"))
+      if (e.errorCause() == ErrorCause.ISSUER_OF_CLOSED_TENANT)
         cluster.requireOpenToCaller(tenant);
       throw e;
     }

@@ -2,6 +2,7 @@ package io.spike.nexus.api.spike;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
@@ -9,9 +10,9 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.RouteMatch;
-import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.PathTable;
+import io.spike.nexus.http.ResponseContext;
+import io.spike.nexus.http.RouteMatch;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,7 +98,7 @@ public final class SpikeApi implements Api {
       throw notReady.get();
     }
     if (match == null) {
-      throw Failure.badRequest("unknown route " + describe(request));
+      throw Failure.badRequest("unknown route " + describe(request)).because(ErrorCause.UNKNOWN_ROUTE);
     }
     return match;
   }
@@ -170,6 +171,7 @@ public final class SpikeApi implements Api {
     }
     Failure failure = response.failure();
     if (failure != null) {
+      add.accept(Headers.CAUSE, failure.errorCause().wire());
       failure.currentVersion().ifPresent(version -> add.accept(Headers.CURRENT_VERSION, Long.toString(version)));
       failure.similarPath().ifPresent(path -> add.accept(Headers.NEIGHBOUR, URLEncoder.encode(path, UTF_8)));
     }

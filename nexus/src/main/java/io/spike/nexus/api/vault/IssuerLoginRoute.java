@@ -1,6 +1,6 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.ErrorCode;
+import io.spike.api.ErrorCause;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.auth.JwtSvids;
@@ -13,7 +13,6 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.IssuerNames;
-import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
@@ -130,15 +129,14 @@ final class IssuerLoginRoute {
   /** Unlike other denials, a rejected login says why. */
   static HttpResponse renderFailure(Failure failure) {
     String message = String.valueOf(failure.message());
-    if (message.equals(Logins.REJECTED_PREFIX + SecretIds.INVALID)
-        || message.startsWith(Logins.REJECTED_PREFIX + SecretIds.WRONG_ADDRESS)) {
+    if (failure.errorCause() == ErrorCause.SECRET_ID_REJECTED) {
       // As Vault's AppRole method responds.
       return VaultFailures.errors(400, message.substring(Logins.REJECTED_PREFIX.length()));
     }
     if (failure == Logins.UNKNOWN_ISSUER) {
       return VaultFailures.errors(403, VaultFailures.multiError("permission denied", UnsupportedRoutes.LOGIN_HELP));
     }
-    return failure.code() == ErrorCode.ACCESS_UNAUTHORIZED && message.startsWith(Logins.REJECTED_PREFIX)
+    return failure.errorCause() == ErrorCause.JWT_REJECTED
         ? VaultFailures.errors(403, VaultFailures.multiError("permission denied", message))
         : VaultFailures.render(failure);
   }

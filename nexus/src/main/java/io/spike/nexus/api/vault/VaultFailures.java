@@ -2,6 +2,7 @@ package io.spike.nexus.api.vault;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.Reason;
 import io.spike.api.wire.JsonOutput;
 import io.spike.nexus.call.Failure;
@@ -55,7 +56,7 @@ final class VaultFailures {
     return switch (failure.code()) {
       case ACCESS_UNAUTHORIZED -> errors(403, failure == Failure.NO_CREDENTIALS
           ? "permission denied"
-          : multiError(message.startsWith(Failure.DENIAL_REASON_PREFIX) ? message : "permission denied"));
+          : multiError(failure.errorCause() == ErrorCause.EXPLAINED_DENIAL ? message : "permission denied"));
       case API_NOT_FOUND -> failure == NAMESPACE_NOT_FOUND || failure == Tenants.NOT_FOUND
           ? errors(404, "namespace not found")
           : errors(404);
