@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
 record AccessStatus(ScanContext scan) {
 
+  /** Identifies this kind of evidence in stored incidents, so it must not change. */
   private static final String EXPIRED = "the tokens have expired";
 
   /** With more, the item advises blocking their role. */

@@ -64,6 +64,7 @@ final class AccessListing {
   private final IdentityMatcher matcher;
   private final PolicyDescriber describer;
   private final Set<AccessEntry> entries = new LinkedHashSet<>();
+  private final Set<AccessEntry> memberEntries = new LinkedHashSet<>();
   private final Set<String> gaps = new LinkedHashSet<>();
 
   /** @param part the target or, if that spans tenants, its part in the policy's tenant */
@@ -136,13 +137,13 @@ final class AccessListing {
               .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
               .map(_ -> Match.possible(
                   "it was granted to this name in another letter case, or under an ID that the name does not have now")))
-          .ifPresent(match -> entries
-              .add(describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
+          .ifPresent(match -> add(match,
+ describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
     }
     for (SubjectIdentity identity : identities) {
       Optional<Scope> scope = identity.principal().scope();
-      matcher.byBuiltInRole(identity, target).ifPresent(match -> entries
-          .add(builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
+      matcher.byBuiltInRole(identity, target).ifPresent(match -> add(match,
+ builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
               List.of())));
     }
     // A list of everything has these policies already.
@@ -176,6 +177,18 @@ final class AccessListing {
         .filter(policy -> matcher.mayAllow(identities, policy, request))
         .forEach(
             policy -> entries.add(describer.describe(set.tenant(), policy, Match.possible(note), null, List.of()))));
+  }
+
+  private void add(Match match, AccessEntry entry) {
+    entries.add(entry);
+    if (match.isForMember()) {
+      memberEntries.add(entry);
+    }
+  }
+
+  /** Whether an entry of {@link #ofSubject} applies to one member of the group, rather than to the group. */
+  boolean isForMember(AccessEntry entry) {
+    return memberEntries.contains(entry);
   }
 
   /** The work grows with the product of policies, roles and identities. Running out of time is a gap. */

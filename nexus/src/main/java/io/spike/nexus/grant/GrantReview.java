@@ -28,7 +28,7 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
             new TargetUses(indexReader, List.of()));
         Stream<String> others = listing.ofSubject(grant.subject(), List.of(), true).entries().stream()
             .filter(
-                entry -> entry.state().equals(AccessEntry.ACTIVE) && !entry.note().equals(IdentityMatcher.FOR_MEMBER)
+                entry -> entry.state().equals(AccessEntry.ACTIVE) && !listing.isForMember(entry)
                     && !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
             .limit(MAX_NAMED).map(entry -> entry.path().isEmpty()
                 ? "the subject also has access there through another administrator's policy"

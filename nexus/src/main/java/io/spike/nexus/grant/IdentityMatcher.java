@@ -17,8 +17,6 @@ import java.util.Optional;
 /** Decides which policies and built-in roles give an identity access to a target. For one read. */
 record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
 
-  static final String FOR_MEMBER = "for a member of the group";
-
   /** The strongest match of any identity with a policy that reaches the target. */
   Optional<Match> byPolicy(List<SubjectIdentity> identities, ActivePolicy policy, GrantTarget target) {
     return identities.stream().flatMap(identity -> byPolicy(identity, policy, target).stream())
@@ -62,7 +60,7 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
   private Match certain(SubjectIdentity identity) {
     RoleView role = identity.role();
     if (identity.relation() == SubjectIdentity.Relation.KNOWN_MEMBER) {
-      return new Match(AccessEntry.ACTIVE, FOR_MEMBER);
+      return Match.FOR_MEMBER;
     }
     return role != null && (identity.relation() == SubjectIdentity.Relation.SHARED || role.isPrivileged())
         ? new Match(AccessEntry.ACTIVE, "through " + issuers.describe(role))

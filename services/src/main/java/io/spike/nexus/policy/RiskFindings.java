@@ -23,20 +23,19 @@ record RiskFindings(EventStore store, Set<String> trustDomains) {
   List<PolicyLint.Finding> of(String tenant, ActivePolicy policy, String reportedName) {
     return PolicyRisks.of(tenant, policy, trustDomains).stream()
         .map(risk -> new PolicyLint.Finding(reportedName, risk.rule(), risk.text(),
-            risk.example() + advice(risk, policy.text())))
+            risk.example() + advice(risk, policy.text()), risk.field()))
         .toList();
   }
 
   /** Adds the risks of a policy. They replace the advice to add anchors, which would leave a glob as wide as it was. */
   void addTo(List<PolicyLint.Finding> findings, String tenant, ActivePolicy policy) {
     for (PolicyLint.Finding risk : of(tenant, policy, policy.name())) {
-      String field = risk.text().substring(0, risk.text().indexOf(' '));
       OptionalInt unanchored = IntStream.range(0, findings.size())
-          .filter(i -> findings.get(i).rule() == PolicyLint.Rule.UNANCHORED && findings.get(i).text().startsWith(field))
+          .filter(i -> findings.get(i).rule() == PolicyLint.Rule.UNANCHORED && findings.get(i).field().equals(risk.field()))
           .findFirst();
       if (unanchored.isPresent() && risk.rule() == PolicyLint.Rule.UNANCHORED) {
         findings.set(unanchored.getAsInt(), new PolicyLint.Finding(risk.policy(), risk.rule(),
-            findings.get(unanchored.getAsInt()).text(), risk.advice()));
+            findings.get(unanchored.getAsInt()).text(), risk.advice(), risk.field()));
       } else if (unanchored.isPresent() && risk.rule() == PolicyLint.Rule.GLOB) {
         findings.set(unanchored.getAsInt(), risk);
       } else {

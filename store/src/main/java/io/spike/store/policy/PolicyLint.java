@@ -59,11 +59,12 @@ public final class PolicyLint {
    *
    * @param text one sentence without a full stop
    * @param advice an example of the mistake, and what to use instead; empty unless it is one of the {@link PolicyRisks}
+   * @param field the pattern that lacks anchors or is a risk; empty for other findings
    */
-  public record Finding(String policy, Rule rule, String text, String advice) {
+  public record Finding(String policy, Rule rule, String text, String advice, String field) {
 
     public Finding(String policy, Rule rule, String text) {
-      this(policy, rule, text, "");
+      this(policy, rule, text, "", "");
     }
   }
 
@@ -80,11 +81,11 @@ public final class PolicyLint {
       String id = policy.text().spiffeIdPattern();
       String path = policy.text().widestPathPattern();
       if (!policy.text().isForGroup()) {
-        checkAnchors("spiffeidPattern", id)
-            .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+        checkAnchors(PolicyRisks.ID_FIELD, id)
+.ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.ID_FIELD)));
       }
-      checkAnchors("pathPattern", path)
-          .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+      checkAnchors(PolicyRisks.PATH_FIELD, path)
+.ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.PATH_FIELD)));
       if (!policy.text().isForGroup() && hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));

@@ -8,8 +8,8 @@ import java.util.Set;
 /** Finds the mistakes by which a policy grants something other than its author meant. Needs no other policy and no secret. */
 public final class PolicyRisks {
 
-  private static final String PATH_FIELD = "pathPattern";
-  private static final String ID_FIELD = "spiffeidPattern";
+  static final String PATH_FIELD = "pathPattern";
+  static final String ID_FIELD = "spiffeidPattern";
 
   private PolicyRisks() {}
 
@@ -21,7 +21,7 @@ public final class PolicyRisks {
    * @param subject whom the author probably meant; empty if that is unclear
    * @param path the secret or folder that the author probably meant; empty if that is unclear
    */
-  public record Risk(PolicyLint.Rule rule, String text, String example, String subject, String path) {}
+  public record Risk(PolicyLint.Rule rule, String field, String text, String example, String subject, String path) {}
 
   /** @param tenant the policy's own; empty for the system tenant */
   public static List<Risk> of(String tenant, ActivePolicy policy, Set<String> trustDomains) {
@@ -47,27 +47,27 @@ public final class PolicyRisks {
 
     List<Risk> risks = new ArrayList<>();
     looseId.ifPresent(loose -> risks
-        .add(new Risk(loose.rule(), describe(ID_FIELD, loose), example("", loose, "/web"), subject, path)));
+        .add(new Risk(loose.rule(), ID_FIELD, describe(ID_FIELD, loose), example("", loose, "/web"), subject, path)));
     loosePath.ifPresent(loose -> risks
-        .add(new Risk(loose.rule(), describe(PATH_FIELD, loose), example(root, loose, "/db"), subject, path)));
+        .add(new Risk(loose.rule(), PATH_FIELD, describe(PATH_FIELD, loose), example(root, loose, "/db"), subject, path)));
     // An exclusion that matches too much grants nothing, so only a glob is a risk there.
     text.excludePatterns().stream().flatMap(exclusion -> LoosePattern.find(exclusion, "-admin").stream())
         .filter(loose -> loose.rule() == PolicyLint.Rule.GLOB)
-        .forEach(glob -> risks.add(new Risk(glob.rule(), describe("excludePatterns", glob),
+        .forEach(glob -> risks.add(new Risk(glob.rule(), "excludePatterns", describe("excludePatterns", glob),
             (glob.isLiteral() && policy.matchesPath(glob.stem() + "/db")
                 ? "the policy grants " + root + glob.stem() + "/db; "
                 : "") + "write .* for any text",
             subject, "")));
     if (tenant.isEmpty() && text.permits(Permission.WRITE) && policy.appliesTo(ReservedPaths.ACL, Permission.WRITE)
         && !pattern.contains("acl")) {
-      risks.add(new Risk(PolicyLint.Rule.WRITES_POLICIES,
+      risks.add(new Risk(PolicyLint.Rule.WRITES_POLICIES, PATH_FIELD,
           PATH_FIELD + " lets its holders write policies, and so give themselves any access",
           "it also matches " + ReservedPaths.ACL + ", which the exclusion ^spike/system/.*$ would prevent", subject,
           ""));
     }
     if (!text.isForGroup() && !trustDomains.isEmpty()
         && trustDomains.stream().noneMatch(domain -> policy.matchesAnyCallerWithPrefix("spiffe://" + domain + "/"))) {
-      risks.add(new Risk(PolicyLint.Rule.UNTRUSTED_DOMAIN,
+      risks.add(new Risk(PolicyLint.Rule.UNTRUSTED_DOMAIN, ID_FIELD,
           ID_FIELD + " matches no ID in a trust domain that this cluster accepts",
           "it grants nothing, and 'spike whoami' shows your trust domain", "", path));
     }

@@ -46,7 +46,7 @@ class PolicyLintTest {
   void unanchoredPatternIsReported(String path, String text) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> true))
-        .contains(new Finding("p", Rule.UNANCHORED, text));
+        .contains(new Finding("p", Rule.UNANCHORED, text, "", "pathPattern"));
   }
 
   @ParameterizedTest
