@@ -5,6 +5,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
@@ -218,7 +219,7 @@ final class Pipeline {
           context.setAllowed(permissions, permissions.authorizeIgnoringTenantState());
         } catch (DeniedException _) {
           // The token's own tenant is sealed, and with it the policies that would allow the request.
-          throw new RejectedCredentialException(credential, resource, "the token's tenant is sealed", Failures.of(e));
+          throw new RejectedCredentialException(credential, resource, DenialReason.TOKEN_TENANT_SEALED.code(), Failures.of(e));
         }
       }
       throw e;

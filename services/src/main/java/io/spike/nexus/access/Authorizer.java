@@ -25,9 +25,9 @@ public final class Authorizer {
 
   /** The resource of the routes that name a policy's tenant. They need a role, which a recorded denial must show. */
   public static final String TENANT_POLICIES = ReservedPaths.ACL + "/tenant";
-  static final String OTHER_TENANT_REASON = "the token is confined to another tenant";
+  static final String OTHER_TENANT_REASON = DenialReason.TOKEN_OF_OTHER_TENANT.code();
 
-  private static final String SYSTEM_ISSUER_REASON = "the tenant is closed to operators, and so to system issuers";
+  private static final String SYSTEM_ISSUER_REASON = DenialReason.TOKEN_OF_SYSTEM_ISSUER.code();
   private static final AuthorizationDecision ALLOW_ANYONE = new AuthorizationDecision.Allowed("any identity");
   private static final AuthorizationDecision[] ALLOWED_BY_ROLE = Arrays.stream(Role.values())
       .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
@@ -77,16 +77,6 @@ public final class Authorizer {
 
   public PolicyLookup policies() {
     return policies;
-  }
-
-  /** Whether a recorded denial was due to the caller's token, so that its SPIFFE ID's permissions do not explain it. */
-  public static boolean isDueToToken(String reason) {
-    return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER_REASON);
-  }
-
-  /** Whether a recorded request passed its operation's check, and was then denied for a role that no policy replaces. */
-  public static boolean isDueToRole(String rule) {
-    return !rule.startsWith("policy ") && rule.contains("only a superuser");
   }
 
   /** See {@link TenantLookup#isClosedToOperators}. */

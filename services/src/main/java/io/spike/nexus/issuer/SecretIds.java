@@ -10,6 +10,7 @@ import io.spike.api.SecretIdsRequest;
 import io.spike.api.SecretIdsResponse;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
@@ -138,7 +139,7 @@ public final class SecretIds {
     boolean isSuperuser = managesIssuer && caller.scope().isEmpty();
     if (role.binding().isPrivileged() && !isSuperuser) {
       throw call.permissions()
-          .explainedDenial("the role grants a built-in role, so only a superuser can create its secret IDs");
+          .explainedDenial(DenialReason.PRIVILEGED_SECRET_ID.code());
     }
     if (!managesIssuer && !caller.isAuthorizedByPolicies()) {
       throw call.permissions().explainedDenial("this credential cannot manage the role's issuer");

@@ -4,6 +4,7 @@ import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.Reason;
 import io.spike.identity.Role;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -143,7 +144,7 @@ public final class Policies {
 
   private int requireTenantForOperator(Call call, String tenant) throws Exception {
     if (!call.principal().has(Role.SUPERUSER)) {
-      throw call.permissions().explainedDenial("only a superuser may name the tenant of a policy that it changes");
+      throw call.permissions().explainedDenial(DenialReason.POLICY_OF_NAMED_TENANT.code());
     }
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
     requirePoliciesReadable(store, number);
@@ -223,7 +224,7 @@ public final class Policies {
   public Result<List<ActivePolicy>> listOfTenant(Call call, String tenant) throws Exception {
     return reader.read(call, view -> {
       if (!call.principal().has(Role.SUPERUSER) && !tenantOf(call).equals(tenant)) {
-        throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may list a tenant's policies");
+        throw call.permissions().explainedDenial(DenialReason.TENANT_POLICY_LIST.code());
       }
       int number = view.tenantNumber(tenant).orElseThrow(Tenants::notFound);
       requirePoliciesReadable(store, number);

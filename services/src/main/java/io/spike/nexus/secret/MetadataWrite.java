@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -28,7 +29,7 @@ record MetadataWrite(MetadataUpdate update, byte[] argumentsDigest, boolean isDe
   public void authorize(Call call, SecretState secret, LogState state) throws DeniedException, Failure {
     MetadataFields old = isDefaults ? secret.defaults() : secret.metadata();
     if (!call.principal().isAdministrator() && !old.nonSecretKeys().containsAll(update.apply(old).nonSecretKeys())) {
-      throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may mark a key as not secret");
+      throw call.permissions().explainedDenial(DenialReason.NON_SECRET_KEY.code());
     }
   }
 

@@ -7,6 +7,7 @@ import io.spike.api.RotationResponse;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretType;
 import io.spike.api.SetRotationRequest;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -31,7 +32,7 @@ public final class RotationService {
     SecretState secret = records.find(call, request.path());
     RotationRule rule = request.rule();
     if (request.force() && !call.principal().isAdministrator()) {
-      throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may force this change");
+      throw call.permissions().explainedDenial(DenialReason.FORCED_ROTATION_CHANGE.code());
     }
     if (rule == null) {
       return records.update(call, request.path(), request, fields -> {

@@ -2,6 +2,7 @@ package io.spike.nexus.token;
 
 import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.store.EventStore;
@@ -22,14 +23,14 @@ import java.util.Optional;
  */
 record CutoffCheck(Optional<String> invalidReason, int tenant, List<StoredRecord<?>> records) {
 
-  static final String ROLE_REMOVED_REASON = "the token's issuer or role was removed or changed";
+  static final String ROLE_REMOVED_REASON = DenialReason.TOKEN_ROLE_REMOVED.code();
 
   static CutoffCheck of(Token token, EventStore store, IssuerRegistry issuers) throws TenantClosedException {
     Credential.Login login = token.login();
     StoredCutoff identity = StoredCutoff.read(store, token.id(), token.tenant(), login);
     CutoffCheck passed = new CutoffCheck(Optional.empty(), identity.tenant(), List.of(identity.record()));
     if (identity.value().revokes(token.cutoffs().identity())) {
-      return passed.failing("the token was revoked with all tokens of its identity");
+      return passed.failing(DenialReason.TOKEN_REVOKED_WITH_IDENTITY.code());
     }
     if (login == null) {
       return passed;
@@ -48,7 +49,7 @@ record CutoffCheck(Optional<String> invalidReason, int tenant, List<StoredRecord
     passed = new CutoffCheck(Optional.empty(), identity.tenant(), List.of(identity.record(), roles));
     return roles.value().orElse(List.of()).stream()
         .anyMatch(status -> status.role().equals(role.name()) && status.cutoff().revokes(token.cutoffs().role()))
-            ? passed.failing("the token's login has lost the group that its role binds")
+            ? passed.failing(DenialReason.TOKEN_GROUP_LOST.code())
             : passed;
   }
 

@@ -115,7 +115,7 @@ class AuthorizerRestrictionsTest {
   @CsvSource({"SECRET_GET, tenants/acme/db", "CIPHER_DECRYPT, spike/system/cipher/exec"})
   void closedTenantRejectsSystemIssuers(Operation operation, String resource) {
     assertThat(acmeClosed.authorize(new Access(token(WORKLOAD, ""), operation, resource)))
-        .isInstanceOfSatisfying(Denied.class, denied -> assertThat(denied.rule()).matches(Authorizer::isDueToToken));
+        .isInstanceOfSatisfying(Denied.class, denied -> assertThat(denied.rule()).matches(DenialReason::isDueToToken));
     assertThat(isAllowed(acmeClosed, token(WORKLOAD, "acme"), operation, resource)).isTrue();
     assertThat(isAllowed(acmeClosed, certificate(WORKLOAD), operation, resource)).isTrue();
   }
@@ -142,8 +142,8 @@ class AuthorizerRestrictionsTest {
       no policy allows read,             false, false
       """)
   void recordedDenialsAreClassified(String rule, boolean dueToToken, boolean dueToRole) {
-    assertThat(Authorizer.isDueToToken(rule)).isEqualTo(dueToToken);
-    assertThat(Authorizer.isDueToRole(rule)).isEqualTo(dueToRole);
+    assertThat(DenialReason.isDueToToken(rule)).isEqualTo(dueToToken);
+    assertThat(DenialReason.isDueToRole(rule)).isEqualTo(dueToRole);
   }
 
   @Test
@@ -169,5 +169,26 @@ class AuthorizerRestrictionsTest {
 
   private static boolean isAllowed(Authorizer authorizer, Principal caller, Operation operation, String resource) {
     return authorizer.authorize(new Access(caller, operation, resource)) instanceof Allowed;
+  }
+
+  @Test
+  void storedDenialCodesAreUnchanged() {
+    assertThat(Stream.of(DenialReason.values()).map(DenialReason::code)).containsAll("""
+        the token is confined to another tenant
+        the tenant is closed to operators, and so to system issuers
+        the token is not valid
+        the token has expired
+        the token was revoked
+        the token was revoked with all tokens of its identity
+        the token's tenant is sealed
+        the token's issuer or role was removed or changed
+        the token's login has lost the group that its role binds
+        the token's login was blocked
+        the role grants a built-in role, so only a superuser can create its secret IDs
+        only a superuser may name the tenant of a policy that it changes
+        only a superuser or the tenant's pilot may list a tenant's policies
+        only a superuser or the tenant's pilot may mark a key as not secret
+        only a superuser or the tenant's pilot may force this change
+        """.lines().toList());
   }
 }

@@ -5,7 +5,7 @@ import io.spike.api.Position;
 import io.spike.api.RoleGrant;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.AuthorizationDecision;
-import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
@@ -82,7 +82,7 @@ public final class AccessExplainer {
           .orElseThrow();
       long epoch = view.position().clusterEpoch();
       boolean lacksPolicy = best.verdict.decision() instanceof AuthorizationDecision.Denied denied
-          && !denied.isPermanent() && !Authorizer.isDueToToken(denied.rule());
+          && !denied.isPermanent() && !DenialReason.isDueToToken(denied.rule());
       return new ExplainAnswer(best.verdict.succeeds(),
           best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()
               ? describeOtherGroups(call, view, path, permission)

@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect.access;
 
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Operation;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.policy.Permission;
@@ -30,7 +31,7 @@ public record AccessRequest(Operation operation, String path, Permission permiss
   /** The recorded request; empty if no policy can allow it. */
   static Optional<AccessRequest> of(AccessRecord access) {
     return Operation.findByAuditName(access.operation())
-        .filter(operation -> operation.permission().isPresent() && !Authorizer.isDueToRole(access.policy()))
+        .filter(operation -> operation.permission().isPresent() && !DenialReason.isDueToRole(access.policy()))
         .filter(_ -> !access.path().equals(Authorizer.TENANT_POLICIES))
         .map(operation -> of(operation, AllowingPolicyFinder.authorizedPath(access)));
   }

@@ -6,8 +6,8 @@ import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -92,7 +92,7 @@ public final class DenialExplainer {
     Optional<GrantAccessRequest> grant = Optional.empty();
     Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
         .flatMap(new AuditCoverage(store)::gapIfUnavailable);
-    if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
+    if (permission.isPresent() && unavailableTenantGap.isEmpty() && !DenialReason.isDueToToken(access.policy())) {
       SpiffeId id = SpiffeId.parse(access.actor());
       List<String> grantees = callers.ofRecord(id, access.login(), sequence).principal().grantees();
       Explanation.combine(grantees.stream()
