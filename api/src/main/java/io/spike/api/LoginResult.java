@@ -8,9 +8,22 @@ import java.util.Locale;
  * @param outcome the summary
  * @param version the version that was tested
  * @param error the cause of a failure
+ * @param rejectedAt where the credential was rejected: {@code target}, or {@code test-url} if the target itself accepted
+ *     it; empty if unknown
  */
 @Json
-public record LoginResult(@JsonField(absent = "NOT_TESTED") Outcome outcome, long version, @OmitEmpty String error) {
+public record LoginResult(@JsonField(absent = "NOT_TESTED") Outcome outcome, long version, @OmitEmpty String error,
+    @OmitEmpty String rejectedAt) {
+
+  /** The target itself rejected the credential. */
+  public static final String AT_TARGET = "target";
+  /** Only the target's {@code testUrl} rejected the credential. */
+  public static final String AT_TEST_URL = "test-url";
+
+  /** A result that does not say where a credential was rejected. */
+  public LoginResult(Outcome outcome, long version, String error) {
+    this(outcome, version, error, "");
+  }
   /** How a login ended. */
   public enum Outcome {
     /** The credential could not be tried, for example because the target does not list its user. */

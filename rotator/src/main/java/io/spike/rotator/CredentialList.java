@@ -55,7 +55,7 @@ final class CredentialList {
     addNewVersions();
     LoginResult last = stored == null ? null : stored.login();
     if (last != null && last.version() == versions.currentNumber() && last.outcome() == LoginResult.Outcome.REJECTED
-        && !DatabaseLogins.failedOnlyAtTestUrl(last.error())) {
+        && !Login.wasRejectedOnlyAtTestUrl(last)) {
       mark(versions.current(), State.REJECTED);
     }
   }

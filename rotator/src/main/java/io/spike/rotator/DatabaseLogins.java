@@ -25,11 +25,6 @@ record DatabaseLogins(TargetConfig.OfDatabase config) {
     return ACCEPTED;
   }
 
-  /** Whether the database itself accepted the credential for which {@link #tryPublished} gave this error. */
-  static boolean failedOnlyAtTestUrl(String error) {
-    return error.startsWith(AT_TEST_URL);
-  }
-
   /** Omits {@code testUrl}, where a pooler would learn the password and use it for its older clients. */
   Login tryDirect(String user, String password) {
     return tryRoute(config.directRoute(), user, password, true);
@@ -51,6 +46,7 @@ record DatabaseLogins(TargetConfig.OfDatabase config) {
 
   private Login tryRoute(DatabaseUrl route, String user, String password, boolean isPublished) {
     Database database = config.database();
+    boolean isTestUrl = !route.equals(config.directRoute());
     String error = "";
     // The drivers would repeat a wrong password on each host.
     for (DatabaseUrl host : (isPublished ? route : database.forReplacedPassword(route)).splitByHost()) {
@@ -60,12 +56,12 @@ record DatabaseLogins(TargetConfig.OfDatabase config) {
         }
         return ACCEPTED;
       } catch (SQLException e) {
-        error = (route.equals(config.directRoute()) ? "" : AT_TEST_URL) + Database.describe(e, password);
+        error = (isTestUrl ? AT_TEST_URL : "") + Database.describe(e, password);
         if (database.isWrongPassword(e)) {
-          return new Login(Login.Outcome.REJECTED, error);
+          return new Login(Login.Outcome.REJECTED, error, isTestUrl);
         }
       }
     }
-    return new Login(Login.Outcome.UNREACHABLE, error);
+    return new Login(Login.Outcome.UNREACHABLE, error, isTestUrl);
   }
 }

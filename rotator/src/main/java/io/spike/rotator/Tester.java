@@ -86,15 +86,15 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
       CredentialList credentials) {
     long version = versions.currentNumber();
     if (credentials.isRejected(versions.current()) && !Objects.requireNonNull(rotation.verification()).retest()) {
-      return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential");
+      return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential", LoginResult.AT_TARGET);
     }
     try {
       Login login = accounts.tryCurrent(versions);
       if (login.outcome() != Login.Outcome.UNREACHABLE || !credentials.isRejected(versions.current())) {
         credentials.mark(versions.current(),
-            DatabaseLogins.failedOnlyAtTestUrl(login.error()) ? State.WORKING : login.credentialState());
+            login.failedAtTestUrl() ? State.WORKING : login.credentialState());
       }
-      return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
+      return login.toResult(version);
     } catch (RotationException e) {
       return notTested(version, e);
     }

@@ -65,12 +65,18 @@ public final class StoredLoginTest {
         .setNextTest(login.outcome() == LoginResult.Outcome.REJECTED ? 0 : now + wait));
   }
 
+  /** Adds {@link LoginResult#rejectedAt()} to a finished test. */
+  public StoredLoginTest withRejectedAt(String route) {
+    return new StoredLoginTest(message.toBuilder().setRejectedAt(route));
+  }
+
   /** Empty unless it tested these versions. */
   public Optional<LoginResult> resultFor(long version, List<Long> derivedVersions) {
     return message.getTime() != 0 && message.getVersion() == version
         && (message.getDerivedVersionsCount() == 0 || message.getDerivedVersionsList().equals(derivedVersions))
             ? Optional.of(
-                new LoginResult(LoginResult.Outcome.valueOf(message.getOutcome().name()), version, message.getError()))
+                new LoginResult(LoginResult.Outcome.valueOf(message.getOutcome().name()), version, message.getError(),
+ message.getRejectedAt()))
             : Optional.empty();
   }
 
