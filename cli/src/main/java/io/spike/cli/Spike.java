@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.api.config.DnsCache;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.line.Command;
@@ -52,6 +53,7 @@ public final class Spike {
         StandalonePrograms.run(arguments);
         return ExitCode.OK;
       }
+      ResultCode.start(console);
       return execute(arguments, console);
     } catch (CommandException e) {
       return printError(e, console);

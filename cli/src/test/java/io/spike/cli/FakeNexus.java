@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,7 +140,10 @@ final class FakeNexus
 
   /** The same for a response that a node of this version never sends. */
   FakeNexus respondUnchecked(String target, int status, String body, String... headers) {
-    Map<String, String> map = headers.length == 0 ? Map.of() : Map.of(headers[0], headers[1]);
+    Map<String, String> map = new HashMap<>();
+    for (int i = 0; i < headers.length; i += 2) {
+      map.put(headers[i], headers[i + 1]);
+    }
     stubs.put(target, new Stub(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
     return this;
   }

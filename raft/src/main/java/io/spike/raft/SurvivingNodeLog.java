@@ -43,7 +43,7 @@ public final class SurvivingNodeLog implements AutoCloseable {
           return new SurvivingNodeLog(groupDirectory, lockFile);
         }
       }
-      throw new IOException(directory + " contains no Raft log");
+      throw new EmptyNodeException(directory + " contains no Raft log");
     } catch (IOException | RuntimeException e) {
       lockFile.close();
       throw e;

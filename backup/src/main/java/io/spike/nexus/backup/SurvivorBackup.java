@@ -1,5 +1,6 @@
 package io.spike.nexus.backup;
 
+import io.spike.raft.EmptyNodeException;
 import io.spike.raft.SurvivingNodeLog;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.SurvivingLog;
@@ -40,7 +41,7 @@ public final class SurvivorBackup {
       try (LogStore log = LogStore.open(scratch)) {
         long found = survivor.replayInto(log);
         if (log.state().cluster() == null) {
-          throw new IOException("data directory " + dataDirectory + " does not contain an initialized cluster");
+          throw new EmptyNodeException("data directory " + dataDirectory + " does not contain an initialized cluster");
         }
         OutputStream out = new BufferedOutputStream(file);
         try (LogCopy copy = log.copy().orElseThrow()) {

@@ -1,6 +1,8 @@
 package io.spike.cli.command;
 
 import io.spike.api.AsOf;
+import io.spike.api.ErrorCause;
+import io.spike.api.Reason;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -73,6 +75,11 @@ public abstract class ClusterVerb implements Verb {
         : connector.connect(console, options)) {
       return call.run(client.with(callOptions));
     } catch (SpikeException e) {
+      if (e.errorCause() == ErrorCause.ALREADY_UNSEALED)
+        ResultCode.ALREADY_UNSEALED.record(console);
+      if (e.kind() == SpikeException.Kind.UNAVAILABLE
+          || (e.kind() == SpikeException.Kind.NOT_READY && e.reason() != Reason.FROZEN))
+        ResultCode.NEXUS_UNAVAILABLE.record(console);
       throw CallErrors.of(e, write);
     }
   }

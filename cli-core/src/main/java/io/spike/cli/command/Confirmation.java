@@ -66,6 +66,7 @@ public final class Confirmation {
     if (offer(console, prompt))
       return true;
     console.out().println("Operation canceled.");
+    ResultCode.CANCELED.record(console);
     return false;
   }
 

@@ -1,5 +1,6 @@
 package io.spike.cli.backup;
 
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.nexus.backup.TargetHistory;
@@ -41,8 +42,10 @@ record SuccessorCheck(LogStore log, RestoreJob job) {
           "nothing was restored: " + loss + ". Restore that history with " + TargetFlags.HISTORY + " " + other.id()
               + (isDeleted ? " " + TargetFlags.ORIGINAL_VERSIONS : "") + ", or accept the loss with "
               + TargetFlags.ALLOW_SUPERSEDED + ".");
-    if (isSuperseded || (!isDeleted && other.epoch() > cluster.clusterEpoch()))
+    if (isSuperseded || (!isDeleted && other.epoch() > cluster.clusterEpoch())) {
       job.console.notice("warning: " + loss);
+      ResultCode.LATER_HISTORY.record(job.console);
+    }
   }
 
   /**

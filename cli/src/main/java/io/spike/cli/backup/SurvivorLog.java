@@ -1,6 +1,7 @@
 package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.nexus.backup.TargetHistory;
@@ -34,6 +35,7 @@ record SurvivorLog(LogStore log, Console console) implements AutoCloseable {
   LogStore orIfAhead(@Nullable LogStore target) throws CommandException {
     if (target == null) {
       console.notice("warning: using the file, because the target has no usable backup of its history");
+      ResultCode.NO_USABLE_BACKUP.record(console);
       return log;
     }
     if (!Arrays.equals(log.state().requireCluster().logPublicKey(), target.state().requireCluster().logPublicKey()))

@@ -10,6 +10,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -56,6 +57,7 @@ final class OperatorMoveStart extends ClusterVerb {
           "Stop all writes to this cluster, including revocations?"))
         return ExitCode.OK;
       StartMoveResponse move = client.call(OperatorEndpoints.START_MOVE, new StartMoveRequest(parsed.has(FORCE)));
+      ResultCode.FROZEN.record(console, move.finalPosition());
       move.warnings().forEach(console::notice);
       new Renderer(console.out(), format).print(RawJson.of(Codecs.of(StartMoveResponse.class).encode(move)), () -> {
         console.out().println(

@@ -26,6 +26,7 @@ class KubectlPluginIT {
         get*) echo 1 ;;
         *' --help') [ -e released ] || echo --shard ;;
         *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;
+        *'sh -c '*/tmp/spike-result-*) [ ! -e results ] || { cat results; rm results; } ;;
         *'operator restore') echo SPIKE is now restored ;;
       esac
       """;
@@ -82,6 +83,13 @@ class KubectlPluginIT {
     assertThat(
         run("restore ~/file ~/shard", "if mkdir first; then echo SPIKE is not ready yet; exit 6; fi; " + RESTORED)
             .succeeded())
+        .contains("now restored");
+  }
+
+  @Test
+  void resultCodesDecideInsteadOfText() throws Exception {
+    assertThat(run("restore ~/file ~/shard", "echo started > results; " + RESTORED).failed()).contains("without a result");
+    assertThat(run("restore ~/file ~/shard", "echo restored > results; echo Reworded.").succeeded())
         .contains("now restored");
   }
 
