@@ -2,6 +2,7 @@ package io.spike.nexus.auth;
 
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
@@ -63,7 +64,7 @@ public final class AuthenticatorChain implements Authenticator {
     }
     // Without any identity there is no audit record: unauthenticated clients must not be able to grow the log.
     throw RejectedCredentialException.invalidToken(
-        Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), "the token is not valid");
+        Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), DenialReason.TOKEN_INVALID.code());
   }
 
   /** Whether the operation notices a revocation by itself: a read after it has caught up, a put through its precondition. */

@@ -52,6 +52,10 @@ public final class RotationRecords {
     return store.state().requireCluster().featureLevel() >= FeatureLevel.ROTATION_TESTS;
   }
 
+  boolean recordsRejectionRoutes() {
+    return store.state().requireCluster().featureLevel() >= FeatureLevel.REJECTION_ROUTES;
+  }
+
   boolean allows(Call call, Operation operation, String path) {
     return call.permissions().allows(operation, path, store.state());
   }

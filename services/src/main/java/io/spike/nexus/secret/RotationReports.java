@@ -16,6 +16,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,8 @@ public final class RotationReports {
     }
     return records.changeTest(call, path, old -> {
       requireCurrent(old.isInProgress(report.id()));
-      return old.finished(tester, found, now);
+      return old.finished(tester, found, now)
+.withRejectedAt(records.recordsRejectionRoutes() ? found.login().rejectedAt() : "");
     });
   }
 
@@ -112,6 +114,9 @@ public final class RotationReports {
     }
     if (found != null) {
       records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
+      if (!List.of("", LoginResult.AT_TARGET, LoginResult.AT_TEST_URL).contains(found.login().rejectedAt())) {
+        throw Failure.badRequest("rejectedAt must be target, test-url or empty");
+      }
       if (found.examinedVersion() < 0
           || found.examinedVersion() > secret.selectedVersionNumber(VersionSelection.NEWEST)) {
         throw Failure.badRequest("examinedVersion must be a version of the secret, or 0");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -53,7 +54,7 @@ public final class Tokens {
   public static final Duration MAX_TTL = Duration.ofHours(24);
 
   private static final String PREFIX = "s.";
-  private static final String EXPIRED_REASON = "the token has expired";
+  private static final String EXPIRED_REASON = DenialReason.TOKEN_EXPIRED.code();
   private static final Duration SVID_LOGIN_WAIT = Duration.ofSeconds(1);
   private static final int MAC_BYTES = 16;
   private static final int SYSTEM = 0;
@@ -347,7 +348,7 @@ public final class Tokens {
   private Optional<String> invalidReason(Token token, Optional<Long> stored) throws TenantClosedException {
     long expiresAt = stored.orElse(token.expiresAt());
     if (hasPassed(expiresAt)) {
-      return Optional.of(expiresAt == 0 ? "the token was revoked" : EXPIRED_REASON);
+      return Optional.of(expiresAt == 0 ? DenialReason.TOKEN_REVOKED.code() : EXPIRED_REASON);
     }
     Credential.Login login = token.login();
     if (login == null || limits(token).isPresent()) {
@@ -355,7 +356,7 @@ public final class Tokens {
     }
     return Optional
         .of(issuers.find(token.tenant(), login.issuer()).filter(issuer -> isRevokedByBlock(issuer, token)).isPresent()
-            ? "the token's login was blocked"
+            ? DenialReason.TOKEN_LOGIN_BLOCKED.code()
             : CutoffCheck.ROLE_REMOVED_REASON);
   }
 

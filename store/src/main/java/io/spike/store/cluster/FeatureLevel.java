@@ -50,6 +50,8 @@ public final class FeatureLevel {
   public static final int JWT_CUTOFFS = 7;
   /** From this level on, page cursors have a key of their own. */
   public static final int CURSOR_KEY = 7;
+  /** From this level on, the result of a login test says where the credential was rejected. */
+  public static final int REJECTION_ROUTES = 7;
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
   /** From this level on, an issuer can name its default role, honor warnafter, do without iss, and deny token creation. */
