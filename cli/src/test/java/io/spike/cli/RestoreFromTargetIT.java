@@ -57,6 +57,9 @@ class RestoreFromTargetIT {
     try (RealNexus nexus = new RealNexus(original.resolve("cluster"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true)) {
       nexus.exportShard(original.resolve("old-shard"));
+      Shell restorer = nexus.shell(RESTORER);
+      restorer.input = Files.readAllBytes(original.resolve("old-shard"));
+      assertThat(resultCodes(restorer, "operator restore")).containsExactly("started", "already-unsealed");
       writeSafely(nexus, "first");
       nexus.run("operator backup save " + original.resolve("behind"));
       writeSafely(nexus, "second");
@@ -115,6 +118,31 @@ class RestoreFromTargetIT {
     assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(uploads).hasValue(0);
     assertThat(directory.toFile().list()).containsExactly("target");
+  }
+
+  private static List<String> resultCodes(Shell caller, String command) throws IOException {
+    Path file = original.resolve("result-codes");
+    caller.environment.put("SPIKE_RESULT_FILE", file.toString());
+    caller.run(command);
+    return Files.readAllLines(file);
+  }
+
+  @Test
+  void recoveryWritesResultCodes() throws Exception {
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
+      Shell restorer = nexus.shell(RESTORER);
+      restorer.directory = directory;
+      assertThat(resultCodes(restorer, RESTORE + " --dry-run")).containsExactly("started", "restorable");
+      assertThat(resultCodes(restorer, RESTORE)).containsExactly("started", "restored");
+      restorer.input = Files.readAllBytes(original.resolve("old-shard"));
+      assertThat(resultCodes(restorer, "operator restore")).containsExactly("started", "unsealed");
+    }
+    assertThat(resultCodes(shell, "operator raft export survivor --data-dir restored/nexus").getLast())
+        .matches("exported [0-9a-f]+ \\d+ \\d+ \\d+\\.\\d+ \\S+Z");
+    Path raft = Files.createDirectories(directory.resolve("blank/raft"));
+    Files.createFile(raft.resolve("owner"));
+    Files.createFile(raft.resolve("lock"));
+    assertThat(resultCodes(shell, "operator raft export none --data-dir blank")).containsExactly("started", "no-data");
   }
 
   private String restoredPassword(String flags, String shard) throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.DerivedKey;
+import io.spike.api.LoginResult;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.PublishedCredential;
 import io.spike.api.PublishedCredential.State;
@@ -356,7 +357,10 @@ class VerifiedRotationIT extends DatabaseFixture {
     try (HeldPorts ports = new HeldPorts(); TestDatabase route = TestDatabase.postgreSql(home, ports.next())) {
       spike.defineTarget("routed", "{kind: postgresql, url: '%s', testUrl: '%s', admin: %s, secrets: {%s: [routed]}}"
           .formatted(database.url, route.url, ADMIN, path));
-      assertThat(states(spike.settle(path))).containsExactly(State.WORKING);
+      Rotation tested = spike.settle(path);
+      assertThat(states(tested)).containsExactly(State.WORKING);
+      assertThat(Objects.requireNonNull(Objects.requireNonNull(tested.verification()).login()).rejectedAt())
+          .isEqualTo(LoginResult.AT_TEST_URL);
 
       assertThat(spike.rotate(path, false).error()).contains("testUrl");
       assertThat(database.accepts(spike.read(path))).isTrue();

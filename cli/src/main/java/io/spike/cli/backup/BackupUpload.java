@@ -2,6 +2,7 @@ package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
@@ -59,15 +60,16 @@ final class BackupUpload {
         last.forEach(upload);
       }
     } catch (SpikeException e) {
-      // This is how an empty node of 0.2.0 responds to a route that it does not know.
+      // A fallback for 0.2.0: this is how its empty node responds to a route that it does not know.
       if (rehearses && String.valueOf(e.getMessage()).contains("the cluster is not initialized"))
         throw CommandException.usage(
             "nothing was restored: this cluster does not support " + BackupRestore.REHEARSAL
                 + "; upgrade all its nodes first.");
       throw e;
     }
+    ResultCode.RESTORED.record(console);
     console.out()
-        .print("The cluster is restored to position " + restored.position()
+.print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
             + ".\nIf 'spike status' shows it as sealed, run 'spike operator shards submit' once for each shard.\n");
     if (restored.cluster().featureLevel() >= FeatureLevel.SHARD_HOLDERS)

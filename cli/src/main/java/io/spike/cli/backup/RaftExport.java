@@ -1,6 +1,7 @@
 package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.command.Verb;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
@@ -9,12 +10,14 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.backup.SurvivorBackup;
+import io.spike.raft.EmptyNodeException;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.SurvivingLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 
 /**
  * The {@code spike operator raft export} command: after a loss of quorum, turns a stopped node's data directory into a
@@ -46,9 +49,15 @@ public final class RaftExport implements Verb {
       log = write(console.directory().resolve(dataDirectory), file);
       file.finish();
     } catch (IOException e) {
+      if (e instanceof EmptyNodeException)
+        ResultCode.NO_DATA.record(console);
       throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
     }
     Backup backup = BackupInspector.read(name, console);
+    if (backup.origin().isRehearsal())
+      ResultCode.REHEARSAL.record(console);
+    ResultCode.EXPORTED.record(console, HexFormat.of().formatHex(backup.cluster().clusterId()), log.term(), log.index(),
+        backup.position(), Instant.ofEpochSecond(0, backup.time()));
     BackupInspector.print(backup, console);
     if (backup.cluster().rotation() != null)
       console

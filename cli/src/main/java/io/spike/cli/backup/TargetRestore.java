@@ -4,6 +4,7 @@ import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.backup.TargetHistories.Deleted;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
@@ -81,8 +82,9 @@ final class TargetRestore {
       return new EarlierRestore(client, backup, to, job).run(file, history);
     if (client.isPresent())
       return uploadOrResume(client.get(), move, history, backup, file);
+    ResultCode.RESTORABLE.record(console);
     console.out()
-        .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
+.println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");
     return ExitCode.OK;
   }

@@ -4,6 +4,7 @@ import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ResultCode;
 import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -39,9 +40,12 @@ public final class OperatorShardsSubmit extends ClusterVerb {
         if (note != null)
           console.err().println("spike: " + note);
         if (response.needsKeepers()) {
+          ResultCode.NEEDS_KEEPERS.record(console);
           console.out().print("\n  The root key is restored, but SPIKE is not ready until its Keepers run.\n\n");
           return ExitCode.NOT_READY;
         }
+        if (response.restored())
+          ResultCode.UNSEALED.record(console);
         console.out().print(response.restored()
             ? "\n  SPIKE is now restored and ready to use.\n\n"
             : "\n  Shards collected:  " + response.collected() + "\n  Shards remaining:  " + response.remaining()

@@ -1,5 +1,6 @@
 package io.spike.nexus.seal;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.Reason;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shard;
@@ -121,7 +122,8 @@ public final class RecoveryShards {
       ShardReceipt receipt = restorer.submit(0, caller, index, shard, label, call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());
-        case REFUSED -> throw Failure.badRequest(receipt.message());
+        case REFUSED -> throw Failure.badRequest(receipt.message())
+.because(receipt.isAlreadyUnsealed() ? ErrorCause.ALREADY_UNSEALED : ErrorCause.OTHER);
         case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.message());
       };
     }

@@ -182,8 +182,7 @@ public final class RootKeyRestorer implements AutoCloseable {
     if (store.sealManager().isUnsealed() && !cluster.sealed()) {
       return restored || isJustRestored(cluster)
           ? new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "")
-          : ShardReceipt.of(ShardReceipt.Status.REFUSED,
-              "the cluster already has its root key; there is nothing to restore");
+          : ShardReceipt.ALREADY_UNSEALED;
     }
     ShardCollection current = collectionFor(shareSet, status.term(), cluster);
     boolean isFirstShard = progress.isEmpty();

@@ -26,6 +26,15 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
     REFUSED, NOT_READY, NOT_LEADER
   }
 
+  static final ShardReceipt ALREADY_UNSEALED = new ShardReceipt(Status.REFUSED, 0, 0, true,
+      "the cluster already has its root key; there is nothing to restore");
+
+  /** Whether a shard was refused only because the key needs none. */
+  boolean isAlreadyUnsealed() {
+    // The text is a fallback for a leader up to 0.3.0.
+    return status == Status.REFUSED && (restored || message.contains("already has its root key"));
+  }
+
   static ShardReceipt of(Status status, String message) {
     return new ShardReceipt(status, 0, 0, false, message);
   }
