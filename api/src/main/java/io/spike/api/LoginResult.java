@@ -24,6 +24,7 @@ public record LoginResult(@JsonField(absent = "NOT_TESTED") Outcome outcome, lon
   public LoginResult(Outcome outcome, long version, String error) {
     this(outcome, version, error, "");
   }
+
   /** How a login ended. */
   public enum Outcome {
     /** The credential could not be tried, for example because the target does not list its user. */

@@ -25,7 +25,8 @@ class ErrorCauseTest {
       of-later-release, permission denied: why,   spike why
       """)
   void causeDecidesInsteadOfMessage(String cause, String message, String expected) {
-    nexus.respond("/v1/store/secrets?action=get", 401, "{'data':null,'err':'access_unauthorized'}", Headers.CAUSE, cause,
+    nexus.respond("/v1/store/secrets?action=get", 401, "{'data':null,'err':'access_unauthorized'}", Headers.CAUSE,
+        cause,
         Headers.MESSAGE, message);
     assertThat(shell.run("secret get a").err()).contains(expected);
   }

@@ -75,7 +75,8 @@ final class AttemptFailures {
 
   private static ErrorCause errorCause(HttpResponse<byte[]> response) {
     return response.headers().firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElseGet(
-        () -> LegacyErrorText.causeOf(response.statusCode(), response.headers().firstValue(Headers.MESSAGE).orElse("")));
+        () -> LegacyErrorText.causeOf(response.statusCode(),
+            response.headers().firstValue(Headers.MESSAGE).orElse("")));
   }
 
   private static @Nullable String similarPath(HttpResponse<byte[]> response) {

@@ -86,7 +86,8 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
       CredentialList credentials) {
     long version = versions.currentNumber();
     if (credentials.isRejected(versions.current()) && !Objects.requireNonNull(rotation.verification()).retest()) {
-      return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential", LoginResult.AT_TARGET);
+      return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential",
+          LoginResult.AT_TARGET);
     }
     try {
       Login login = accounts.tryCurrent(versions);

@@ -23,6 +23,11 @@ public final class SurvivorBackup {
 
   private SurvivorBackup() {}
 
+  /** Whether {@link #write} failed only because the node has no data. */
+  public static boolean isDueToEmptyNode(IOException failure) {
+    return failure instanceof EmptyNodeException;
+  }
+
   /**
    * Writes the backup without closing {@code file}. The node is not modified: its store is copied first, with tables
    * hard-linked.

@@ -69,7 +69,7 @@ final class BackupUpload {
     }
     ResultCode.RESTORED.record(console);
     console.out()
-.print("The cluster is restored to position " + restored.position()
+        .print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())
             + ".\nIf 'spike status' shows it as sealed, run 'spike operator shards submit' once for each shard.\n");
     if (restored.cluster().featureLevel() >= FeatureLevel.SHARD_HOLDERS)

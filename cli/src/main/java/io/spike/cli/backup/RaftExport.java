@@ -10,7 +10,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.backup.SurvivorBackup;
-import io.spike.raft.EmptyNodeException;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.SurvivingLog;
 import java.io.IOException;
@@ -49,7 +48,7 @@ public final class RaftExport implements Verb {
       log = write(console.directory().resolve(dataDirectory), file);
       file.finish();
     } catch (IOException e) {
-      if (e instanceof EmptyNodeException)
+      if (SurvivorBackup.isDueToEmptyNode(e))
         ResultCode.NO_DATA.record(console);
       throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
     }

@@ -84,7 +84,7 @@ final class TargetRestore {
       return uploadOrResume(client.get(), move, history, backup, file);
     ResultCode.RESTORABLE.record(console);
     console.out()
-.println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
+        .println("A restore would reach position " + backup.position() + ". Recovery shards needed to unseal it: "
             + BackupInspector.describeRequiredShards(backup.cluster()) + ".");
     return ExitCode.OK;
   }

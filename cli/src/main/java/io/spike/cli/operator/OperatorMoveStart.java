@@ -57,7 +57,7 @@ final class OperatorMoveStart extends ClusterVerb {
           "Stop all writes to this cluster, including revocations?"))
         return ExitCode.OK;
       StartMoveResponse move = client.call(OperatorEndpoints.START_MOVE, new StartMoveRequest(parsed.has(FORCE)));
-      ResultCode.FROZEN.record(console, move.finalPosition());
+      ResultCode.FROZEN.record(console, String.valueOf(move.finalPosition()));
       move.warnings().forEach(console::notice);
       new Renderer(console.out(), format).print(RawJson.of(Codecs.of(StartMoveResponse.class).encode(move)), () -> {
         console.out().println(

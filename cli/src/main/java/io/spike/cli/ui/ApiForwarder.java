@@ -120,7 +120,8 @@ final class ApiForwarder {
 
   /** Restores what the server sent, so that the console cannot tell the proxy from a node. */
   private static Response failure(SpikeException e) {
-    Map<String, String> headers = new HashMap<>(Map.of(Headers.REQUEST_ID, e.requestId(), Headers.CAUSE, e.errorCause().wire()));
+    Map<String, String> headers = new HashMap<>(
+        Map.of(Headers.REQUEST_ID, e.requestId(), Headers.CAUSE, e.errorCause().wire()));
     Reason reason = e.reason();
     if (reason != null)
       headers.put(Headers.REASON, reason.wire());

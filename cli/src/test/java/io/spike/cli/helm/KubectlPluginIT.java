@@ -88,7 +88,8 @@ class KubectlPluginIT {
 
   @Test
   void resultCodesDecideInsteadOfText() throws Exception {
-    assertThat(run("restore ~/file ~/shard", "echo started > results; " + RESTORED).failed()).contains("without a result");
+    assertThat(run("restore ~/file ~/shard", "echo started > results; " + RESTORED).failed())
+        .contains("without a result");
     assertThat(run("restore ~/file ~/shard", "echo restored > results; echo Reworded.").succeeded())
         .contains("now restored");
   }

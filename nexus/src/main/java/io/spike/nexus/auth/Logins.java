@@ -127,7 +127,8 @@ public final class Logins {
       Optional<String> refusal = findJwtRefusal(
           new IssuerScopedName(definition.tenant(), definition.name(), identity.subject()), issuedAt);
       if (refusal.isPresent()) {
-        throw rejection(request, definition, identity.subject(), true, refusal.get(), failure(ErrorCause.JWT_REJECTED, refusal.get()));
+        throw rejection(request, definition, identity.subject(), true, refusal.get(),
+            failure(ErrorCause.JWT_REJECTED, refusal.get()));
       }
       return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
@@ -140,7 +141,8 @@ public final class Logins {
         roles.recordRejection(definition, e.claimed().get(), request.address());
       }
       String reason = String.valueOf(e.getMessage());
-      throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, failure(ErrorCause.JWT_REJECTED, reason));
+      throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason,
+          failure(ErrorCause.JWT_REJECTED, reason));
     }
   }
 
@@ -217,7 +219,7 @@ public final class Logins {
       }
       return roles.record(call, identity);
     } catch (InvalidJwtException e) {
-      throw failure(ErrorCause.JWT_REJECTED, e.getMessage());
+      throw failure(ErrorCause.JWT_REJECTED, String.valueOf(e.getMessage()));
     }
   }
 

@@ -138,12 +138,12 @@ final class AccessListing {
               .map(_ -> Match.possible(
                   "it was granted to this name in another letter case, or under an ID that the name does not have now")))
           .ifPresent(match -> add(match,
- describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
+              describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
     }
     for (SubjectIdentity identity : identities) {
       Optional<Scope> scope = identity.principal().scope();
       matcher.byBuiltInRole(identity, target).ifPresent(match -> add(match,
- builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
+          builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
               List.of())));
     }
     // A list of everything has these policies already.

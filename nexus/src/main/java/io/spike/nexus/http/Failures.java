@@ -54,7 +54,7 @@ final class Failures {
         case NOTHING -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
         case INVALID_TOKEN -> Failure.INVALID_TOKEN;
         case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIAL_REASON_PREFIX + e.caller().policy())
-.because(ErrorCause.EXPLAINED_DENIAL);
+            .because(ErrorCause.EXPLAINED_DENIAL);
       };
       case TenantClosedException e -> tenantNotServing(e.state());
       case RefusedException e -> of(e.refusal(), e.scope());

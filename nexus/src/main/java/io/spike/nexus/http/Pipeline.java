@@ -219,7 +219,8 @@ final class Pipeline {
           context.setAllowed(permissions, permissions.authorizeIgnoringTenantState());
         } catch (DeniedException _) {
           // The token's own tenant is sealed, and with it the policies that would allow the request.
-          throw new RejectedCredentialException(credential, resource, DenialReason.TOKEN_TENANT_SEALED.code(), Failures.of(e));
+          throw new RejectedCredentialException(credential, resource, DenialReason.TOKEN_TENANT_SEALED.code(),
+              Failures.of(e));
         }
       }
       throw e;

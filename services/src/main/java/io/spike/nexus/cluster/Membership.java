@@ -187,7 +187,7 @@ public final class Membership {
     Optional<String> refusal = Await.on(raft.changeMembership(request, deadline), deadline);
     if (refusal.isPresent()) {
       throw conflict(refusal.get())
-.because(JoinRefusal.matches(refusal.get()) ? ErrorCause.NODE_NOT_WAITING : ErrorCause.OTHER);
+          .because(JoinRefusal.matches(refusal.get()) ? ErrorCause.NODE_NOT_WAITING : ErrorCause.OTHER);
     }
   }
 

@@ -31,7 +31,8 @@ record RiskFindings(EventStore store, Set<String> trustDomains) {
   void addTo(List<PolicyLint.Finding> findings, String tenant, ActivePolicy policy) {
     for (PolicyLint.Finding risk : of(tenant, policy, policy.name())) {
       OptionalInt unanchored = IntStream.range(0, findings.size())
-          .filter(i -> findings.get(i).rule() == PolicyLint.Rule.UNANCHORED && findings.get(i).field().equals(risk.field()))
+          .filter(
+              i -> findings.get(i).rule() == PolicyLint.Rule.UNANCHORED && findings.get(i).field().equals(risk.field()))
           .findFirst();
       if (unanchored.isPresent() && risk.rule() == PolicyLint.Rule.UNANCHORED) {
         findings.set(unanchored.getAsInt(), new PolicyLint.Finding(risk.policy(), risk.rule(),

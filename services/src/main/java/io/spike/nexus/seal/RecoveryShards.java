@@ -123,7 +123,7 @@ public final class RecoveryShards {
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());
         case REFUSED -> throw Failure.badRequest(receipt.message())
-.because(receipt.isAlreadyUnsealed() ? ErrorCause.ALREADY_UNSEALED : ErrorCause.OTHER);
+            .because(receipt.isAlreadyUnsealed() ? ErrorCause.ALREADY_UNSEALED : ErrorCause.OTHER);
         case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.message());
       };
     }

@@ -96,7 +96,7 @@ public final class RotationReports {
     return records.changeTest(call, path, old -> {
       requireCurrent(old.isInProgress(report.id()));
       return old.finished(tester, found, now)
-.withRejectedAt(records.recordsRejectionRoutes() ? found.login().rejectedAt() : "");
+          .withRejectedAt(records.recordsRejectionRoutes() ? found.login().rejectedAt() : "");
     });
   }
 

@@ -76,7 +76,7 @@ public final class StoredLoginTest {
         && (message.getDerivedVersionsCount() == 0 || message.getDerivedVersionsList().equals(derivedVersions))
             ? Optional.of(
                 new LoginResult(LoginResult.Outcome.valueOf(message.getOutcome().name()), version, message.getError(),
- message.getRejectedAt()))
+                    message.getRejectedAt()))
             : Optional.empty();
   }
 

@@ -82,10 +82,12 @@ public final class PolicyLint {
       String path = policy.text().widestPathPattern();
       if (!policy.text().isForGroup()) {
         checkAnchors(PolicyRisks.ID_FIELD, id)
-.ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.ID_FIELD)));
+            .ifPresent(
+                text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.ID_FIELD)));
       }
       checkAnchors(PolicyRisks.PATH_FIELD, path)
-.ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.PATH_FIELD)));
+          .ifPresent(
+              text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.PATH_FIELD)));
       if (!policy.text().isForGroup() && hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));

@@ -49,7 +49,8 @@ public final class PolicyRisks {
     looseId.ifPresent(loose -> risks
         .add(new Risk(loose.rule(), ID_FIELD, describe(ID_FIELD, loose), example("", loose, "/web"), subject, path)));
     loosePath.ifPresent(loose -> risks
-        .add(new Risk(loose.rule(), PATH_FIELD, describe(PATH_FIELD, loose), example(root, loose, "/db"), subject, path)));
+        .add(new Risk(loose.rule(), PATH_FIELD, describe(PATH_FIELD, loose), example(root, loose, "/db"), subject,
+            path)));
     // An exclusion that matches too much grants nothing, so only a glob is a risk there.
     text.excludePatterns().stream().flatMap(exclusion -> LoosePattern.find(exclusion, "-admin").stream())
         .filter(loose -> loose.rule() == PolicyLint.Rule.GLOB)
