@@ -19,11 +19,13 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.identity.PemFiles;
-import io.spike.keeper.ServerReports;
 import java.io.IOException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -128,11 +130,12 @@ public final class OperatorRotateAll extends ClusterVerb {
       return new CompromiseRequest(time, List.of(),
           GlobalOptions.duration(SVID_LIFETIME, parsed.value(SVID_LIFETIME, "")).toSeconds(), "");
     try {
-      return new CompromiseRequest(time,
-          PemFiles.completeCertificates(console.directory().resolve(parsed.value(OLD_CA, "")))
-              .stream().map(ServerReports::encode).toList(),
-          0, "");
-    } catch (IOException e) {
+      List<String> authorities = new ArrayList<>();
+      for (var authority : PemFiles.completeCertificates(console.directory().resolve(parsed.value(OLD_CA, "")))) {
+        authorities.add(Base64.getEncoder().encodeToString(authority.getEncoded()));
+      }
+      return new CompromiseRequest(time, authorities, 0, "");
+    } catch (IOException | CertificateException e) {
       throw CommandException.usage(OLD_CA + ": " + e.getMessage() + ".");
     }
   }
