@@ -154,7 +154,10 @@ class ArchitectureTest {
       .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"))
       .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
-  /** Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082). */
+  /**
+   * Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082).
+   * Encryption to a holder uses only public and single-use keys.
+   */
   @ArchTest
   static final ArchRule ONLY_TLS_HANDSHAKES_AND_OPEN_PGP_USE_BOUNCY_CASTLE = noClasses().that()
       .doNotBelongToAnyOf(load("backup.OpenPgpKeys"), load("backup.OpenPgpMessages")).and()

@@ -96,16 +96,16 @@ class OpenPgpKeysIT {
     String fingerprint = gpg.generate("alice");
     Instant later = Instant.now().plus(Duration.ofDays(400));
     HolderKey first = read(gpg.run("--export"));
-    assertThat(first.isExpiredAt(later)).isTrue();
+    assertThat(first.isExpiredAt(later.getEpochSecond())).isTrue();
     assertThatThrownBy(() -> OpenPgpKeys.read(gpg.export("alice"), later)).hasMessageContaining("has expired");
 
     gpg.run("--quick-set-expire", fingerprint, "2y", "*");
     HolderKey extended = OpenPgpKeys.read(gpg.export("alice"), later);
     assertThat(extended.isSameAs(first)).isTrue();
-    assertThat(extended.isExpiredAt(later)).isFalse();
+    assertThat(extended.isExpiredAt(later.getEpochSecond())).isFalse();
 
     gpg.run("--quick-set-expire", fingerprint, "1m");
-    assertThat(read(gpg.run("--export")).isExpiredAt(later)).as("the primary key's expiry counts too").isTrue();
+    assertThat(read(gpg.run("--export")).isExpiredAt(later.getEpochSecond())).as("the primary key's expiry counts too").isTrue();
 
     gpg.revoke(fingerprint);
     assertThat(read(gpg.run("--export")).isRevoked()).isTrue();

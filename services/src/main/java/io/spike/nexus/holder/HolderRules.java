@@ -1,9 +1,11 @@
 package io.spike.nexus.holder;
 
+import com.google.protobuf.ByteString;
 import io.spike.api.AddHolderRequest;
 import io.spike.api.ErrorCode;
 import io.spike.api.RemoveHoldersRequest;
 import io.spike.nexus.call.Failure;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.metadata.HolderKey;
 import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.metadata.ShardHolder;
@@ -29,7 +31,7 @@ final class HolderRules {
     if (old != null && old.key().isSameAs(key)) {
       return current.with(new ShardHolder(name, key, old.challengeKey(), old.confirmedAt()));
     }
-    HolderRegistration next = current.with(ShardHolder.unconfirmed(name, key));
+    HolderRegistration next = current.with(new ShardHolder(name, key, ByteString.copyFrom(Crypto.random(Crypto.KEY_BYTES)), 0));
     if (key.isRevoked()) {
       if (old == null || !old.key().fingerprint().equals(key.fingerprint())) {
         throw Failure.badRequest("key " + key.fingerprint() + " is revoked; have its holder create a new one");

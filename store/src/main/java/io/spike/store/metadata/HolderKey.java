@@ -1,7 +1,6 @@
 package io.spike.store.metadata;
 
 import com.google.protobuf.ByteString;
-import java.time.Instant;
 import java.util.List;
 
 /**
@@ -20,7 +19,7 @@ public record HolderKey(String fingerprint, ByteString encryptionKey, List<Strin
     return fingerprint.equals(other.fingerprint) && encryptionKey.equals(other.encryptionKey);
   }
 
-  public boolean isExpiredAt(Instant time) {
-    return expiresAt != 0 && expiresAt <= time.getEpochSecond();
+  public boolean isExpiredAt(long epochSecond) {
+    return expiresAt != 0 && expiresAt <= epochSecond;
   }
 }

@@ -18,10 +18,6 @@ public record ShardHolder(String name, HolderKey key, ByteString challengeKey, l
   /** Names become part of file names. */
   public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,39}");
 
-  public static ShardHolder unconfirmed(String name, HolderKey key) {
-    return new ShardHolder(name, key, ByteString.copyFrom(Crypto.random(Crypto.KEY_BYTES)), 0);
-  }
-
   public byte[] challengeMac(String text) {
     try (SecretBytes macKey = SecretBytes.copyAndWipe(challengeKey.toByteArray())) {
       return Crypto.hmac(macKey, text.getBytes(US_ASCII));

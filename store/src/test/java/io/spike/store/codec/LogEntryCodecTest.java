@@ -13,9 +13,9 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
 import io.spike.store.policy.PolicyEvent;
@@ -70,7 +70,7 @@ class LogEntryCodecTest {
       assertThat(EntryKind.of(kind.code())).isEqualTo(kind);
       assertThat(Subject.of(kind.subject().code())).isEqualTo(kind.subject());
     }
-    assertThatThrownBy(() -> EntryKind.of(15)).hasMessage("entry kind 15 is unknown");
+    assertThatThrownBy(() -> EntryKind.of(31)).hasMessage("entry kind 31 is unknown");
   }
 
   private static int firstCode(Subject subject) {
