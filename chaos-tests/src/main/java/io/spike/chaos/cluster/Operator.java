@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -127,11 +129,24 @@ public final class Operator {
 
   /** Unseals the cluster with the exported shards. */
   public void unsealWithRecoveryShards() throws IOException, InterruptedException {
+    unsealWith(shards.entrySet().stream()
+        .map(shard -> Map.<String, Object>of("id", Integer.parseInt(shard.getKey()), "shard", shard.getValue())).toList());
+  }
+
+  /** Unseals the cluster with the lines that holders have decrypted. */
+  public void unsealWithHolderShards(List<String> lines) throws IOException, InterruptedException {
+    unsealWith(lines.stream().map(line -> line.split(":", -1)).map(fields -> {
+      byte[] value = HexFormat.of().parseHex(fields[2]);
+      return Map.<String, Object>of("id", Integer.parseInt(fields[1]), "label", fields[3], "shard",
+          IntStream.range(0, value.length).map(i -> Byte.toUnsignedInt(value[i])).boxed().toList());
+    }).toList());
+  }
+
+  private void unsealWith(List<Map<String, Object>> requests) throws IOException, InterruptedException {
     // The leader collects the shards, so they are submitted again if it changes meanwhile.
     Await.until("the recovery shards have unsealed the cluster", () -> {
-      for (Map.Entry<String, JsonNode> shard : shards.entrySet()) {
-        Response response = send("/spike/pilot/role/restore", Call.post("/v1/operator/restore",
-            Map.of("id", Integer.parseInt(shard.getKey()), "shard", shard.getValue())));
+      for (Map<String, Object> request : requests) {
+        Response response = send("/spike/pilot/role/restore", Call.post("/v1/operator/restore", request));
         if (response.isOk() && response.json().path("restored").asBoolean(false)) {
           return true;
         }

@@ -152,9 +152,7 @@ final class SiteLoss {
     }
     recorder.add(new Event.Restored(recorder.elapsedNanos(), Position.parse(position.group(1)).sequence()));
     if (plan.hasHolders()) {
-      for (String shard : shards) {
-        cluster.runCli(RESTORER, List.of("operator", "shards", "submit"), shard);
-      }
+      operator.unsealWithHolderShards(shards);
     } else {
       operator.unsealWithRecoveryShards();
     }
