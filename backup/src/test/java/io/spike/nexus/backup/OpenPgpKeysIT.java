@@ -105,7 +105,8 @@ class OpenPgpKeysIT {
     assertThat(extended.isExpiredAt(later.getEpochSecond())).isFalse();
 
     gpg.run("--quick-set-expire", fingerprint, "1m");
-    assertThat(read(gpg.run("--export")).isExpiredAt(later.getEpochSecond())).as("the primary key's expiry counts too").isTrue();
+    assertThat(read(gpg.run("--export")).isExpiredAt(later.getEpochSecond())).as("the primary key's expiry counts too")
+        .isTrue();
 
     gpg.revoke(fingerprint);
     assertThat(read(gpg.run("--export")).isRevoked()).isTrue();

@@ -130,7 +130,8 @@ public final class Operator {
   /** Unseals the cluster with the exported shards. */
   public void unsealWithRecoveryShards() throws IOException, InterruptedException {
     unsealWith(shards.entrySet().stream()
-        .map(shard -> Map.<String, Object>of("id", Integer.parseInt(shard.getKey()), "shard", shard.getValue())).toList());
+        .map(shard -> Map.<String, Object>of("id", Integer.parseInt(shard.getKey()), "shard", shard.getValue()))
+        .toList());
   }
 
   /** Unseals the cluster with the lines that holders have decrypted. */

@@ -27,7 +27,7 @@ class KubectlPluginIT {
         *' --help') [ -e released ] || echo --shard ;;
         *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;
         *'sh -c '*/tmp/spike-result-*) [ ! -e results ] || { cat results; rm results; } ;;
-        *'operator restore') echo SPIKE is now restored ;;
+        *'operator restore') cat > submitted; echo SPIKE is now restored ;;
       esac
       """;
 
@@ -123,5 +123,25 @@ class KubectlPluginIT {
   void invalidArgumentsAreRejectedBeforeAnyRequest(String arguments, String message) throws Exception {
     assertThat(run(arguments, "").failed()).contains(message);
     assertThat(directory.resolve("calls")).doesNotExist();
+  }
+
+  @Test
+  void shardFromPipeIsReadOnce() throws Exception {
+    Files.writeString(directory.resolve("restore"), RESTORED);
+    Path script = Files.writeString(directory.resolve("script"),
+        Helm.CHART + "/bin/kubectl-spike restore --from-target <(echo decrypted)");
+
+    Helm.offline(directory).run("env PATH=" + directory + ":/usr/bin:/bin bash " + script).succeeded();
+
+    assertThat(directory.resolve("input")).content().startsWith("decrypted");
+    assertThat(directory.resolve("submitted")).hasContent("decrypted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"challenge, spike-recover", "shard, spike-from-target"})
+  void holderCommandsRunInPodOfTheirRole(String command, String template) throws Exception {
+    run("operator holders " + command + " alice", "").succeeded();
+
+    assertThat(calls()).contains("cronjob/" + template, "spike operator holders " + command + " alice");
   }
 }

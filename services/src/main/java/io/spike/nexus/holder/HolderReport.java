@@ -53,7 +53,8 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
     if (registration.needsApproval(cluster)) {
       found.add(new NodeProblem(ProblemCode.HOLDERS_NOT_APPROVED, "the list is from before the last restore"));
     }
-    registration.holders().stream().filter(holder -> holder.key().isRevoked() || holder.key().isExpiredAt(now.getEpochSecond()))
+    registration.holders().stream()
+        .filter(holder -> holder.key().isRevoked() || holder.key().isExpiredAt(now.getEpochSecond()))
         .forEach(holder -> found.add(
             new NodeProblem(ProblemCode.HOLDER_KEY_INVALID, "the key of " + holder.name() + " is " + stateOf(holder))));
     if (check.isEmpty() && registration.setNumber() > 0) {
@@ -104,7 +105,9 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
     if (holder.key().isRevoked()) {
       return "revoked";
     }
-    return holder.key().isExpiredAt(now.getEpochSecond()) ? "expired" : holder.isConfirmed() ? "confirmed" : "unconfirmed";
+    return holder.key().isExpiredAt(now.getEpochSecond())
+        ? "expired"
+        : holder.isConfirmed() ? "confirmed" : "unconfirmed";
   }
 
   private static @Nullable Instant timeOf(long seconds) {

@@ -31,7 +31,8 @@ final class HolderRules {
     if (old != null && old.key().isSameAs(key)) {
       return current.with(new ShardHolder(name, key, old.challengeKey(), old.confirmedAt()));
     }
-    HolderRegistration next = current.with(new ShardHolder(name, key, ByteString.copyFrom(Crypto.random(Crypto.KEY_BYTES)), 0));
+    HolderRegistration next = current
+        .with(new ShardHolder(name, key, ByteString.copyFrom(Crypto.random(Crypto.KEY_BYTES)), 0));
     if (key.isRevoked()) {
       if (old == null || !old.key().fingerprint().equals(key.fingerprint())) {
         throw Failure.badRequest("key " + key.fingerprint() + " is revoked; have its holder create a new one");

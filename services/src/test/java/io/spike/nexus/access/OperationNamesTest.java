@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A query by operation name finds both successful and denied requests. */
 class OperationNamesTest {
 
-  private static final Set<EntryKind> INTERNAL_KINDS = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED, EntryKind.HOLDER_SHARDS_STORED,
+  private static final Set<EntryKind> INTERNAL_KINDS = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED,
+      EntryKind.HOLDER_SHARDS_STORED,
       EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_ERASED,
       EntryKind.TENANT_PAYLOADS_ERASED, EntryKind.TENANT_ERASURE_CERTIFIED, EntryKind.SECRET_PRUNED,
