@@ -143,7 +143,7 @@ class ShardHoldersIT {
           run(RESTORER, RESTORE + " --dry-run --to " + beforeRemoval, oldPair + alice + bob, ExitCode.CHANGES).err())
           .containsPattern("shard holder carol .*: removed");
 
-      run(RESTORER, RESTORE, alice + bob, 0);
+      assertThat(run(RESTORER, RESTORE, alice + bob, 0).err()).contains("it takes 2 of alice, bob");
       assertBadShardsAreRefused(alice, old);
       assertThat(submit(alice)).contains("remaining:  1");
       assertThat(submit(alice)).contains("remaining:  1");
@@ -155,7 +155,8 @@ class ShardHoldersIT {
       nexus.run("operator rotate root");
       awaitStatus("waiting for 'spike operator shards export'", "holders-not-approved");
       assertThat(files("new-target/shards")).hasSize(2);
-      holders("approve", "y\n");
+      assertThat(holders("approve", "y\n")).contains("alice " + new String(
+          gpg.run("--with-colons", "--list-keys", "alice"), UTF_8).replaceFirst("(?s).*\nfpr:+(\\w+):.*", "$1"));
       awaitRootEpoch(3);
     }
   }
@@ -193,7 +194,7 @@ class ShardHoldersIT {
 
       gpg.revoke(fingerprint);
       holders("add alice -", gpg.export("alice"));
-      awaitStatus("the key of alice is revoked", "holder-rotation-pending");
+      awaitStatus("the key of alice is revoked", "holder-rotation-pending", "current holders cannot unseal");
       register("carol");
       awaitRootEpoch(2);
       assertThat(files("target/shards")).map(Path::toString).filteredOn(name -> name.contains("-root2-")).hasSize(2)
@@ -256,6 +257,38 @@ class ShardHoldersIT {
       assertThat(run(RESTORER, "operator shards submit", shards.getLast(), 1).err()).contains("another history");
       submit(shard("alice"));
       assertThat(submit(shard("bob"))).contains("is now restored");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void restoredRootKeyIsReplacedBecauseALaterHolderHasItsShard() throws Exception {
+    String restore;
+    try (RealNexus _ = start("original", "target", true)) {
+      Stream.of("alice", "bob").forEach(this::register);
+      awaitRootEpoch(1);
+      RestoreFromTargetIT.writeSafely(nexus, "first");
+      restore = RESTORE + " --to " + nexus.admin.cluster().position();
+      register("carol");
+      holders("remove carol", "");
+      awaitStatus("1 older backup");
+      awaitRootEpoch(2);
+      RestoreFromTargetIT.writeSafely(nexus, "second");
+    }
+    List<String> shards = Stream.of("alice --root-epoch 1", "bob --root-epoch 1", "alice", "bob").map(this::shard)
+        .toList();
+    for (Path file : files("target/shards")) {
+      if (file.toString().matches(".*-root2-.*-bob.asc"))
+        Files.delete(file);
+    }
+    assertThat(run(RESTORER, "operator backup restore --from target --dry-run", "", 8).err())
+        .contains("too few intact");
+    assertThat(refusal("shard alice --from target", "", 0)).contains("warning", "root epoch 2");
+    try (RealNexus _ = start("restored", "new-target", false)) {
+      assertThat(run(RESTORER, restore, String.join("", shards), 0).err()).contains("carol: added and removed");
+      shards.subList(0, 2).forEach(this::submit);
+      holders("approve --yes", "");
+      awaitRootEpoch(2);
     }
   }
 }

@@ -19,12 +19,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.bcpg.ArmoredOutputStream;
+import org.bouncycastle.bcpg.BCPGInputStream;
 import org.bouncycastle.bcpg.PacketFormat;
 import org.bouncycastle.bcpg.PublicKeyAlgorithmTags;
+import org.bouncycastle.bcpg.PublicKeyPacket;
+import org.bouncycastle.openpgp.PGPException;
 import org.bouncycastle.openpgp.PGPPublicKey;
 import org.bouncycastle.openpgp.api.OpenPGPCertificate;
 import org.bouncycastle.openpgp.api.OpenPGPCertificate.OpenPGPComponentKey;
 import org.bouncycastle.openpgp.api.OpenPGPKeyReader;
+import org.bouncycastle.openpgp.operator.bc.BcKeyFingerprintCalculator;
 
 /** Reads the OpenPGP public keys of holders. Throws {@link IllegalArgumentException} with a clause that quotes no input. */
 public final class OpenPgpKeys {
@@ -135,6 +139,24 @@ public final class OpenPgpKeys {
     } catch (IOException | RuntimeException _) {
       // The parser reports malformed packets with many kinds of exceptions.
       return List.of();
+    }
+  }
+
+  /**
+   * The fingerprint of the key that shards are encrypted to; empty if that is revoked or malformed. Unlike the stored
+   * fingerprint of the primary key, a compromised node cannot have falsified it.
+   */
+  public static String encryptionFingerprint(HolderKey key) {
+    try {
+      return HexFormat.of().withUpperCase().formatHex(encryptionKeyOf(key).getFingerprint());
+    } catch (IOException | PGPException | RuntimeException _) {
+      return "";
+    }
+  }
+
+  static PGPPublicKey encryptionKeyOf(HolderKey key) throws IOException, PGPException {
+    try (BCPGInputStream packet = new BCPGInputStream(key.encryptionKey().newInput())) {
+      return new PGPPublicKey((PublicKeyPacket) packet.readPacket(), new BcKeyFingerprintCalculator());
     }
   }
 }

@@ -12,15 +12,11 @@ import java.time.Instant;
 import java.util.Date;
 import org.bouncycastle.bcpg.ArmoredInputStream;
 import org.bouncycastle.bcpg.ArmoredOutputStream;
-import org.bouncycastle.bcpg.BCPGInputStream;
-import org.bouncycastle.bcpg.PublicKeyPacket;
 import org.bouncycastle.bcpg.SymmetricKeyAlgorithmTags;
 import org.bouncycastle.openpgp.PGPEncryptedDataGenerator;
 import org.bouncycastle.openpgp.PGPException;
 import org.bouncycastle.openpgp.PGPLiteralData;
 import org.bouncycastle.openpgp.PGPLiteralDataGenerator;
-import org.bouncycastle.openpgp.PGPPublicKey;
-import org.bouncycastle.openpgp.operator.bc.BcKeyFingerprintCalculator;
 import org.bouncycastle.openpgp.operator.bc.BcPGPDataEncryptorBuilder;
 import org.bouncycastle.openpgp.operator.bc.BcPublicKeyKeyEncryptionMethodGenerator;
 
@@ -33,11 +29,11 @@ public final class OpenPgpMessages {
   public static byte[] encrypt(HolderKey recipient, byte[] plaintext) throws IOException {
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     byte[] buffer = new byte[1024];
-    try (BCPGInputStream packet = new BCPGInputStream(recipient.encryptionKey().newInput())) {
+    try {
       PGPEncryptedDataGenerator generator = new PGPEncryptedDataGenerator(
           new BcPGPDataEncryptorBuilder(SymmetricKeyAlgorithmTags.AES_256).setWithIntegrityPacket(true));
       generator.addMethod(new BcPublicKeyKeyEncryptionMethodGenerator(
-          new PGPPublicKey((PublicKeyPacket) packet.readPacket(), new BcKeyFingerprintCalculator())));
+          OpenPgpKeys.encryptionKeyOf(recipient)));
       try (OutputStream armor = ArmoredOutputStream.builder().clearHeaders().build(message);
           OutputStream encrypted = generator.open(armor, buffer);
           OutputStream literal = new PGPLiteralDataGenerator().open(encrypted, PGPLiteralData.BINARY, "",

@@ -194,6 +194,13 @@ final class RecordRevocations {
             current -> current.without(List.of(old.name())));
       }
     }
+    timeline.changesByPart(holders,
+        entry -> Timeline.byKey(contentAt(RecordKind.SHARD_HOLDERS, entry).holders(), ShardHolder::name)).values()
+        .stream()
+        .map(List::getLast).filter(change -> change.after() == null && !holders.containsKey(change.key()))
+        .forEach(change -> addHolderChange(change.entry(),
+            "shard holder " + change.key() + ": added and removed, and may have a shard of the restored root key",
+            HolderRegistration::withWithdrawal));
     for (var change : timeline.changes(Map.of(key, before.threshold()),
         entry -> Map.of(key, contentAt(RecordKind.SHARD_HOLDERS, entry).threshold()))) {
       int threshold = Objects.requireNonNull(change.after());

@@ -28,6 +28,10 @@ record ShardDownload(ParsedArguments parsed, Console console) {
       if (set.isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND, "the target has too few such shards; check the flags, and that a"
             + " copy of the target includes shards/." + TargetHistories.adviseOnVersions(target));
+      int newestEpoch = files.stream().mapToInt(HolderShardFile::rootEpoch).max().orElseThrow();
+      if (newestEpoch > set.getFirst().rootEpoch())
+        console.notice("warning: the target has too few shards of root epoch " + newestEpoch
+            + ", so this one is older, and may not unseal the newest backup");
       HolderShardFile file = set.stream().filter(each -> each.holder().equals(holder)).findFirst()
           .orElseThrow(() -> notAmong(set, files, holder));
       byte[] message = file.read(target);

@@ -116,6 +116,8 @@ final class TargetRestore {
       if (isRestoredWhole) {
         new ShardCheck(job, log.state().requireCluster()).requireUsable(log);
         new CompromisedKeyCheck(job).requireConsent(log, log, history);
+        if (history.isPresent())
+          new HolderFileCheck(job, history.get()).run(log);
       }
       return BackupUpload.prepare(log, uploadId(log.state()), file, console);
     } finally {

@@ -18,11 +18,14 @@ record CompromisePrinter(Console console) {
         "replace the root key", "replace the tenant key and the cipher key of each tenant (" + plan.tenants() + ")"));
     printList("These servers get the new root key, or a shard of it:",
         Stream.concat(plan.nodes().stream(), plan.keepers().stream()).toList());
-    printList("These holders get a shard, and any " + plan.holderThreshold() + " of them have the root key. Compare "
-        + "each fingerprint with its owner's:", plan.holders());
+    printList(
+        "These holders get a shard, and any " + plan.holderThreshold() + " of them have the root key. Each must find "
+            + "this encryption key in 'gpg -K --with-subkey-fingerprints':",
+        plan.holders());
     if (plan.needsExport())
-      console.out().println("Without enough confirmed holders, the recovery will wait until the recover role runs "
-          + "'spike operator shards export'.");
+      console.out()
+          .println("Without enough confirmed and approved holders, the recovery will wait until the recover role runs "
+              + "'spike operator shards export'.");
   }
 
   /** Returns the exit code. */

@@ -23,7 +23,8 @@ final class HoldersApprove extends ClusterVerb {
   protected Command declareCommand() {
     return Confirmation.addTo(Command.named("approve", "",
         "Let restored holders receive new root keys. Requires the 'recover' role.",
-        "A backup can list holders who were removed later, so remove those first. Prompts for confirmation.",
+        "A backup can list holders who were removed later, so remove those first. Prompts for confirmation, and\n"
+            + "rotates the restored root key.",
         "\nExample:\n  spike operator holders approve"));
   }
 
@@ -33,6 +34,9 @@ final class HoldersApprove extends ClusterVerb {
     return client -> {
       HoldersResponse shown = client.call(OperatorEndpoints.LIST_HOLDERS, new EmptyRequest());
       HolderTable.print(shown, console.out());
+      console.out().println("Each holder must find this encryption key in 'gpg -K --with-subkey-fingerprints':");
+      shown.holders()
+          .forEach(holder -> console.out().println("  " + holder.name() + " " + holder.encryptionFingerprint()));
       if (Confirmation.confirm(parsed, console, "Are these fingerprints and this threshold still correct?")) {
         client.call(OperatorEndpoints.APPROVE_HOLDERS, new ApproveHoldersRequest(shown.revision()));
         console.out().println("The holders are approved.");

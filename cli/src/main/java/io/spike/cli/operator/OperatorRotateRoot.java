@@ -97,6 +97,10 @@ public final class OperatorRotateRoot extends ClusterVerb {
     if (key != null && key.rotation() == null && key.recovery() != key.epoch())
       risks.add("the recovery shards of root epoch " + key.epoch() + " were never exported, and a rotation discards "
           + "them: unless you run 'spike operator shards export' first, backups of that epoch can never be restored");
+    if (key != null && key.holders() != null && !key.holders().holders().isEmpty() && !key.hasReadyHolders())
+      risks
+          .add("the holders cannot receive a new root key (" + key.holders().summary() + "), so no later change can be "
+              + "restored until they can, or until you run 'spike operator shards export'");
     if (dropOldShards)
       risks.add("after " + DROP_OLD_RECOVERY
           + ", nobody has valid recovery shards: a total outage loses all data until you run "

@@ -10,6 +10,7 @@ import io.spike.api.NodeSurvey;
 import io.spike.api.ServerReport;
 import io.spike.keeper.ServerReports;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.backup.OpenPgpKeys;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -98,7 +99,7 @@ public record CompromiseRecovery(EventStore store, LogReader reader, LogWriter w
     reader.catchUpNow(Call.deadlineFromNow());
     HolderRegistration registration = HolderRegistration.of(store.metadata().holders());
     List<String> holders = registration.holders().stream()
-        .map(holder -> holder.name() + " " + holder.key().fingerprint()
+        .map(holder -> holder.name() + " " + OpenPgpKeys.encryptionFingerprint(holder.key())
             + (holder.isConfirmed() ? "" : " (once confirmed)"))
         .toList();
     int threshold = registration.threshold();

@@ -5,8 +5,8 @@ import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.HolderShardFile;
 import io.spike.nexus.backup.OpenPgpMessages;
-import io.spike.nexus.seal.IssuedShards;
 import io.spike.store.EventStore;
+import io.spike.store.IssuedShards;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.metadata.HolderRegistration;
 import java.io.IOException;
@@ -22,11 +22,13 @@ import java.util.stream.Collectors;
  * Which of this history's backups the current holders can unseal, according to the files at the target.
  *
  * @param lostEpochs the root epochs that backups or increments need, and whose stored shards are no longer sufficient
+ * @param needsFormerHolders whether the current root key was given only to holders, of whom too few are left
  * @param coversCurrentKey whether the target has every confirmed holder's newest shard of the current root key
  */
-record BackupCoverage(List<UncoveredBackup> uncovered, List<Integer> lostEpochs, boolean coversCurrentKey) {
+record BackupCoverage(List<UncoveredBackup> uncovered, List<Integer> lostEpochs, boolean needsFormerHolders,
+    boolean coversCurrentKey) {
 
-  static final BackupCoverage UNKNOWN = new BackupCoverage(List.of(), List.of(), false);
+  static final BackupCoverage UNKNOWN = new BackupCoverage(List.of(), List.of(), false, false);
 
   static BackupCoverage check(EventStore store, BackupCatalog catalog, HolderRegistration registration)
       throws IOException, InterruptedException {
@@ -46,6 +48,8 @@ record BackupCoverage(List<UncoveredBackup> uncovered, List<Integer> lostEpochs,
         issued.stored().stream()
             .filter(epoch -> HolderShardFile.newestUsableSet(files.getOrDefault(epoch, List.of())).isEmpty()).sorted()
             .toList(),
+        issued.stored().contains(current) && !issued.exported().contains(current)
+            && findOtherNeed(files.getOrDefault(current, List.of()), registration, false).isPresent(),
         files.getOrDefault(current, List.of()).containsAll(registration.confirmed().stream()
             .map(holder -> HolderShardFile.of(catalog, current, registration, holder)).toList()));
   }
@@ -76,7 +80,7 @@ record BackupCoverage(List<UncoveredBackup> uncovered, List<Integer> lostEpochs,
     }
     List<HolderShardFile> set = HolderShardFile.newestUsableSet(files);
     if (set.isEmpty()) {
-      return Optional.of(isExported ? "plain shards" : "shards that are neither exported nor at the target");
+      return Optional.of(isExported ? "plain shards" : "shards that this history has neither exported nor stored");
     }
     return Optional.of(set.getFirst().threshold() + " of "
         + set.stream().map(file -> file.holder() + (isCurrent.test(file) ? "" : " (former)")).sorted()

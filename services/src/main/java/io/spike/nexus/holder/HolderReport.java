@@ -3,6 +3,7 @@ package io.spike.nexus.holder;
 import io.spike.api.HolderStatus;
 import io.spike.api.HoldersResponse;
 import io.spike.api.ProblemCode;
+import io.spike.nexus.backup.OpenPgpKeys;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.metadata.HolderRegistration;
@@ -31,14 +32,19 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
     if (isRehearsal) {
       return found;
     }
-    if (registration.needsRotation(cluster)) {
+    if (registration.hasValidWithdrawnShards(cluster)) {
       found.add(new NodeProblem(ProblemCode.HOLDER_ROTATION_PENDING, check.map(HolderTask.Check::rotationError)
           .filter(error -> !error.isEmpty())
-          .orElse("root epoch " + cluster.rootEpoch() + " is from before the change")));
+          .orElse("root epoch " + cluster.validRootEpochs().getLast().number() + " is from before the change")));
     }
     if (!coverage().lostEpochs().isEmpty()) {
       found.add(new NodeProblem(ProblemCode.HOLDER_SHARDS_MISSING,
           "the target has too few intact shards of root epochs " + coverage().lostEpochs()));
+    }
+    if (coverage().needsFormerHolders()) {
+      found.add(new NodeProblem(ProblemCode.HOLDER_SHARDS_MISSING,
+          "the current holders cannot unseal root epoch " + cluster.rootEpoch()
+              + "; confirm more, or export the shards"));
     }
     if (!registration.holders().isEmpty()) {
       checkHolders(found);
@@ -73,7 +79,7 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
     } else if (registration.canReceive(cluster.root(), cluster)) {
       clauses.add("their shards of root epoch " + cluster.rootEpoch()
           + (coverage().coversCurrentKey()
-              ? " are at the backup target"
+              ? " are at the backup target (checked every minute)"
               : " are not verified at the backup target yet"));
     }
     if (registration.needsApproval(cluster)) {
@@ -97,7 +103,8 @@ record HolderReport(HolderRegistration registration, long revision, Cluster clus
   }
 
   private HolderStatus describe(ShardHolder holder) {
-    return new HolderStatus(holder.name(), holder.key().fingerprint(), stateOf(holder), timeOf(holder.confirmedAt()),
+    return new HolderStatus(holder.name(), holder.key().fingerprint(), OpenPgpKeys.encryptionFingerprint(holder.key()),
+        stateOf(holder), timeOf(holder.confirmedAt()),
         timeOf(holder.key().expiresAt()));
   }
 

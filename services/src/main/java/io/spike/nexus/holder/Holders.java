@@ -18,6 +18,7 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.nexus.seal.RootRotations;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.metadata.HolderKey;
@@ -104,7 +105,8 @@ public final class Holders {
       if (revision != request.revision()) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the holders have changed meanwhile; review them again");
       }
-      return current.withApproval(cluster());
+      // The backup cannot show who got shards of its root key afterwards.
+      return (RootRotations.isRootKeyRestored(cluster()) ? current.withWithdrawal() : current).withApproval(cluster());
     });
   }
 

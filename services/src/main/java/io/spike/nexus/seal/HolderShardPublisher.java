@@ -5,6 +5,7 @@ import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.HolderShardFile;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
+import io.spike.store.IssuedShards;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.cluster.RotationMode;

@@ -177,7 +177,7 @@ public final class RootRotations {
   }
 
   /** Whether the current root key comes from a backup, so that its shards were made for another cluster's Keepers. */
-  static boolean isRootKeyRestored(Cluster cluster) {
+  public static boolean isRootKeyRestored(Cluster cluster) {
     return !cluster.epochEndSequences().isEmpty()
         && cluster.root().startSequence() <= cluster.epochEndSequences().getLast();
   }

@@ -61,6 +61,6 @@ public record HolderShardLabel(String shareSet, String cluster, int rootEpoch, i
     return target.validRootEpochs().stream().anyMatch(root -> root.number() == rootEpoch)
         ? "it is damaged, or of another history; select one with 'spike operator holders shard --history'"
         : "it belongs to root epoch " + rootEpoch + "; fetch the shard with 'spike operator holders shard --root-epoch "
-            + target.rootEpoch() + "'";
+            + target.validRootEpochs().getLast().number() + "'";
   }
 }

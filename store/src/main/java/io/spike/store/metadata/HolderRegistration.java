@@ -71,7 +71,7 @@ public record HolderRegistration(List<ShardHolder> holders, int threshold, int s
 
   /** Nobody expects to export shards in a cluster that relies on holders, so the rotation would stay open. */
   public boolean postponesScheduledRotation(Cluster cluster) {
-    return setNumber > 0 && !holders.isEmpty() && !canReceiveNewKey(cluster);
+    return setNumber > 0 && (!holders.isEmpty() || needsRotation(cluster)) && !canReceiveNewKey(cluster);
   }
 
   /** Whether shards of the current root key may exist for a former holder, or for a lower threshold. */
@@ -94,6 +94,16 @@ public record HolderRegistration(List<ShardHolder> holders, int threshold, int s
 
   public HolderRegistration withApproval(Cluster cluster) {
     return new HolderRegistration(holders, threshold, setNumber, lastWithdrawal, cluster.clusterEpoch());
+  }
+
+  /** Records that someone other than these holders may have shards of the current root key. */
+  public HolderRegistration withWithdrawal() {
+    return new HolderRegistration(holders, threshold, setNumber, THIS_ENTRY, approvedEpoch);
+  }
+
+  /** Like {@link #needsRotation}, until that rotation has closed. */
+  public boolean hasValidWithdrawnShards(Cluster cluster) {
+    return lastWithdrawal > cluster.validRootEpochs().getLast().startSequence();
   }
 
   private Stream<ShardHolder> othersThan(Collection<String> names) {

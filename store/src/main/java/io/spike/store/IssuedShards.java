@@ -1,4 +1,4 @@
-package io.spike.nexus.seal;
+package io.spike.store;
 
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
