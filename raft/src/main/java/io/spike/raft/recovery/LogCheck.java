@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -321,6 +322,10 @@ public final class LogCheck {
       last--;
     }
     int boundary = (last / SECTOR_BYTES + 1) * SECTOR_BYTES;
+    // The written part can end in zeros of its own, as padding does.
+    if (boundary <= to - Integer.BYTES && hasMatchingLength(file, from)) {
+      return true;
+    }
     if (boundary < to - MAX_CHANCE_ZEROS) {
       // The end is missing, so the written part must fill its sector.
       return boundary - 1 - last <= MAX_CHANCE_ZEROS;
@@ -331,6 +336,18 @@ public final class LogCheck {
       }
     }
     return false;
+  }
+
+  /** Whether the entry's own fields end where the record's length says, which rules out a damaged length. */
+  private static boolean hasMatchingLength(byte[] file, int at) {
+    RecordLength length = Objects.requireNonNull(readRecordLength(file, at));
+    CodedInputStream fields = CodedInputStream.newInstance(file, length.end() - length.bytes(), length.bytes());
+    try {
+      fields.skipMessage();
+      return fields.isAtEnd();
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /**

@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,21 @@ public class RaftLogIntegrityTest {
     byte[] hole = whole.clone();
     Arrays.fill(hole, 2048, 2560, (byte) 0);
     assertThat(LogCheck.scan(hole).isTorn()).isTrue();
+  }
+
+  @Test
+  void recordThatIsCutInsideItsOwnZerosIsTreatedAsTornWrite() {
+    byte[] padding = record(LogEntryProto.newBuilder().setTerm(3).setIndex(58).setStateMachineLogEntry(
+        StateMachineLogEntryProto.newBuilder().setLogData(ByteString.copyFrom(new byte[9000])).setCallId(7)).build()
+        .toByteArray());
+    byte[] file = segment(700);
+    int from = LogCheck.scan(file).end();
+    System.arraycopy(padding, 0, file, from, 4096 - from);
+    assertThat(LogCheck.scan(file).isTorn()).isTrue();
+
+    System.arraycopy(padding, 0, file, from, padding.length);
+    file[from + 1] = 0x7f;
+    assertThat(LogCheck.scan(file).isTorn()).as("a complete record with a damaged length").isFalse();
   }
 
   @Test
