@@ -31,13 +31,15 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class CompromiseRecoveryIT {
 
-  private static final String ROTATE = "operator rotate all --isolated-at 1h --old-ca old-ca.crt --yes";
+  private static final Duration CA_BACKDATING = Duration.ofSeconds(10);
   private static final String RESTORER = "spike/pilot/role/restore";
   private static final String OLD_SHARD = "old/spike.recovery.1.txt";
   private static final byte[] TEXT = "card number".getBytes(UTF_8);
 
   @TempDir
   Path directory;
+  private Instant isolatedAt;
+  private String rotate;
 
   /** An identity that is never renewed, and that trusts the cluster's current CA. */
   private record StolenSvid(Identity stolen, SvidSource trust) implements SvidSource {
@@ -60,6 +62,7 @@ class CompromiseRecoveryIT {
         RestartableSite forger = new RestartableSite(directory, 1, 1, "")) {
       String login;
       byte[] ciphertext;
+      String consistency;
       try (RestartableSite site = new RestartableSite(directory, 1, 1, "target")) {
         prepare(site);
         site.run("auth issuer create approle --approle");
@@ -80,17 +83,22 @@ class CompromiseRecoveryIT {
         assertThat(canReadNewValue(site, bucket)).isTrue();
         assertThat(canFetchShard(site, node)).isTrue();
 
-        assertThat(site.runAs(SUPERUSER, ROTATE, 5).out()).contains("nexus-0, Keeper 1", "has the old CA's key");
+        assertThat(site.runAs(SUPERUSER, rotate, 5).out()).contains("nexus-0, Keeper 1", "has the old CA's key");
+        assertThat(site.runAs(SUPERUSER, "operator rotate all --isolated-at 2h --svid-lifetime 1h", 1).err())
+            .contains("before this cluster was created");
         replaceAuthority(site);
         assertThat(site.send(Routes.COMPROMISE_RECOVER, "{}", forged).statusCode()).isEqualTo(401);
-        assertThat(site.runAs(SUPERUSER, ROTATE + " --wait 1ms", 9).out()).contains("end all tokens", "NOT complete");
+        assertThat(site.runAs(SUPERUSER, rotate + " --wait 1ms", 9).out()).contains("end all tokens", "NOT complete");
         assertThat(site.send("/v1/secret/data/db", "", forged).statusCode()).isEqualTo(403);
         assertThat(site.runAs(SUPERUSER, "operator backup save open.backup", 5).err()).contains("no backup is written");
         await("the status reports it", () -> site.shell(SUPERUSER).run("status").out().contains("keys-compromised"));
         site.exportShards("new");
-        assertThat(site.run(ROTATE + " --wait 1m")).contains("keys are replaced", "replace every stored credential");
+        assertThat(site.run(rotate + " --wait 1m")).contains("keys are replaced", "replace every stored credential");
         assertThat(site.cluster().rootEpoch()).as("a repeated command only resumes").isEqualTo(2);
 
+        consistency = "audit consistency "
+            + Files.writeString(directory.resolve("head"), site.run("audit checkpoint") + "\n")
+            + " --log-key " + site.run("audit key");
         assertThat(canFetchShard(site, node)).isFalse();
         assertRecovered(site, forger, bucket, login, ciphertext);
         awaitSafe(site);
@@ -100,6 +108,9 @@ class CompromiseRecoveryIT {
       try (RestartableSite restored = new RestartableSite(directory, 1, 1, "")) {
         restored.restore("--from target", "new");
         assertRecovered(restored, forger, bucket, login, ciphertext);
+        restored.runAs(SUPERUSER, consistency, 8);
+        restored.run(consistency + " --after-restore");
+        forger.runAs(SUPERUSER, consistency + " --after-restore", 8);
       }
     }
   }
@@ -134,12 +145,12 @@ class CompromiseRecoveryIT {
       String old = logIn(site);
       replaceAuthority(site);
       site.stopKeeper(2);
-      assertThat(site.runAs(SUPERUSER, ROTATE, 5).out()).containsPattern("Keeper 3 at .* is unreachable");
+      assertThat(site.runAs(SUPERUSER, rotate, 5).out()).containsPattern("Keeper 3 at .* is unreachable");
       site.startKeeper(2);
-      await("all servers report", () -> site.shell(SUPERUSER).run(ROTATE + " --dry-run").exitCode() == 0);
+      await("all servers report", () -> site.shell(SUPERUSER).run(rotate + " --dry-run").exitCode() == 0);
       assertThat(site.send("/v1/secret/data/db", "", old).statusCode()).isEqualTo(200);
 
-      site.runAs(SUPERUSER, ROTATE + " --wait 1ms", 9);
+      site.runAs(SUPERUSER, rotate + " --wait 1ms", 9);
       String current = logIn(site);
       site.restartAfterEachStep("new");
 
@@ -174,14 +185,16 @@ class CompromiseRecoveryIT {
     }
   }
 
-  private static void recover(RestartableSite site, String shardDirectory) {
-    site.runAs(SUPERUSER, ROTATE + " --wait 1ms", 9);
+  private void recover(RestartableSite site, String shardDirectory) {
+    site.runAs(SUPERUSER, rotate + " --wait 1ms", 9);
     site.exportShards(shardDirectory);
     site.run("operator rotate all");
   }
 
   private void prepare(RestartableSite site) throws Exception {
     site.bootstrap();
+    isolatedAt = Instant.now();
+    rotate = "operator rotate all --old-ca old-ca.crt --yes --isolated-at " + isolatedAt;
     site.exportShards("old");
     site.run("secret put db password=first");
     site.run("secret put tenants/acme/db password=first");
@@ -189,7 +202,8 @@ class CompromiseRecoveryIT {
         + ServerReports.encode(site.authority().x509Bundle().getFirst()) + "\n-----END CERTIFICATE-----\n");
   }
 
-  private static void replaceAuthority(RestartableSite site) {
+  private void replaceAuthority(RestartableSite site) {
+    await("a new CA would date from after the isolation", () -> Instant.now().isAfter(isolatedAt.plus(CA_BACKDATING)));
     site.authority().prepareAuthority();
     site.authority().rotateAuthority();
     site.authority().retireOldAuthorities();

@@ -8,6 +8,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
@@ -19,6 +20,8 @@ import io.spike.client.audit.VerifierKey;
  */
 public final class AuditConsistency extends ClusterVerb {
 
+  private static final String AFTER_RESTORE = "--after-restore";
+
   public AuditConsistency() {
     super(/* write= */ false);
   }
@@ -29,7 +32,9 @@ public final class AuditConsistency extends ClusterVerb {
         "Verify that the log is append-only since an earlier checkpoint.",
         "Reads a checkpoint saved from 'spike audit checkpoint' or from this command, and prints the "
             + "latest one.\n" + "Exits with 8 if the log was truncated or forked." + "\n\nExample:"
-            + "\n  spike audit consistency old.checkpoint --log-key @log.key > new.checkpoint")));
+            + "\n  spike audit consistency old.checkpoint --log-key @log.key > new.checkpoint")
+        .with(Flag.toggle("accept a cluster that was restored since the checkpoint, if it has kept those entries",
+            AFTER_RESTORE))));
   }
 
   @Override
@@ -45,7 +50,8 @@ public final class AuditConsistency extends ClusterVerb {
     return client -> {
       ConsistencyProof proof = cosigner.cosign(client, () -> client.consistency(earlierHead.size()),
           ConsistencyProof::checkpoint, (response, signed) -> new ConsistencyProof(signed, response.consistency()));
-      TreeHead latestHead = verifyCheckpoint(proof.checkpoint(), key, "the cluster's response");
+      String logName = parsed.has(AFTER_RESTORE) ? proof.checkpoint().lines().findFirst().orElse("") : key.name();
+      TreeHead latestHead = verifyCheckpoint(proof.checkpoint(), key.withName(logName), "the cluster's response");
       try {
         latestHead.checkExtends(earlierHead, proof.consistency());
       } catch (UnprovenException e) {

@@ -103,4 +103,10 @@ public final class VerifierKey {
       return false;
     }
   }
+
+  /** The same log key for another name. A restore keeps the key, and starts a log with a new name. */
+  public VerifierKey withName(String other) {
+    return new VerifierKey(other,
+        Arrays.copyOf(Sha256.of(other.getBytes(UTF_8), new byte[]{'\n', ED25519}, raw), KEY_HASH_BYTES), raw);
+  }
 }

@@ -14,6 +14,7 @@ import io.spike.nexus.backup.OpenPgpKeys;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.RootRotations;
@@ -27,6 +28,7 @@ import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,6 +93,12 @@ public record CompromiseRecovery(EventStore store, LogReader reader, LogWriter w
     // Certificates are checked against the system clock.
     Instant now = Instant.now();
     CertificateCheck check = CertificateCheck.of(request, now);
+    // Otherwise even the cluster's first CA would count as new, and all of its SVIDs as expired.
+    Instant created = Clocks.instant(store.log().requireEntry(1).header().logTime()).truncatedTo(ChronoUnit.SECONDS);
+    if (check.isolatedAt().isBefore(created)) {
+      throw Failure.badRequest("the time of the isolation is before this cluster was created, at " + created
+          + "; state when the attacker lost access");
+    }
     List<NodeSurvey> surveys = survey.run();
     List<ServerReport> nodes = surveys.stream().map(NodeSurvey::node).toList();
     List<ServerReport> keepers = surveys.stream().flatMap(each -> each.keepers().stream()).toList();
