@@ -119,7 +119,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
       .doNotBelongToAnyOf(LogWriter.class, RecordUpdater.class, ClusterSealer.class, RecoveryShards.class,
-          KeyRotations.class,
+          KeyRotations.class, load("seal.KeeperCountChange"),
           TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class,
           MoveStart.class, MoveCancellation.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
@@ -148,10 +148,11 @@ class ArchitectureTest {
       .doNotBelongToAnyOf(load("auth.AuthenticatorChain"), load("auth.Logins"), load("auth.LoopbackLogins"))
       .should().dependOnClassesThat().resideInAPackage(HTTP);
 
-  /** Issuers are stored as JSON, an incident's report embeds its data as JSON, and {@link GoTime} only formats times. */
+  /** Issuers, the data in an incident's report and the Keepers' reports are JSON, and {@link GoTime} only formats times. */
   @ArchTest
   static final ArchRule SERVICES_DO_NOT_DEPEND_ON_CODECS = noServices().and()
-      .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"))
+      .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"),
+          load("seal.ServerSurvey"))
       .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   /**
