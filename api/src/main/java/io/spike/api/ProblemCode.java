@@ -166,8 +166,8 @@ public enum ProblemCode {
 
   KEEPER_COUNT_DIFFERS(Severity.WARNING,
       "The root key is not split among the configured Keepers.",
-      "Rotate the root key to the new number of Keepers, or correct the nodes' list of Keepers.",
-      "spike operator rotate root --help"),
+      "Run 'spike operator rotate root --keepers N', or correct the nodes' list of Keepers.",
+      "spike status --check"),
 
   KEEPER_SEALER_FAILING(Severity.WARNING,
       "A Keeper's shard may not survive its restart.",

@@ -145,6 +145,7 @@ class RootKeyRecoveryIT {
       keepers.contribute(2, other, false);
       TestCluster.await("the status names the Keeper", () -> status(cluster).contains(
           "Keeper 2 at " + keepers.address(2) + " returned a wrong shard once"));
+      TestCluster.await("the shard is repaired", () -> !status(cluster).contains("wrong-shard"));
       assertThat(status(cluster)).contains("\"name\":\"keeper-2\"").doesNotContain("wrong-shard");
       URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
       try (InputStream in = metrics.toURL().openStream()) {

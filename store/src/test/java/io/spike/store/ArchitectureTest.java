@@ -85,6 +85,8 @@ class ArchitectureTest {
       // These draw keys, salts and request IDs for a proposal, before Raft orders it.
       "audit.AccessFrame", "cluster.ClusterProposals", "compaction.Packer", "compaction.SegmentWriter",
       "proposal.ControlProposalBuilder", "proposal.Mutation", "tenant.TenantMutation", "transit.TransitKey",
+      // A token key that does not decrypt gets a substitute, in memory only.
+      "projection.KeyRing",
       // The ID of a backup is no part of the state.
       "backup.BackupFile")
       // Encryption needs nonces.
@@ -100,7 +102,7 @@ class ArchitectureTest {
       // This class only converts constants to nanoseconds.
       "metadata.EntryLifetime",
       // These run on one node, which proposes their results.
-      "Backups", "ExpiredRecords", "UndoneKeyChanges", "compaction.CheckpointSchedule", "compaction.Expirer",
+      "Backups", "CompromisedKeys", "ExpiredRecords", "UndoneKeyChanges", "compaction.CheckpointSchedule", "compaction.Expirer",
       "compaction.Packer", "compaction.TemporaryEntryRemover", "restore.LocalWriter",
       // Projections and locked memory are local to a node.
       "index.AuditIndex", "projection.KeyRing", "projection.MetadataUsage", "projection.ProjectionFeed",

@@ -97,6 +97,7 @@ class RootKeyRotationTest {
       f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     }
     byte[] oldMac = TokenKeyAccess.of(f.store).tokenMac(TEXT);
+    f.accept(f.encrypt(pepsi, "same", StoreFixture.write("guess", "{}")));
     byte[] authorizedEarlier = f.encrypt(pepsi, StoreFixture.write("late", "{}"));
 
     f.accept(start(f, RotationMode.AFTER_COMPROMISE, NEXT));
@@ -104,6 +105,8 @@ class RootKeyRotationTest {
     byte[] mac = TokenKeyAccess.of(f.store).tokenMac(TEXT);
     assertThat(mac).isNotEqualTo(oldMac);
     assertThat(f.apply(authorizedEarlier)).singleElement().isInstanceOf(Outcome.Refused.class);
+    assertThat(f.apply(f.encrypt(pepsi, "same", StoreFixture.write("guess", "{}"))))
+        .as("the name key no longer yields a request's fingerprint").singleElement().isInstanceOf(Outcome.Refused.class);
     assertTokenMac(f.rootKey(), mac);
     f.accept(distributed(f));
     for (Optional<byte[]> next; (next = rewrap(1)).isPresent();) {
