@@ -30,7 +30,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.transit.OpenKey;
 import io.spike.nexus.transit.TransitCipher;
 import io.spike.store.EventStore;
-import io.spike.store.StoredMetadata;
+import io.spike.store.StoredTransitKeys;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.transit.TransitAction;
@@ -254,15 +254,15 @@ class TransitIT {
     String tenant = "transit-material";
     pilot(cluster, cluster.leader(), tenant).call(200, "POST keys/k", "");
     EventStore store = cluster.leaderStore();
-    StoredMetadata.VersionedRecord record = store.metadata()
-        .find(store.tenants().number(tenant).orElseThrow(), TransitAction.MANAGE.path("k")).orElseThrow();
+    long sequence = store.metadata().sequence(store.tenants().number(tenant).orElseThrow(),
+        TransitAction.MANAGE.path("k"));
     // The material follows two field headers of two bytes each.
-    byte[] material = Arrays.copyOfRange(record.content(), 4, 36);
+    byte[] material = Arrays.copyOfRange(StoredTransitKeys.of(store).readContent(sequence), 4, 36);
     List<String> encodings = new ArrayList<>(List.of(HexFormat.of().formatHex(material)));
     for (int offset = 0; offset < 3; offset++) {
       encodings.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(material, offset, offset + 24)));
     }
-    String entry = "{'from':N,'first':N,'last':N,'sequence':N}".replace("N", String.valueOf(record.sequence()));
+    String entry = "{'from':N,'first':N,'last':N,'sequence':N}".replace("N", String.valueOf(sequence));
     assertThat(admin.ok(Routes.AUDIT_LOG, entry).body()).contains(TransitAction.MANAGE.path("k"));
     for (String route : List.of(Routes.AUDIT_LOG, Routes.AUDIT_PROVE, Routes.AUDIT_SPAN)) {
       assertThat(admin.ok(route, entry).body()).doesNotContain(encodings);

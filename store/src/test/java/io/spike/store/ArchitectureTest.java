@@ -102,7 +102,8 @@ class ArchitectureTest {
       // This class only converts constants to nanoseconds.
       "metadata.EntryLifetime",
       // These run on one node, which proposes their results.
-      "Backups", "CompromisedKeys", "ExpiredRecords", "UndoneKeyChanges", "compaction.CheckpointSchedule", "compaction.Expirer",
+      "Backups", "CompromisedKeys", "ExpiredRecords", "UndoneKeyChanges", "compaction.CheckpointSchedule",
+      "compaction.Expirer",
       "compaction.Packer", "compaction.TemporaryEntryRemover", "restore.LocalWriter",
       // Projections and locked memory are local to a node.
       "index.AuditIndex", "projection.KeyRing", "projection.MetadataUsage", "projection.ProjectionFeed",

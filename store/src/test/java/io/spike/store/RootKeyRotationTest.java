@@ -106,7 +106,8 @@ class RootKeyRotationTest {
     assertThat(mac).isNotEqualTo(oldMac);
     assertThat(f.apply(authorizedEarlier)).singleElement().isInstanceOf(Outcome.Refused.class);
     assertThat(f.apply(f.encrypt(pepsi, "same", StoreFixture.write("guess", "{}"))))
-        .as("the name key no longer yields a request's fingerprint").singleElement().isInstanceOf(Outcome.Refused.class);
+        .as("the name key no longer yields a request's fingerprint").singleElement()
+        .isInstanceOf(Outcome.Refused.class);
     assertTokenMac(f.rootKey(), mac);
     f.accept(distributed(f));
     for (Optional<byte[]> next; (next = rewrap(1)).isPresent();) {
