@@ -158,7 +158,8 @@ service_keys() { sed -n '/^\[Service]/,$ s/^\([A-Z][A-Za-z]*\)=.*/\1/p' "$@" | s
 for unit in usr/lib/systemd/system/*.service; do
   user_of=$(sed -n 's/^User=//p' "$unit")
   grep -q "^u $user_of " usr/lib/sysusers.d/spike.conf || fail "$unit: the package does not create user '$user_of'"
-  settings=$(sed -n 's/^EnvironmentFile=//p' "$unit")
+  # A file with the prefix "-" is optional.
+  settings=$(sed -n 's|^EnvironmentFile=/|/|p' "$unit")
   [ -f ".$settings" ] || fail "$unit: $settings does not exist"
   # A drop-in overrides the unit file, whatever its name.
   undone=$(comm -12 <(service_keys "$unit") <(service_keys usr/lib/systemd/system/spike-.service.d/*.conf))
