@@ -61,7 +61,7 @@ wait "$dev" || ended=$?
 [ "$ended" = 143 ] || fail "'./spike dev' ended with $ended"
 dev=
 pgrep -f "$work/clone" > /dev/null && fail "processes of './spike dev' are left: $(pgrep -f "$work/clone" | tr '\n' ' ')"
-unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_TRUST_ROOT
+unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_TRUST_DOMAIN SPIKE_TRUST_ROOT
 note "a secret was put and came back"
 
 if [ -n "$maven_jdk" ]; then

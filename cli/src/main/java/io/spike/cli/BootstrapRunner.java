@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
+import io.spike.api.config.ShamirDefaults;
 import io.spike.cli.command.Console;
 import io.spike.cli.connection.ConnectionConfig;
 import io.spike.cli.line.CommandException;
@@ -26,8 +27,7 @@ import java.util.function.Consumer;
 final class BootstrapRunner {
 
   private static final String KEEPER_PEERS_VARIABLE = "SPIKE_NEXUS_KEEPER_PEERS";
-  private static final String DEFAULT_SHARES = "3";
-  private static final String DEFAULT_THRESHOLD = "2";
+  private static final String SHARES_VARIABLE = "SPIKE_NEXUS_SHAMIR_SHARES";
 
   private BootstrapRunner() {}
 
@@ -46,9 +46,12 @@ final class BootstrapRunner {
     for (Role role : new Role[]{Role.BOOTSTRAP, Role.KEEPER, Role.NEXUS}) {
       log.accept(config.roles().description(role));
     }
-    Bootstrap.Settings settings = new Bootstrap.Settings(keeperAddresses(console), config.addresses(),
-        intVariable(console, "SPIKE_NEXUS_SHAMIR_SHARES", DEFAULT_SHARES),
-        intVariable(console, "SPIKE_NEXUS_SHAMIR_THRESHOLD", DEFAULT_THRESHOLD), force, timeout);
+    List<URI> keepers = keeperAddresses(console);
+    int shares = intVariable(console, SHARES_VARIABLE, keepers.size());
+    int threshold = intVariable(console, "SPIKE_NEXUS_SHAMIR_THRESHOLD",
+        ShamirDefaults.threshold(shares, !console.variable(SHARES_VARIABLE).isEmpty()));
+    Bootstrap.Settings settings = new Bootstrap.Settings(keepers, config.addresses(), shares, threshold, force,
+        timeout);
     try (SvidSource source = config.svid().open(identityTimeout, config.roles()::isBootstrap)) {
       new Bootstrap(source, config.roles(), settings, log).run();
       return ExitCode.OK;
@@ -84,10 +87,10 @@ final class BootstrapRunner {
     }
   }
 
-  private static int intVariable(Console console, String variable, String defaultValue) throws CommandException {
+  private static int intVariable(Console console, String variable, int defaultValue) throws CommandException {
     String text = console.variable(variable);
     try {
-      return Integer.parseInt(text.isEmpty() ? defaultValue : text);
+      return text.isEmpty() ? defaultValue : Integer.parseInt(text);
     } catch (NumberFormatException _) {
       throw CommandException.usage(variable + ": '" + text + "' is not a whole number.");
     }

@@ -176,4 +176,12 @@ class WorkloadConnectorTest {
     shell.environment.put("SPIKE_TRUST_ROOT_NEXUS", "a,,b");
     assertThat(shell.run("secret list").err()).startsWith("Error: SPIKE_TRUST_ROOT_NEXUS has an empty element");
   }
+
+  @Test
+  void wrongTrustDomainErrorNamesSetting() {
+    shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
+    shell.environment.put("SPIKE_ADDR", nexus.address().toString());
+    shell.environment.put("SPIKE_TRUST_DOMAIN", "other.example");
+    assertThat(shell.run("secret list").err()).contains("set SPIKE_TRUST_DOMAIN=spike.ist");
+  }
 }

@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  * it by whole segments ({@code .../nexus/pod-0} matches, {@code .../nexus2} does not). Immutable.
  *
  * <p>The variables are those of Go SPIKE, which calls its administration CLI Pilot. As there, a role's roots do not
- * inherit from {@code SPIKE_TRUST_ROOT}, which is the trust domain for bare paths such as {@code tenant/pepsi}.
+ * inherit from {@code SPIKE_TRUST_ROOT}, which is the trust domain for bare paths such as {@code tenant/pepsi}. All of
+ * them default to {@code SPIKE_TRUST_DOMAIN}, which Go SPIKE does not have.
  */
 public final class Roles {
 
-  /** The variable with our trust domain. */
+  /** The variable with the default of every trust root. */
+  public static final String TRUST_DOMAIN = "SPIKE_TRUST_DOMAIN";
+  /** The variable with the trust domain of bare paths. */
   public static final String TRUST_ROOT = "SPIKE_TRUST_ROOT";
-  /** The trust root of every role that is not configured. */
+  /** The trust root of every role if neither it nor the trust domain is configured. */
   public static final String DEFAULT_TRUST_ROOT = "spike.ist";
 
   /**
@@ -36,8 +39,10 @@ public final class Roles {
   private final Map<Role, List<SpiffeId>> ids;
   private final List<SpiffeId> scopes;
   private final BuiltInId[] builtIn;
+  private final boolean isDerivable;
 
-  private Roles(String trustDomain, Map<Role, List<SpiffeId>> ids, List<SpiffeId> scopes) {
+  private Roles(String trustDomain, Map<Role, List<SpiffeId>> ids, List<SpiffeId> scopes, boolean isDerivable) {
+    this.isDerivable = isDerivable;
     this.trustDomain = trustDomain;
     this.ids = ids;
     this.scopes = scopes;
@@ -53,13 +58,30 @@ public final class Roles {
    * @throws IllegalArgumentException with one sentence naming the variable at fault
    */
   public static Roles from(Map<String, String> environment) {
-    String homeDomain = TrustRoot.parseList(TRUST_ROOT, valueOf(environment, TRUST_ROOT), DEFAULT_TRUST_ROOT)
+    String homeDomain = TrustRoot.parseList(TRUST_ROOT, valueOf(environment, TRUST_ROOT), defaultRoot(environment))
         .getFirst().trustDomain();
     Map<Role, List<SpiffeId>> ids = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {
       ids.put(role, idsBelowRoots(environment, role, homeDomain, role.path()));
     }
-    return new Roles(homeDomain, ids, idsBelowRoots(environment, Role.SUPERUSER, homeDomain, SCOPES));
+    return new Roles(homeDomain, ids, idsBelowRoots(environment, Role.SUPERUSER, homeDomain, SCOPES),
+        isDerivable(environment, homeDomain));
+  }
+
+  /** Whether the roles are under the default only by omission; see {@link OwnTrustDomain}. */
+  boolean isDerivable() {
+    return isDerivable;
+  }
+
+  private static boolean isDerivable(Map<String, String> environment, String homeDomain) {
+    for (Role role : Role.values()) {
+      if (!textOf(environment, role.variable()).isEmpty()) {
+        return false;
+      }
+    }
+    String root = textOf(environment, TRUST_ROOT);
+    return textOf(environment, TRUST_DOMAIN).isEmpty()
+        && (root.isEmpty() || (root.equals(homeDomain) && !root.equals(DEFAULT_TRUST_ROOT)));
   }
 
   /** {@code path} below each trust root of {@code role}. */
@@ -70,9 +92,26 @@ public final class Roles {
   }
 
   private static String valueOf(Map<String, String> environment, String variable) {
+    String value = textOf(environment, variable);
+    return value.isEmpty() ? defaultRoot(environment) : value;
+  }
+
+  private static String defaultRoot(Map<String, String> environment) {
+    String domain = textOf(environment, TRUST_DOMAIN);
+    if (domain.isEmpty()) {
+      return DEFAULT_TRUST_ROOT;
+    }
+    if (!SpiffeId.isTrustDomain(domain)) {
+      throw new IllegalArgumentException(TRUST_DOMAIN + " is '" + domain
+          + "'; use one lower-case name without spiffe:// or a path, such as example.org");
+    }
+    return domain;
+  }
+
+  private static String textOf(Map<String, String> environment, String variable) {
     @Nullable
     String value = environment.get(variable);
-    return value == null || value.isBlank() ? DEFAULT_TRUST_ROOT : value;
+    return value == null ? "" : value.strip();
   }
 
   /** The trust domain of roots given as bare paths. */

@@ -1,5 +1,6 @@
 package io.spike.identity;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -102,6 +103,15 @@ public final class SvidConfig {
   /** Whether the SVID comes from files. There is then no Workload API to validate JWT-SVIDs. */
   public boolean usesFiles() {
     return files != null;
+  }
+
+  /** False if a file is a pipe, which can be read only once. */
+  boolean isRepeatable() {
+    return files == null || !(isPipe(files.certificate()) || isPipe(files.key()) || isPipe(files.bundle()));
+  }
+
+  private static boolean isPipe(Path file) {
+    return Files.exists(file) && !Files.isRegularFile(file);
   }
 
   /** One clause for each key file that every user can read, and each bundle that every user can write. */

@@ -60,7 +60,8 @@ public record SvidFiles(Path certificate, Path key, Path bundle, Map<String, Pat
     }
     if (!selector.test(identity.id())) {
       throw new IdentityUnavailableException("the certificate in '" + certificate + "' is for " + identity.id()
-          + ", which is not the required SPIFFE ID; use a certificate for this role, or check the trust roots", null);
+          + ", which is not the required SPIFFE ID; use a certificate for this role or, "
+          + OwnTrustDomain.advice(identity.id()), null);
     }
     return identity;
   }

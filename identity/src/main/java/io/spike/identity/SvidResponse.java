@@ -139,7 +139,8 @@ final class SvidResponse {
     throw new NoMatchingIdentityException(
         offers.isEmpty()
             ? "no identity is issued to this process"
-            : "none of the issued identities has the required SPIFFE ID: " + names);
+            : "none of the issued identities has the required SPIFFE ID: " + names + "; "
+                + OwnTrustDomain.advice(offers.getFirst().id));
   }
 
   private Identity identity(OfferedSvid offer, long generation) throws IOException, GeneralSecurityException {

@@ -41,7 +41,8 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
       }
       SpiffeId id = verifier.verify(chain, direction).id();
       if (!isTrustedPeer.test(id)) {
-        throw new CertificateException(id + " is not an expected peer identity");
+        throw new CertificateException(id + " is not an expected peer identity"
+            + (direction == Direction.PEER_IS_SERVER ? "; " + OwnTrustDomain.advice(id) : ""));
       }
     } catch (CertificateException e) {
       if (direction == Direction.PEER_IS_CLIENT) {

@@ -71,7 +71,8 @@ class WorkloadApiTest {
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), TIMEOUT, id -> false))
         .isInstanceOf(IdentityUnavailableException.class)
         .hasMessage("the Workload API at " + directory.resolve("api.sock") + " returned no usable identity: "
-            + "none of the issued identities has the required SPIFFE ID: " + PILOT + ", " + NEXUS);
+            + "none of the issued identities has the required SPIFFE ID: " + PILOT + ", " + NEXUS
+            + "; if that is the right ID, set SPIKE_TRUST_DOMAIN=spike.ist and check any trust root that overrides it");
   }
 
   @Test

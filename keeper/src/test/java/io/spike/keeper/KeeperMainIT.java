@@ -3,6 +3,7 @@ package io.spike.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.SpiffeId;
+import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.Registrations;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,22 @@ class KeeperMainIT {
     assertThat(failure(FAILED)).contains("spike keeper: the Workload API").contains("spiffe://spike.ist/spike/nexus");
     Files.delete(directory.resolve("api.sock"));
     assertThat(failure(FAILED)).contains("spike keeper: there is no Workload API socket");
+  }
+
+  @Test
+  void otherTrustDomainNeedsOneSetting() throws Exception {
+    String socket = fixture.manage(DevWorkloadApi.start(DevAuthority.create("acme.test", Duration.ofHours(1)), true))
+        .listen(directory.resolve("acme.sock"),
+            Registrations.everyone(SpiffeId.parse("spiffe://acme.test/spike/keeper")))
+        .endpoint();
+    var keeper = spawn("--socket", socket, "--listen=127.0.0.1:0", "--identity-timeout=1m", "--trust-root=acme.test");
+    try {
+      Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> stderr().contains("ready keeper"));
+      assertThat(stderr()).contains("role NEXUS is spiffe://acme.test/spike/nexus").doesNotContain("spike.ist");
+    } finally {
+      keeper.destroyForcibly().waitFor();
+    }
+    assertThat(failure(FAILED, "--socket", socket)).contains("set SPIKE_TRUST_DOMAIN=acme.test");
   }
 
   private String failure(int status, String... arguments) throws Exception {

@@ -9,7 +9,9 @@ import io.spike.api.config.Option;
 import io.spike.api.platform.Platform;
 import io.spike.api.wire.ProcessOutput;
 import io.spike.api.wire.StandardError;
+import io.spike.identity.OwnTrustDomain;
 import io.spike.identity.Role;
+import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.store.crypto.ProcessHardening;
 import io.spike.store.crypto.SecretBytes;
@@ -96,7 +98,9 @@ public abstract class ServerProcess<C> {
       startLogging(commonSettings(settings));
       Logger log = LoggerFactory.getLogger(getClass());
       ForeignVariables.warnings(environment).forEach(log::warn);
-      serve(settings, log);
+      ProcessHardening.forbidCoreFiles();
+      Map<String, String> completed = withOwnTrustDomain(environment, commonSettings(settings), log);
+      serve(completed.equals(environment) ? settings : readSettings(arguments, completed), log);
       return 0;
     } catch (ConfigException e) {
       System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
@@ -107,6 +111,17 @@ public abstract class ServerProcess<C> {
     } catch (InterruptedException _) {
       return EXIT_FAILED;
     }
+  }
+
+  private Map<String, String> withOwnTrustDomain(Map<String, String> environment, ServerSettings common, Logger log)
+      throws IOException {
+    if (!OwnTrustDomain.isNeeded(common.roles(), common.svid(), role != null)) {
+      return environment;
+    }
+    log.info("{} is not set; reading the trust domain from {}", Roles.TRUST_DOMAIN, common.svid());
+    // Unlike a single fetch, this waits until the SVID is issued.
+    common.svid().open(common.identityTimeout(), _ -> true).close();
+    return OwnTrustDomain.addTo(environment, common.roles(), common.svid(), common.identityTimeout());
   }
 
   /** Must run before the first logger is created: Logback reads its configuration once. */
@@ -121,7 +136,6 @@ public abstract class ServerProcess<C> {
 
   private void serve(C settings, Logger log) throws IOException, InterruptedException {
     ServerSettings common = commonSettings(settings);
-    ProcessHardening.forbidCoreFiles();
     if (role != null) {
       // If memory cannot be locked, fail now instead of at the first key.
       SecretBytes.copyOf(new byte[1]).close();

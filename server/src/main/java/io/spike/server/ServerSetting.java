@@ -32,14 +32,15 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
       new ServerSetting(SvidConfig.KEY_FILE, "--svid-key-file", null),
       new ServerSetting(SvidConfig.BUNDLE_FILE, "--svid-bundle-file", null),
       new ServerSetting(SvidConfig.FEDERATED_BUNDLES, "--svid-federated-bundles", null),
+      new ServerSetting("SPIKE_TRUST_DOMAIN", "--trust-domain", null),
       trustRoot("SPIKE_TRUST_ROOT", "--trust-root"),
       trustRoot("SPIKE_TRUST_ROOT_NEXUS", "--trust-root-nexus"),
       trustRoot("SPIKE_TRUST_ROOT_KEEPER", "--trust-root-keeper"),
       trustRoot("SPIKE_TRUST_ROOT_BOOTSTRAP", "--trust-root-bootstrap"));
 
-  /** The trust root of a role's IDs; read by {@link io.spike.identity.Roles}. */
+  /** The trust root of a role's IDs; read by {@link io.spike.identity.Roles}, which has the default. */
   public static ServerSetting trustRoot(String variable, String flag) {
-    return new ServerSetting(variable, flag, "spike.ist");
+    return new ServerSetting(variable, flag, null);
   }
 
   public static List<ServerSetting> withCommonSettings(ServerSetting... serverSpecific) {

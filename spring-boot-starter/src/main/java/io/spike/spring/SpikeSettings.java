@@ -39,7 +39,7 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
     if (!login.equals(new Login("", "", "", "")) && (login.issuer.isEmpty() || login.jwtFile.isEmpty())) {
       throw invalid("the login settings are incomplete", "Set both spike.login.issuer and spike.login.jwt-file.");
     }
-    SpikeSettings settings = new SpikeSettings(addresses, text(binder, "spike.trust-root"),
+    SpikeSettings settings = new SpikeSettings(addresses, trustRoot(binder),
         text(binder, "spike.trust-root-nexus"), svidVariables(binder), text(binder, "spike.ca-bundle"),
         text(binder, "spike.server-ca"),
         text(binder, "spike.token"), login,
@@ -71,6 +71,11 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
     return Roles
         .from(
             Map.of(Roles.TRUST_ROOT, root, Role.NEXUS.variable(), nexusTrustRoots.isEmpty() ? root : nexusTrustRoots));
+  }
+
+  private static String trustRoot(Binder binder) {
+    String root = text(binder, "spike.trust-root");
+    return root.isEmpty() ? text(binder, "spike.trust-domain") : root;
   }
 
   private static Map<String, String> svidVariables(Binder binder) {

@@ -4,11 +4,14 @@ import io.spike.cli.command.Console;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
 import io.spike.client.ClientSettings;
+import io.spike.identity.IdentityUnavailableException;
+import io.spike.identity.OwnTrustDomain;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +30,7 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
 
   private static final String SOCKET = "SPIFFE_ENDPOINT_SOCKET";
   private static final String DEFAULT_ADDRESS = "https://localhost:8553";
+  private static final Duration OWN_DOMAIN_TIMEOUT = Duration.ofSeconds(3);
 
   /** Resolves the configuration; {@code addresses} are from the command line and may be empty. */
   public static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
@@ -55,8 +59,19 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
   }
 
   private static Roles roles(Console console, @Nullable DevFile devCluster) {
-    return Roles
-        .from(devCluster == null ? console.environment() : withDefaultTrustDomain(console, devCluster.trustRoot()));
+    if (devCluster != null)
+      return Roles.from(withDefaultTrustDomain(console, devCluster.trustRoot()));
+    Map<String, String> environment = console.environment();
+    Roles configured = Roles.from(environment);
+    SvidConfig svid = SvidConfig.from(environment);
+    if (!SvidConfig.isSet(environment) || !OwnTrustDomain.isNeeded(configured, svid, false))
+      return configured;
+    try {
+      return Roles.from(OwnTrustDomain.addTo(environment, configured, svid, OWN_DOMAIN_TIMEOUT));
+    } catch (IdentityUnavailableException _) {
+      // A command that needs the SVID waits for it, and reports this.
+      return configured;
+    }
   }
 
   private static @Nullable DevFile developmentCluster(Console console) throws CommandException {

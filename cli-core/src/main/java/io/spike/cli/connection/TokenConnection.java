@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 public record TokenConnection(List<String> addresses, ClientSettings anonymous) {
 
   /**
-   * Reads the connection from the environment of {@code active}. Trust roots that are not set default to {@code SPIKE_TRUST_ROOT}, then
-   * to the trust domain that the CA bundle names.
+   * Reads the connection from the environment of {@code active}. Trust roots that are not set default to {@code SPIKE_TRUST_DOMAIN}, then to
+   * {@code SPIKE_TRUST_ROOT}, then to the trust domain that the CA bundle names.
    *
    * @param flagAddresses the values of {@code --addr}
    */
@@ -66,7 +66,9 @@ public record TokenConnection(List<String> addresses, ClientSettings anonymous) 
     String root = console.variable(Roles.TRUST_ROOT);
     try {
       ActiveContext.setDefaultTrustRoots(environment,
-          root.isEmpty() ? TrustBundle.trustDomainOf(bundleFile(console)).orElse("") : root);
+          root.isEmpty() && console.variable(Roles.TRUST_DOMAIN).isEmpty()
+              ? TrustBundle.trustDomainOf(bundleFile(console)).orElse("")
+              : root);
       return Roles.from(environment);
     } catch (IOException | IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
@@ -77,7 +79,7 @@ public record TokenConnection(List<String> addresses, ClientSettings anonymous) 
     String name = console.variable(ActiveContext.CA_BUNDLE);
     if (name.isEmpty())
       throw CommandException
-          .usage("this command needs the cluster's trust domain; set " + Roles.TRUST_ROOT
+          .usage("this command needs the cluster's trust domain; set " + Roles.TRUST_DOMAIN
               + ", or log in with --trust-root.");
     return console.directory().resolve(name);
   }

@@ -80,7 +80,7 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
     environment.keySet().removeAll(AUTHORITIES);
     environment.remove(SvidConfig.FEDERATED_BUNDLES);
     if (context.has(Setting.TRUST_ROOT))
-      environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT));
+      environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT) || name.equals(Roles.TRUST_DOMAIN));
     environment.put(CONTEXT_VARIABLE, context.name());
   }
 
@@ -106,8 +106,10 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
     return new ActiveContext(context, console.withEnvironment(environment), overriddenBy);
   }
 
-  /** Sets each trust root variable that is not set yet. */
+  /** Sets each trust root variable that is not set yet, unless {@code SPIKE_TRUST_DOMAIN} is their default. */
   public static void setDefaultTrustRoots(Map<String, String> environment, String root) {
+    if (!environment.getOrDefault(Roles.TRUST_DOMAIN, "").isBlank())
+      return;
     putIfUnset(environment, Roles.TRUST_ROOT, root);
     for (Role role : Role.values()) {
       putIfUnset(environment, role.variable(), root);

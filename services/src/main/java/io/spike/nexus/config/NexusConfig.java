@@ -5,6 +5,7 @@ import io.spike.api.ProblemCode;
 import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
+import io.spike.api.config.ShamirDefaults;
 import io.spike.api.config.Sources;
 import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
@@ -278,14 +279,15 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   public static NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(Setting.KNOWN, arguments, environment);
     List<ClusterMember> members = members(sources);
-    int shares = number(sources, Setting.SHARES, 1, MAX_SHARES);
+    List<URI> keepers = keepers(sources);
+    int shares = keepers.size();
     return new NexusConfig(
         ServerSettings.read(sources),
         ServerSettings.address(sources, Setting.TLS_PORT),
         dataDirectory(sources),
-        keepers(sources.required(Setting.KEEPER_PEERS), shares),
+        keepers,
         durationOfAtLeastOneSecond(sources, Setting.KEEPER_UPDATE_INTERVAL, DAY),
-        number(sources, Setting.THRESHOLD, 1, shares),
+        threshold(sources, shares),
         number(sources, Setting.MAX_SHARE_COUNT, shares, MAX_SHARD_INDEX),
         sources.required(Setting.BACKEND_STORE).toLowerCase(Locale.ROOT),
         number(sources, Setting.MAX_VERSIONS, 1, MAX_VERSIONS),
@@ -346,9 +348,15 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return directory.toAbsolutePath().normalize();
   }
 
-  private static List<URI> keepers(String text, int shares) throws ConfigException {
+  private static int threshold(Sources sources, int shares) throws ConfigException {
+    return sources.get(Setting.THRESHOLD) == null
+        ? ShamirDefaults.threshold(shares, sources.get(Setting.SHARES) != null)
+        : number(sources, Setting.THRESHOLD, 1, shares);
+  }
+
+  private static List<URI> keepers(Sources sources) throws ConfigException {
     List<URI> keepers = new ArrayList<>();
-    for (String element : splitOnCommas(Setting.KEEPER_PEERS, text)) {
+    for (String element : splitOnCommas(Setting.KEEPER_PEERS, sources.required(Setting.KEEPER_PEERS))) {
       try {
         keepers.add(HttpsUrl.parse(element));
       } catch (IllegalArgumentException e) {
@@ -358,9 +366,13 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     if (new HashSet<>(keepers).size() != keepers.size()) {
       throw new ConfigException(Setting.KEEPER_PEERS.variable() + " lists the same Keeper twice");
     }
+    if (keepers.size() > MAX_SHARES) {
+      throw new ConfigException(Setting.KEEPER_PEERS.variable() + " lists more than " + MAX_SHARES + " Keepers");
+    }
+    int shares = sources.get(Setting.SHARES) == null ? keepers.size() : number(sources, Setting.SHARES, 1, MAX_SHARES);
     if (keepers.size() != shares) {
       throw new ConfigException(Setting.KEEPER_PEERS.variable() + " lists " + keepers.size() + " Keepers, but "
-          + Setting.SHARES.variable() + " is " + shares);
+          + Setting.SHARES.variable() + " is " + shares + "; correct the list, or remove that setting");
     }
     return keepers;
   }

@@ -21,9 +21,9 @@ final class Setting {
   static final ServerSetting KEEPER_UPDATE_INTERVAL = new ServerSetting("SPIKE_NEXUS_KEEPER_UPDATE_INTERVAL",
       "--keeper-update-interval", "5m");
   /** The number of Shamir shares, n. */
-  static final ServerSetting SHARES = new ServerSetting("SPIKE_NEXUS_SHAMIR_SHARES", "--shamir-shares", "3");
+  static final ServerSetting SHARES = new ServerSetting("SPIKE_NEXUS_SHAMIR_SHARES", "--shamir-shares", null);
   /** The Shamir threshold, k. */
-  static final ServerSetting THRESHOLD = new ServerSetting("SPIKE_NEXUS_SHAMIR_THRESHOLD", "--shamir-threshold", "2");
+  static final ServerSetting THRESHOLD = new ServerSetting("SPIKE_NEXUS_SHAMIR_THRESHOLD", "--shamir-threshold", null);
   /** The largest shard index that a restore accepts; Go SPIKE's name and default. */
   static final ServerSetting MAX_SHARE_COUNT = new ServerSetting("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT",
       "--shamir-max-share-count", "1000");

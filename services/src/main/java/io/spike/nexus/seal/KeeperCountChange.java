@@ -81,7 +81,7 @@ public record KeeperCountChange(EventStore store, LogReader reader, LogWriter wr
       }
       if (each.keepers().size() < count) {
         return Optional.of(node + " lists only " + each.keepers().size() + " of the " + count + " Keepers; append the "
-            + "others to its SPIKE_NEXUS_KEEPER_PEERS, set SPIKE_NEXUS_SHAMIR_SHARES to match, and restart it");
+            + "others to its SPIKE_NEXUS_KEEPER_PEERS, remove any SPIKE_NEXUS_SHAMIR_SHARES, and restart it");
       }
       List<String> instances = new ArrayList<>();
       for (ServerReport keeper : each.keepers().subList(0, count)) {

@@ -21,17 +21,27 @@ class ConfigurationDocsTest {
 
   @Test
   void documentationListsEveryServerSetting() throws Exception {
-    assertThat(rows("## Nexus")).containsExactlyInAnyOrderElementsOf(settings(Setting.KNOWN));
+    assertThat(rowsWithCommon("### Every node", "## Nexus"))
+        .containsExactlyInAnyOrderElementsOf(settings(Setting.KNOWN));
   }
 
   @Test
   void documentationListsEveryKeeperSetting() throws Exception {
-    assertThat(rows("## Keeper")).containsExactlyInAnyOrderElementsOf(settings(KeeperSettings.KNOWN));
+    assertThat(rowsWithCommon("### Every Keeper", "## Keeper"))
+        .containsExactlyInAnyOrderElementsOf(settings(KeeperSettings.KNOWN));
   }
 
   private static List<String> settings(Sources.Known known) {
     return known.options().stream()
         .map(option -> option.variable() + " " + option.flag() + " " + option.fallback()).toList();
+  }
+
+  private static List<String> rowsWithCommon(String essential, String other) throws IOException {
+    List<String> all = new ArrayList<>();
+    for (String heading : List.of("### Every process", "## All servers", "### Trust roots", essential, other)) {
+      all.addAll(rows(heading));
+    }
+    return all;
   }
 
   private static List<String> rows(String heading) throws IOException {

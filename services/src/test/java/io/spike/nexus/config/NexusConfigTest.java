@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.config.ConfigException;
+import io.spike.identity.Role;
+import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,7 +187,9 @@ class NexusConfigTest {
       SPIKE_NEXUS_KEEPER_PEERS        | http://a:1             | not an https URL
       SPIKE_NEXUS_KEEPER_PEERS        | https://a:1,,          | empty element
       SPIKE_NEXUS_KEEPER_PEERS        | https://a:1,https://a:1,https://b:1 | twice
-      SPIKE_NEXUS_KEEPER_PEERS        | https://a:1            | SPIKE_NEXUS_SHAMIR_SHARES is 3
+      SPIKE_NEXUS_SHAMIR_SHARES       | 2                      | lists 3 Keepers
+      SPIKE_TRUST_DOMAIN              | spiffe://acme.test     | without spiffe://
+      SPIKE_TRUST_DOMAIN              | a.test,b.test          | one lower-case name
       SPIKE_NEXUS_SHAMIR_SHARES       | 0                      | from 1 to 255
       SPIKE_NEXUS_SHAMIR_THRESHOLD    | 4                      | from 1 to 3
       SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT | 2                   | from 3 to 65535
@@ -216,5 +221,24 @@ class NexusConfigTest {
   void missingRequiredSettingIsRejected(String variable) {
     assertThatThrownBy(() -> read(Map.of(variable, ""))).hasMessageContaining(variable)
         .hasMessageContaining("must be set");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, '', 1", "2, '', 2", "3, '', 2", "4, '', 3", "5, '', 3", "1, 1, 1", "5, 5, 2"})
+  void thresholdIsMajorityUnlessShareCountIsSet(int keepers, String shares, int threshold) throws Exception {
+    NexusConfig config = read(Map.of("SPIKE_NEXUS_SHAMIR_SHARES", shares, "SPIKE_NEXUS_KEEPER_PEERS",
+        String.join(",", IntStream.rangeClosed(1, keepers).mapToObj(port -> "https://a:" + port).toList())));
+    assertThat(config.shares()).isEqualTo(keepers);
+    assertThat(config.threshold()).isEqualTo(threshold);
+  }
+
+  @Test
+  void trustDomainIsDefaultOfEveryRoot() throws Exception {
+    Roles roles = read(Map.of("SPIKE_TRUST_ROOT_KEEPER", "site/a"), "--trust-domain=acme.test").roles();
+    assertThat(roles.trustDomain()).isEqualTo("acme.test");
+    for (Role role : Role.values()) {
+      assertThat(roles.ids(role))
+          .containsExactly(new SpiffeId("acme.test", (role == Role.KEEPER ? "/site/a" : "") + role.path()));
+    }
   }
 }
