@@ -119,6 +119,16 @@ public enum ProblemCode {
       "Set SPIKE_NEXUS_BACKUP_TARGET on every node. Until then, save backups by hand.",
       "spike operator backup save spike.backup"),
 
+  BACKUP_ON_DATA_DISK(Severity.CRITICAL,
+      "One failure can destroy both a node's data and the backups.",
+      "Mount another disk or a network share at the backup target, or use a bucket.",
+      "spike status --check"),
+
+  BACKUP_TARGET_DIFFERS(Severity.CRITICAL,
+      "The nodes do not see the same backups, so no target may have all that a restore needs.",
+      "Give all nodes one target: a bucket, or a network share that each of them mounts.",
+      "spike status --check"),
+
   BACKUP_OVERDUE(Severity.CRITICAL,
       "There is no recent backup to restore.",
       "Wait if the first one is being taken. Otherwise repair the backup target, and save a backup by hand.",
@@ -312,7 +322,8 @@ public enum ProblemCode {
   /** Whether the problem can be a deliberate choice, which an operator may accept. */
   public boolean isAcceptable() {
     return switch (this) {
-      case SHARDS_NOT_EXPORTED, NO_BACKUP, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE, DISK_LOW,
+      case SHARDS_NOT_EXPORTED, NO_BACKUP, BACKUP_ON_DATA_DISK, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE,
+          DISK_LOW,
           UPGRADE_NOT_FINALIZED, ROTATION_FAILING, RISKY_POLICIES, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED,
           KEEPER_NOT_CHECKED,
           TENANTS_NOT_CHECKED ->

@@ -29,14 +29,15 @@ class StatusCheckIT {
   void checkPassesOnlyWhileClusterIsProtectedAndServes(@TempDir Path data) throws Exception {
     // The disk of the test machine may be nearly full.
     try (RealNexus nexus = new RealNexus(data,
-        Map.of("SPIKE_ACCEPTED_PROBLEMS", "sealed-after-restart,no-redundancy,disk-low",
+        Map.of("SPIKE_ACCEPTED_PROBLEMS", "backup-on-data-disk,sealed-after-restart,no-redundancy,disk-low",
             "SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(data.resolve("target")).toString()),
         true)) {
       nexus.run("secret put db password=x", "status");
       awaitCheck(nexus, ExitCode.CHANGES, "CRITICAL  shards-not-exported: ");
 
       nexus.exportShard(data.resolve("shard"));
-      awaitCheck(nexus, ExitCode.OK, "Problems  none\nAccepted  sealed-after-restart, no-redundancy");
+      awaitCheck(nexus, ExitCode.OK,
+          "Problems  none\nAccepted  backup-on-data-disk, sealed-after-restart, no-redundancy");
 
       nexus.run("operator seal --yes");
       awaitCheck(nexus, ExitCode.NOT_READY, "Next: spike operator unseal");

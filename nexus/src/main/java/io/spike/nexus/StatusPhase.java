@@ -2,9 +2,12 @@ package io.spike.nexus;
 
 import io.spike.api.ProblemCode;
 import io.spike.identity.ServerCertificate;
+import io.spike.nexus.backupservice.BackupDiskCheck;
+import io.spike.nexus.backupservice.EarlierBackupCheck;
 import io.spike.nexus.check.NodeChecks;
 import io.spike.nexus.check.PolicyCheck;
 import io.spike.nexus.check.RotationCheck;
+import io.spike.nexus.cluster.BackupReport;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ScalingTask;
@@ -34,8 +37,13 @@ final class StatusPhase {
     components.addTask(rotationCheck.task().start());
     PolicyCheck policyCheck = new PolicyCheck(store, raft, services.domains);
     components.addTask(policyCheck.task().start());
+    BackupDiskCheck backupDisk = new BackupDiskCheck(startup.config().backups(), startup.config().dataDirectory());
+    components.addTask(backupDisk.task().start());
+    EarlierBackupCheck earlierBackups = new EarlierBackupCheck(startup.config().backups(),
+        () -> replication.state.logState().cluster() != null);
+    components.addTask(earlierBackups.task().start());
     NodeChecks checks = new NodeChecks(replication.state,
-        new NodeChecks.Sources(startup.identity(), tls.certificate(), keys.keepers, backups.task,
+        new NodeChecks.Sources(startup.identity(), tls.certificate(), keys.keepers, backups.task, backupDisk,
             replication.continuous, maintenance.zones, rotationCheck,
             policyCheck, backups.holders, new RecoveryProgress(storage.store, backups.task),
             services.auth::unreachableKeySets, startup.taskFailures()));
@@ -53,7 +61,8 @@ final class StatusPhase {
         () -> keys.leaderTask.keepers().or(keys.unsealing::keepers), recording.journal::backlog,
         startup.auditStream()::dropped,
         maintenance.disk::freeBytes, raft::clockOffsets, () -> raft.members().size(),
-        maintenance.disk::secondsUntilFull, recording.progress, checks::problems));
+        maintenance.disk::secondsUntilFull, recording.progress, checks::problems,
+        () -> new BackupReport(backups.task.newestVerifiedFile(), earlierBackups.status())));
     components.addTask(checks.task().start());
   }
 }

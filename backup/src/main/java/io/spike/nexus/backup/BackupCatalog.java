@@ -56,7 +56,7 @@ public record BackupCatalog(BackupTarget target, String cluster, String history,
     }
   }
 
-  /** The only way for a node to reach the target; empty in a rehearsal. The cluster must be initialized. */
+  /** The only way for a node with data to reach the target; empty in a rehearsal. The cluster must be initialized. */
   public static Optional<BackupCatalog> of(BackupTarget target, LogStore log, int retainedCount) {
     Cluster cluster = log.state().requireCluster();
     return log.origin().isRehearsal()

@@ -60,6 +60,10 @@ public record BackupSettings(String target, Duration interval, int keep, String 
         value.apply(CA), value.apply(ADDRESSING));
   }
 
+  public boolean isDirectory() {
+    return target.startsWith("/");
+  }
+
   /** The target as a bucket; throws {@link IllegalArgumentException} if it is not one. */
   public BucketAddress bucket() {
     return BucketAddress.parse(target, addressing, region);

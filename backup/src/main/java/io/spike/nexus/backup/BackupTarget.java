@@ -19,7 +19,7 @@ public interface BackupTarget {
   static Optional<BackupTarget> of(BackupSettings settings) {
     return Optional.of(settings.target()).filter(location -> !location.isEmpty())
         .map(
-            location -> location.startsWith("/") ? new DirectoryTarget(Path.of(location)) : new BucketTarget(settings));
+            location -> settings.isDirectory() ? new DirectoryTarget(Path.of(location)) : new BucketTarget(settings));
   }
 
   /**

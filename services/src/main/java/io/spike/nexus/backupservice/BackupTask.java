@@ -36,7 +36,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +74,9 @@ public final class BackupTask implements AutoCloseable {
   private final KnownBackups known;
   private final Shipping shipping;
   private final ConcurrentWrites concurrentWrites = new ConcurrentWrites();
+  private final PeerBackups peerBackups;
+  private volatile Map<String, BackupName> newestOfPeers = Map.of();
+  private volatile List<String> differingPeers = List.of();
   private volatile @Nullable Warnings warnings;
   private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
   /** Includes what retention has deleted, so that repairs back off however few backups are kept. */
@@ -103,6 +108,7 @@ public final class BackupTask implements AutoCloseable {
     this.settings = settings;
     this.target = BackupTarget.of(settings);
     this.listingInterval = atMost(MAX_LISTING_INTERVAL, settings.interval());
+    this.peerBackups = new PeerBackups(settings.keep(), listingInterval);
     this.retries = new RetrySchedule(listingInterval, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
     Duration initialDelay = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL_INTERVAL, listingInterval);
     this.running = PeriodicTask.of("backups", initialDelay, this::tick).onlyWhen(RunCondition.unsealed(store))
@@ -147,7 +153,7 @@ public final class BackupTask implements AutoCloseable {
 
   /** What is wrong with the scheduled backups, including that there are none. The node must be unsealed. */
   public List<NodeProblem> problems() {
-    if (store.log().origin().isRehearsal()) {
+    if (isRehearsal()) {
       return List.of();
     }
     if (target.isEmpty()) {
@@ -168,10 +174,18 @@ public final class BackupTask implements AutoCloseable {
         .forEach(other -> found.add(new NodeProblem(ProblemCode.BACKUP_TARGET_SHARED,
             other.describe(epoch(), last.start, interval()).replace(WARNING, ""))));
     NodeProblem.of(ProblemCode.BACKUP_TARGET_SHARED, describeClaim()).ifPresent(found::add);
+    differingPeers.forEach(peer -> found
+        .add(new NodeProblem(ProblemCode.BACKUP_TARGET_DIFFERS,
+            "its target lacks the newest backup that " + peer + " sees")));
     NodeProblem.of(ProblemCode.BACKUP_FAILING, describeMissing(last)).ifPresent(found::add);
     NodeProblem.of(ProblemCode.BACKUP_FAILING, Optional.of(lastError)).ifPresent(found::add);
     currentWarnings().forEach(warning -> found.add(new NodeProblem(ProblemCode.BACKUP_FAILING, warning)));
     return found;
+  }
+
+  /** A rehearsal takes no backups. Reads the store. */
+  public boolean isRehearsal() {
+    return store.log().origin().isRehearsal();
   }
 
   private static Optional<String> describeMissing(Report last) {
@@ -194,7 +208,9 @@ public final class BackupTask implements AutoCloseable {
 
   /** Lists the target for status and metrics. */
   public synchronized void refresh(BackupCatalog catalog) throws IOException, InterruptedException {
+    Map<String, BackupName> expected = newestOfPeers;
     BackupCatalog.Listing listing = catalog.list();
+    differingPeers = peerBackups.findDiffering(expected, listing.verified(), System.nanoTime());
     claims = shipping.isActive() ? catalog.moveMarkers().claims() : List.of();
     markedRecovery = new CompromiseMarkers(catalog.target(), catalog.cluster())
         .update(store.compromisedKeys().latestRecovery());
@@ -260,10 +276,12 @@ public final class BackupTask implements AutoCloseable {
   }
 
   private void tick(BackupCatalog catalog) throws Exception {
+    List<PeerReport> unsealed = findUnsealedNodes();
+    newestOfPeers = newestBackupsOf(unsealed);
     refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
     if ((Instant.now().isBefore(due) && !isRepairDue()) || !store.backups().isSupported() || waitsForRotation()
-        || !isBackupNode()) {
+        || !isBackupNode(unsealed)) {
       return;
     }
     retries.run(() -> createBackup(catalog));
@@ -314,6 +332,11 @@ public final class BackupTask implements AutoCloseable {
     return found;
   }
 
+  /** As of the last listing; empty if there is none. Never blocks. */
+  public String newestVerifiedFile() {
+    return newestVerified().map(BackupName::file).orElse("");
+  }
+
   private Optional<BackupName> newestVerified() {
     return report.verified.entries().stream().findFirst();
   }
@@ -331,13 +354,24 @@ public final class BackupTask implements AutoCloseable {
     return last != null && newestVerified().equals(Optional.of(last.backup)) ? last.clauses : List.of();
   }
 
-  /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
-  private boolean isBackupNode() throws Exception {
-    List<PeerReport> unsealed = Await
+  private List<PeerReport> findUnsealedNodes() throws Exception {
+    return Await
         .on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
         .stream()
         .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).sealState() == SealState.UNSEALED)
         .toList();
+  }
+
+  private Map<String, BackupName> newestBackupsOf(List<PeerReport> nodes) {
+    Map<String, BackupName> newest = new HashMap<>();
+    nodes.forEach(node -> BackupName.parse(NodeStatus.decode(node.status()).backups().newestVerified())
+        .ifPresent(name -> newest.put(node.id(), name)));
+    newest.remove(raft.status().self());
+    return newest;
+  }
+
+  /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
+  private boolean isBackupNode(List<PeerReport> unsealed) {
     return unsealed.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
   }

@@ -10,6 +10,7 @@ import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.KeeperReport;
+import io.spike.nexus.backupservice.BackupDiskCheck;
 import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
@@ -38,7 +39,8 @@ public final class NodeChecks {
 
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
-      BackupTask backups, ContinuousBackup continuousBackup, ZoneTask zones, RotationCheck rotations,
+      BackupTask backups, BackupDiskCheck backupDisk, ContinuousBackup continuousBackup, ZoneTask zones,
+      RotationCheck rotations,
       PolicyCheck policies, HolderTask holders, RecoveryProgress recovery,
       IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
@@ -78,6 +80,7 @@ public final class NodeChecks {
     checkOwnCertificates(found);
     if (seal == SealState.UNSEALED) {
       found.addAll(sources.backups.problems());
+      sources.backupDisk.problem().filter(_ -> !sources.backups.isRehearsal()).ifPresent(found::add);
       sources.continuousBackup.status().ifPresent(status -> checkContinuousBackup(status, found));
       checkLog(found);
       if (role == NodeRole.LEADER) {

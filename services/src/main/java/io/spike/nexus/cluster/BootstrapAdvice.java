@@ -1,9 +1,11 @@
 package io.spike.nexus.cluster;
 
+import io.spike.api.BackupTargetStatus;
 import io.spike.api.KeeperState;
 import io.spike.raft.model.HistoryStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What to tell the operator of nodes that have no data. They look the same before the first bootstrap as after losing
@@ -38,5 +40,16 @@ public final class BootstrapAdvice {
         ? "the cluster is not initialized; if it has lost its data, restore a backup. Only for a first installation, run 'spike bootstrap'"
         : "this node has no data, but the cluster may already be initialized: " + String.join(", ", concerns)
             + ". Start all nodes and Keepers; if the data is lost, restore a backup";
+  }
+
+  static Optional<String> aboutTarget(BackupTargetStatus target) {
+    return switch (target.state()) {
+      case NOT_CONFIGURED, EMPTY -> Optional.empty();
+      case HAS_BACKUPS -> Optional.of("the backup target has backups (" + target.detail()
+          + "); if they are this cluster's, do not bootstrap, but run 'spike operator backup restore'");
+      case UNREADABLE -> Optional.of("the backup target cannot be checked for earlier backups: " + target.detail());
+      case UNWRITABLE -> Optional.ofNullable(target.detail());
+      case UNKNOWN -> Optional.of("the backup target has not been checked for earlier backups yet");
+    };
   }
 }

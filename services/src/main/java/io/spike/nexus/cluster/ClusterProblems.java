@@ -39,6 +39,8 @@ final class ClusterProblems {
         found.add(ProblemCode.NODE_UNREACHABLE, node.name(), reasonOf(node));
       } else if (!cluster.initialized()) {
         found.add(ProblemCode.NOT_INITIALIZED, node.name(), reasonOf(node));
+        Optional.ofNullable(node.backupTarget()).flatMap(BootstrapAdvice::aboutTarget)
+            .ifPresent(advice -> found.add(ProblemCode.NOT_INITIALIZED, node.name(), advice));
       } else {
         problemsOf(node).forEach(problem -> found
             .add(stopsReads(problem) ? outage.orElse(ProblemCode.NODE_NOT_SERVING) : problem.code(), node.name(),

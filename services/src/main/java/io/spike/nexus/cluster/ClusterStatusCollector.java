@@ -205,7 +205,8 @@ public final class ClusterStatusCollector {
     return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(),
         Math.max(0, peer.appliedIndex()),
         lag, status.sealState(), status.version(), TimeUnit.NANOSECONDS.toMillis(peerClockNanos(peer) - medianClock),
-        reason(peer, status.sealState() == SealState.UNINITIALIZED ? advice : status.problems()));
+        reason(peer, status.sealState() == SealState.UNINITIALIZED ? advice : status.problems()),
+        status.backups().beforeInitialization().orElse(null));
   }
 
   private String unreachableReason(PeerReport peer) {

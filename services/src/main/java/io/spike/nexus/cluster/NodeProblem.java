@@ -14,7 +14,11 @@ public record NodeProblem(ProblemCode code, String detail) {
   private static final int MAX_DETAIL_LENGTH = 4000;
 
   public NodeProblem {
-    detail = detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH));
+    detail = truncate(detail);
+  }
+
+  static String truncate(String detail) {
+    return detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH));
   }
 
   /** No problem if the clause is absent or empty. */

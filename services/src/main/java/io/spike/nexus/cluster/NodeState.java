@@ -80,11 +80,12 @@ public final class NodeState {
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
       LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets,
       IntSupplier voterCount, LongSupplier secondsUntilFull, NodeProgress progress,
-      Supplier<List<NodeProblem>> checks) {
+      Supplier<List<NodeProblem>> checks, Supplier<BackupReport> backups) {
 
     private static final Components STARTING = new Components(Optional::empty, Optional::empty, Optional::empty,
         Optional::empty, List::of, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1, Map::of, () -> 0,
-        () -> -1, NodeProgress.UNWATCHED, () -> List.of(NodeProblem.unknown("the node is starting")));
+        () -> -1, NodeProgress.UNWATCHED, () -> List.of(NodeProblem.unknown("the node is starting")),
+        () -> BackupReport.NONE);
   }
 
   /** The state of a store that runs without Raft or any other component. */
@@ -313,7 +314,7 @@ public final class NodeState {
         components().secondsUntilFull.getAsLong(),
         diskReserve().map(DiskReserveTask::nodeSpace).orElse(DiskSpace.AMPLE),
         reports.stream().map(KeeperReport::storage).toList(), settings.upgradeHold,
-        Stream.concat(warnings.stream(), components().checks.get().stream()).toList());
+        Stream.concat(warnings.stream(), components().checks.get().stream()).toList(), components().backups.get());
   }
 
   public boolean isServing() {

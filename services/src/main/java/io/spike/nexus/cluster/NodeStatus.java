@@ -37,7 +37,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
     DiskSpace diskSpace, List<StorageReport> keeperStorage, boolean upgradeHold,
-    @Nullable List<NodeProblem> problemList) {
+    @Nullable List<NodeProblem> problemList, BackupReport backups) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
@@ -53,7 +53,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
       long secondsUntilDiskFull) {
     this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false, null);
+        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false, null, BackupReport.NONE);
   }
 
   /** Without a disk forecast. */
@@ -117,6 +117,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
           out.writeUTF(problem.code().wire());
           out.writeUTF(problem.detail());
         }
+        backups.write(out);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -148,7 +149,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
           : DiskSpace.ofOlderNode(inDiskReserve);
       return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel,
           zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold,
-          in.available() > 0 ? readProblems(in) : null);
+          in.available() > 0 ? readProblems(in) : null, in.available() > 0 ? BackupReport.read(in) : BackupReport.NONE);
     } catch (IOException | IllegalArgumentException _) {
       return UNKNOWN;
     }

@@ -255,7 +255,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
 
   static void requireValidTarget(ServerSetting setting, BackupSettings backups) throws ConfigException {
     String target = backups.target();
-    if (!target.isEmpty() && !target.startsWith("/")) {
+    if (!target.isEmpty() && !backups.isDirectory()) {
       try {
         backups.bucket();
       } catch (IllegalArgumentException _) {

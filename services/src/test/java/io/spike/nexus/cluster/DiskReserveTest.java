@@ -68,7 +68,7 @@ class DiskReserveTest {
   @Test
   void olderNodeInReserveStopsReads() {
     byte[] status = new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 5, "", 0, 0, FULL, List.of(), false,
-        null)
+        null, BackupReport.NONE)
         .encode();
     byte[] older = Arrays.copyOf(status, status.length - (2 + "RESERVE".length() + 2 * Long.BYTES));
 
