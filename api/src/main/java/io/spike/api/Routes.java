@@ -59,7 +59,7 @@ public final class Routes {
   public static final String ISSUERS = "/v1/acl/issuers";
   /** Extension: create ({@link #ACTION_NONE}), list and delete the secret IDs of AppRole logins. */
   public static final String SECRET_IDS = "/v1/acl/secret-ids";
-  /** {@code POST}, extension: revokes all tokens of an identity. */
+  /** {@code POST}, extension: renews the caller's token, or revokes all tokens of an identity. */
   public static final String TOKENS = "/v1/acl/tokens";
   /** {@code POST}, extension: exchanges a JWT for a token. */
   public static final String LOGIN = "/v1/acl/login";

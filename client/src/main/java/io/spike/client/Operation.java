@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
 import java.time.Duration;
@@ -18,8 +19,11 @@ record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body,
     this(endpoint, endpoint.target(), body, null);
   }
 
-  /** How long a healthy node may need because it waits for the backup target; zero for operations that do not. */
+  /** How long to wait for a healthy node, which may itself wait for the backup target; zero if the attempt timeout is enough. */
   Duration maxServerWait() {
+    // A slow node still takes a use of the secret ID, so a retry could find it used up.
+    if (endpoint.equals(AuthEndpoints.APP_ROLE_LOGIN))
+      return Duration.ofSeconds(10);
     if (endpoint.equals(OperatorEndpoints.START_MOVE))
       return Duration.ofSeconds(40);
     return endpoint.equals(OperatorEndpoints.CANCEL_MOVE) ? Duration.ofSeconds(10) : Duration.ZERO;

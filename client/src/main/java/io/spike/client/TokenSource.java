@@ -1,6 +1,6 @@
 package io.spike.client;
 
-/** Supplies a client's bearer token. Must be thread-safe. {@link JwtLogin} is one that logs in automatically. */
+/** Supplies a client's bearer token. Must be thread-safe. {@link JwtLogin} and {@link AppRoleLogin} log in automatically. */
 @FunctionalInterface
 public interface TokenSource {
 

@@ -1,5 +1,7 @@
 package io.spike.client;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -8,8 +10,9 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.client.FakeNode.Reply;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.client.FakeNode.RecordedRequest;
+import io.spike.client.FakeNode.Reply;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.TrustBundle;
@@ -24,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -172,6 +176,80 @@ class TokenClientTest {
 
     assertThatThrownBy(login::token).isInstanceOf(SpikeException.class)
         .hasMessageContaining(directory.resolve("jwt").toString());
+  }
+
+  @Test
+  void idleAppRoleLoginRenewsAcrossOutageWithoutSecretId() throws IOException {
+    FakeNode node = node(unused -> newToken());
+    AppRoleLogin login = appRoleLogin(node);
+    assertThat(login.token()).isEqualTo("token-1");
+
+    node.script(unused -> Reply.notReady(Reason.UNINITIALIZED));
+    now = now.plusSeconds(600);
+    await().until(() -> node.seen.size() > 1);
+    assertThat(login.token()).isEqualTo("token-1");
+    now = now.plusSeconds(300);
+    assertThat(catchThrowableOfType(SpikeException.class, login::token).kind()).isEqualTo(Kind.NOT_READY);
+
+    node.script(unused -> renewedUntil(now.plusSeconds(900)));
+    assertThat(login.token()).isEqualTo("token-1");
+    assertThat(node.seen.stream().skip(1)).allMatch(TokenClientTest::isRenewal);
+  }
+
+  @Test
+  void appRoleLoginReadsFileAgainWhenRenewalIsFutile() throws IOException {
+    FakeNode node = node(unused -> newToken());
+    AppRoleLogin login = appRoleLogin(node);
+    assertThat(login.token()).isEqualTo("token-1");
+
+    for (Reply refusal : List.of(renewedUntil(now.plusSeconds(900)), INVALID_TOKEN, Reply.error(400, "api_bad_request"),
+        Reply.notReady(Reason.FROZEN))) {
+      int next = logins.get() + 1;
+      Files.writeString(directory.resolve("secret-id"), "\ufeffid-" + next + "\r\n", next % 2 == 0 ? UTF_8 : UTF_16LE);
+      node.script(seen -> isRenewal(seen) ? refusal : newToken());
+      now = now.plusSeconds(900);
+
+      assertThat(login.token()).isEqualTo("token-" + next);
+      assertThat(node.seen.getLast().body()).contains("\"id-" + next + "\"");
+      assertThat(node.seen.getLast().authorization()).isEqualTo("null");
+    }
+  }
+
+  @Test
+  void secretIdInPlaceOfFileNameIsNotRevealed() {
+    String secretId = UUID.randomUUID().toString();
+    assertThatThrownBy(() -> CredentialFile.read(Path.of(secretId), "secret ID")).hasMessageContaining("instead of")
+        .hasMessageNotContaining(secretId).cause().hasMessageNotContaining(secretId);
+  }
+
+  @Test
+  void openClientFollowsCaReplacement() throws Exception {
+    DevAuthority next = DevAuthority.create("spike.ist", Duration.ofHours(1));
+    FakeNode before = node(unused -> OK);
+    FakeNode after = keep(FakeNode.tokenListener(next, FakeNode.NEXUS, unused -> OK));
+    Path file = Files.writeString(directory.resolve("ca.pem"), pem(AUTHORITY));
+    SpikeClient client = client(ClientSettings.of(List.of(before.address().toString(), after.address().toString()),
+        TrustBundle.load("spike.ist", file), FakeNode.NEXUS::equals));
+    client.list();
+
+    before.script(unused -> Reply.notReady(Reason.SEALED));
+    Files.writeString(file, pem(next));
+
+    assertThat(client.list()).isEmpty();
+    assertThat(after.seen).isNotEmpty();
+  }
+
+  private static boolean isRenewal(RecordedRequest request) {
+    return request.target().equals(AuthEndpoints.RENEW_TOKEN.target());
+  }
+
+  private static Reply renewedUntil(Instant expiry) {
+    return Reply.ok("{\"expires\":\"" + expiry + "\"}");
+  }
+
+  private AppRoleLogin appRoleLogin(FakeNode node) throws IOException {
+    return keep(new AppRoleLogin(settings(node), "", "approle", "shop",
+        Files.writeString(directory.resolve("secret-id"), "id-1\n"), () -> now));
   }
 
   private Reply newToken() {

@@ -98,6 +98,24 @@ class AppRoleIT {
   }
 
   @Test
+  void nativeRenewalExtendsOnlyValidServiceTokens() throws Exception {
+    createRole("approle-renew", "");
+    String renew = AuthEndpoints.RENEW_TOKEN.target();
+    AuditCaller machine = loggedIn(secretId(""));
+    var first = PeopleFixture.call(machine, AuthEndpoints.RENEW_TOKEN, "{}");
+    assertThat(PeopleFixture.call(machine, AuthEndpoints.RENEW_TOKEN, "{}").expires()).isAfter(first.expires());
+    machine.ok(Routes.LOGOUT, "{}");
+    assertThat(machine.post(renew, "{}").status()).isEqualTo(401);
+    assertThat(admin.post(renew, "{}").header(Headers.MESSAGE)).contains("no token to renew");
+
+    vault(pilot, 204, "POST", ROLE, "{'token_ttl':600,'token_max_ttl':600}");
+    AuditCaller capped = loggedIn(secretId(""));
+    assertThat(capped.ok(renew, "{}").body()).isEqualTo(capped.ok(renew, "{}").body());
+    vault(pilot, 204, "POST", ROLE, "{'token_type':'batch'}");
+    assertThat(loggedIn(secretId("")).post(renew, "{}").status()).isEqualTo(400);
+  }
+
+  @Test
   void onlyEntriesWithoutLongLivedSecretIdsAreTemporary() throws Exception {
     createRole("approle-entries", "");
     List<Boolean> temporary = new ArrayList<>();

@@ -18,6 +18,7 @@ import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.PutIssuerRequest;
+import io.spike.api.RenewTokenResponse;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
 import io.spike.api.Routes;
@@ -48,6 +49,10 @@ public final class AuthEndpoints {
   /** Revoke the token that authenticates this request. */
   public static final Endpoint<EmptyRequest, EmptyAnswer> LOGOUT = Endpoint
       .write(Routes.LOGOUT, EmptyRequest.class, EmptyAnswer.class, "token change");
+
+  /** Renew the token that authenticates this request for its original TTL, within its maximum TTL. A batch token gets 400. */
+  public static final Endpoint<EmptyRequest, RenewTokenResponse> RENEW_TOKEN = Endpoint
+      .write(Routes.TOKENS, EmptyRequest.class, RenewTokenResponse.class, "token change").withAction("renew");
 
   /** Describe the caller. */
   public static final Endpoint<EmptyRequest, WhoAmIAnswer> WHOAMI = Endpoint

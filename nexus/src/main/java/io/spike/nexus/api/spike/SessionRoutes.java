@@ -10,6 +10,7 @@ import io.spike.api.IssuerRequest;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
+import io.spike.api.RenewTokenResponse;
 import io.spike.api.WhoAmIAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
@@ -36,7 +37,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * HTTP routes for logging in with a JWT, a secret ID or an OIDC authorization code, logging out, and showing the caller's identity.
+ * HTTP routes for logging in with a JWT, a secret ID or an OIDC authorization code, renewing a token, logging out, and showing the caller's identity.
  */
 public final class SessionRoutes {
 
@@ -66,11 +67,14 @@ public final class SessionRoutes {
             .httpRequestRoute(AuthEndpoints.CODE_LOGIN, routes::redeemAuthorizationCode,
                 routes::login)
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
-        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, (request, _) -> {
-          var _ = Route.bodyReader(AuthEndpoints.LOGOUT.requestCodec()::decode).read(request, Map.of());
-          return request;
-        }, routes::logout),
+        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, SessionRoutes::readEmptyBody, routes::logout),
+        SpikeRoute.httpRequestRoute(AuthEndpoints.RENEW_TOKEN, SessionRoutes::readEmptyBody, routes::renew),
         SpikeRoute.httpRequestRoute(AuthEndpoints.WHOAMI, (request, _) -> request, routes::whoami));
+  }
+
+  private static HttpRequest readEmptyBody(HttpRequest request, Map<String, String> variables) throws Exception {
+    var _ = Route.bodyReader(AuthEndpoints.LOGOUT.requestCodec()::decode).read(request, variables);
+    return request;
   }
 
   private TrustedIssuer issuer(String tenant, String name) throws Exception {
@@ -135,6 +139,16 @@ public final class SessionRoutes {
         .orElseThrow(() -> Failure.badRequest("this request was not authenticated by a token, so there is no token to "
             + "revoke")));
     return json(AuthEndpoints.LOGOUT, EmptyAnswer.OK);
+  }
+
+  private HttpResponse renew(Call call, HttpRequest request) throws Exception {
+    String text = token(call, request).orElseThrow(
+        () -> Failure.badRequest("this request was not authenticated by a token, so there is no token to renew"));
+    Optional<Token> renewed = tokens.renew(call, text, 0);
+    if (renewed.isEmpty()) {
+      throw call.permissions().invalidTokenDenial(tokens.invalidReason(text));
+    }
+    return json(AuthEndpoints.RENEW_TOKEN, new RenewTokenResponse(expiry(renewed.get()), null));
   }
 
   private HttpResponse whoami(Call call, HttpRequest request) throws Exception {
