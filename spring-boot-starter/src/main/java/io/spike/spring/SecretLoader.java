@@ -1,7 +1,8 @@
 package io.spike.spring;
 
+import io.spike.api.ErrorCause;
 import io.spike.client.SpikeException;
-import java.io.UncheckedIOException;
+import java.io.IOException;
 import java.util.List;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
@@ -17,20 +18,25 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
   /** Uses its own connection, because Spring Cloud also loads imports in contexts that it never closes. */
   @Override
   public ConfigData load(ConfigDataLoaderContext context, SecretResource resource) {
-    try (SpikeConnection connection = SpikeConnection.open(resource.settings)) {
+    try (SpikeConnection connection = SpikeConnection.openForImport(resource.settings)) {
       SecretPropertySource secret = SecretPropertySource.read(connection.client(), resource);
       return new ConfigData(List.of(secret.variables(), secret), DATA_ONLY);
     } catch (SpikeException e) {
       throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".",
           suggestedAction(resource, e),
           e);
-    } catch (UncheckedIOException e) {
-      throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".",
-          "Check spike.login.jwt-file.", e);
     }
   }
 
   private static String suggestedAction(SecretResource resource, SpikeException e) {
+    if (e.errorCause() == ErrorCause.SECRET_ID_REJECTED) {
+      return "Check spike.login.role-id. If the secret ID has expired or is used up, write a new one from "
+          + "'spike auth secret-id create' to spike.login.secret-id-file.";
+    }
+    // Only a failure to read the credential precedes the first request.
+    if (e.requestId().isEmpty() && e.getCause() instanceof IOException) {
+      return "Check spike.login." + (resource.settings.login().isAppRole() ? "secret-id-file." : "jwt-file.");
+    }
     return switch (e.kind()) {
       case NOT_FOUND ->
         "Create the secret with 'spike secret put " + resource.secret.path() + "', or import optional:" + resource;

@@ -13,6 +13,7 @@ import io.spike.identity.SvidSource;
 import io.spike.identity.TrustBundle;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** A client together with the source of its credential. */
 final class SpikeConnection implements AutoCloseable {
@@ -26,8 +27,16 @@ final class SpikeConnection implements AutoCloseable {
   }
 
   static SpikeConnection open(SpikeSettings settings) {
+    return open(settings, SharedAppRoleLogin::release);
+  }
+
+  static SpikeConnection openForImport(SpikeSettings settings) {
+    return open(settings, SharedAppRoleLogin::releaseAfterImport);
+  }
+
+  private static SpikeConnection open(SpikeSettings settings, Consumer<SharedAppRoleLogin> release) {
     try {
-      return settings.usesToken() ? withToken(settings) : withSvid(settings);
+      return settings.usesToken() ? withToken(settings, release) : withSvid(settings);
     } catch (IdentityUnavailableException e) {
       throw new SpikeStartupException("This application has no SVID: " + e.getMessage() + ".",
           "Check SPIFFE_ENDPOINT_SOCKET and this workload's registration, or set spike.svid.* or spike.login.*.", e);
@@ -61,12 +70,16 @@ final class SpikeConnection implements AutoCloseable {
         TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), file), roles::isNexus);
   }
 
-  private static SpikeConnection withToken(SpikeSettings settings) throws IOException {
+  private static SpikeConnection withToken(SpikeSettings settings, Consumer<SharedAppRoleLogin> release) throws IOException {
     ClientSettings anonymous = anonymousSettings(settings).withDeadline(settings.timeout());
     if (!settings.token().isEmpty()) {
       return new SpikeConnection(anonymous.withToken(TokenSource.of(settings.token())), () -> {});
     }
     SpikeSettings.Login login = settings.login();
+    if (login.isAppRole()) {
+      SharedAppRoleLogin shared = SharedAppRoleLogin.acquire(settings, anonymous);
+      return new SpikeConnection(anonymous.withToken(shared.tokens()), () -> release.accept(shared));
+    }
     JwtLogin tokens = JwtLogin.open(anonymous, login.tenant(), login.issuer(), login.role(), Path.of(login.jwtFile()));
     return new SpikeConnection(anonymous.withToken(tokens), tokens::close);
   }

@@ -25,7 +25,28 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
   /** @param issuer empty for no login */
-  record Login(String tenant, String issuer, String role, String jwtFile) {}
+  record Login(String tenant, String issuer, String role, String jwtFile, String roleId, String secretIdFile) {
+
+    static Login bind(Binder binder) {
+      Login login = new Login(text(binder, "spike.login.tenant"), text(binder, "spike.login.issuer"),
+          text(binder, "spike.login.role"), text(binder, "spike.login.jwt-file"), text(binder, "spike.login.role-id"),
+          text(binder, "spike.login.secret-id-file"));
+      if (login.isAppRole() && !(login.jwtFile.isEmpty() && login.role.isEmpty())) {
+        throw invalid("the login has settings for both AppRole and a JWT",
+            "Remove spike.login.jwt-file and spike.login.role, or spike.login.role-id and spike.login.secret-id-file.");
+      }
+      boolean hasCredential = !login.jwtFile.isEmpty() || (!login.roleId.isEmpty() && !login.secretIdFile.isEmpty());
+      if (!login.equals(new Login("", "", "", "", "", "")) && (login.issuer.isEmpty() || !hasCredential)) {
+        throw invalid("the login settings are incomplete", "Set spike.login.issuer, and either spike.login.jwt-file "
+            + "or both spike.login.role-id and spike.login.secret-id-file.");
+      }
+      return login;
+    }
+
+    boolean isAppRole() {
+      return !roleId.isEmpty() || !secretIdFile.isEmpty();
+    }
+  }
 
   static SpikeSettings bind(Binder binder) {
     List<String> addresses = binder.bind("spike.addr", Bindable.listOf(String.class)).orElseGet(List::of);
@@ -34,11 +55,7 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
           "Set it, or SPIKE_ADDR, to the addresses of the Nexus nodes. For a development cluster, run: "
               + "eval \"$(./spike dev env)\"");
     }
-    Login login = new Login(text(binder, "spike.login.tenant"), text(binder, "spike.login.issuer"),
-        text(binder, "spike.login.role"), text(binder, "spike.login.jwt-file"));
-    if (!login.equals(new Login("", "", "", "")) && (login.issuer.isEmpty() || login.jwtFile.isEmpty())) {
-      throw invalid("the login settings are incomplete", "Set both spike.login.issuer and spike.login.jwt-file.");
-    }
+    Login login = Login.bind(binder);
     SpikeSettings settings = new SpikeSettings(addresses, trustRoot(binder),
         text(binder, "spike.trust-root-nexus"), svidVariables(binder), text(binder, "spike.ca-bundle"),
         text(binder, "spike.server-ca"),

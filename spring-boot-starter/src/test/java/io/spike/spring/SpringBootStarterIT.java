@@ -14,12 +14,16 @@ import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.TrustBundle;
 import io.spike.identity.dev.HeldPorts;
+import io.spike.testkit.Link;
+import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.ProcessCluster;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
@@ -275,6 +280,69 @@ class SpringBootStarterIT {
   }
 
   @Test
+  void appRoleTakesOneUseAndRecoversFromOutageAndRevocation(@TempDir Path directory) throws IOException {
+    put("revoked/a", "{\"a\":\"one\"}");
+    put("revoked/b", "{\"b\":\"one\"}");
+    Path secretId = createRole("revoked", "1h", directory);
+    try (HeldPorts ports = new HeldPorts();
+        Link link = new Link(ports.next(), tokenPort());
+        ConfigurableApplicationContext context = run("spike:revoked/a,spike:revoked/b",
+            appRoleSettings("revoked", link.port(), secretId))) {
+      context.getBean(ContextRefresher.class).refresh();
+      assertThat(context.getBean(SpikeClient.class).whoAmI().spiffeId()).endsWith("/workload/revoked");
+
+      link.refuse();
+      Files.writeString(secretId, spike("auth secret-id create revoked shop"));
+      spike("auth revoke-tokens revoked:shop");
+      put("revoked/a", "{\"a\":\"two\"}");
+      assertThat(health(context).isUp()).isFalse();
+      assertThat(context.getEnvironment().getProperty("a")).isEqualTo("one");
+
+      link.heal();
+      await().atMost(TIMEOUT).until(() -> "two".equals(context.getEnvironment().getProperty("a")));
+    }
+    assertThatThrownBy(() -> run("spike:revoked/a", appRoleSettings("revoked", tokenPort(), secretId)))
+        .hasMessageContaining("used up");
+    Files.delete(secretId);
+    assertThatThrownBy(() -> run("spike:revoked/a", appRoleSettings("revoked", tokenPort(), secretId)))
+        .hasMessageContaining("Check spike.login.secret-id-file");
+  }
+
+  @Test
+  @Tag("nightly")
+  void idleApplicationOutlivesTokenTtlWithSingleUseSecretId(@TempDir Path directory) throws IOException {
+    Path secretId = createRole("idle", "30s", directory);
+    try (ConfigurableApplicationContext context = run("", appRoleSettings("idle", tokenPort(), secretId))) {
+      SpikeClient client = context.getBean(SpikeClient.class);
+      Instant expiry = Objects.requireNonNull(client.whoAmI().expires());
+      await().atMost(TIMEOUT.multipliedBy(2)).until(() -> Instant.now().isAfter(expiry));
+      assertThat(client.whoAmI().expires()).isAfter(expiry);
+    }
+  }
+
+  /** Returns the file of a single-use secret ID. */
+  private static Path createRole(String issuer, String ttl, Path directory) throws IOException {
+    spike("auth issuer create " + issuer + " --approle");
+    spike("auth role put %s shop --spiffe-id /workload/%s --role-id shop --secret-id-uses 1 --ttl %s".formatted(issuer,
+        issuer, ttl));
+    spike("access grant %s:shop %s/ --as reader".formatted(issuer, issuer));
+    return Files.writeString(directory.resolve("secret-id"), spike("auth secret-id create " + issuer + " shop"));
+  }
+
+  private static String[] appRoleSettings(String issuer, int port, Path secretId) {
+    return new String[]{"--spike.addr=https://127.0.0.1:" + port, "--spike.ca-bundle=" + variables.get("VAULT_CACERT"),
+        "--spike.login.issuer=" + issuer, "--spike.login.role-id=shop", "--spike.login.secret-id-file=" + secretId};
+  }
+
+  private static int tokenPort() {
+    return URI.create(String.valueOf(variables.get("VAULT_ADDR"))).getPort();
+  }
+
+  private static String spike(String command) {
+    return InProcessCli.run(variables, command.split(" ", -1)).orFail().out();
+  }
+
+  @Test
   void tokenWithoutCaBundleRejectsServerThatPresentsSvid() {
     String address = "--spike.addr=" + variables.get("VAULT_ADDR");
     String token = "--spike.token=" + variables.get("VAULT_TOKEN");
@@ -291,6 +359,8 @@ class SpringBootStarterIT {
     assertThatThrownBy(() -> run("spike://shop/db")).hasMessageContaining("is not a valid import");
     assertThatThrownBy(() -> run("spike:shop/db", "--spike.addr=")).hasMessageContaining("spike.addr is not set");
     assertThatThrownBy(() -> run("spike:shop/db", "--spike.login.role=web")).hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> run("spike:shop/db", "--spike.login.role-id=web", "--spike.login.jwt-file=jwt"))
+        .hasMessageContaining("both AppRole and a JWT");
     assertThatThrownBy(
         () -> run("optional:spike:shop/db", "--spike.trust-root-nexus=example.org", "--spike.timeout=1s"))
         .hasMessageContaining("Check spike.addr");
