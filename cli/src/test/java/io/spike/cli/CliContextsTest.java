@@ -191,6 +191,23 @@ class CliContextsTest {
   }
 
   @Test
+  void runLogsInWithJwtAndStoresNothing() {
+    nexus.respond("/v1/store/secrets?action=get", 404, "{}");
+    shell.environment.putAll(
+        Map.of("SPIKE_ADDR", nexus.address().toString(), "SPIKE_CA_BUNDLE", "ca.pem", "SPIKE_TOKEN", "inherited"));
+
+    assertThat(shell.run("run --issuer corp a -- true").err()).contains("--issuer applies only to a login");
+    assertThat(shell.run("run --jwt-file - a -- true").err()).contains("the login needs", "--issuer");
+    assertThat(shell.run("run --issuer corp --role-id web a -- true").err()).contains("--secret-id-file");
+    assertThat(shell.run("run --issuer corp --jwt-file - --context typo a -- true").err()).contains("no context 'typo'");
+    assertThat(shell.run("run --issuer corp --jwt-file - a -- true").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+
+    assertThat(nexus.requests.getFirst()).endsWith("{'issuer':'corp','jwt':'a.b.c'}");
+    assertThat(nexus.authorizations).containsExactly("null", "Bearer t0k3n");
+    assertThat(home.resolve(".config")).doesNotExist();
+  }
+
+  @Test
   void loginWithoutBundleAuthenticatesHostName() {
     String login = "login --issuer corp --jwt-file - --addr https://";
     String port = ":" + nexus.address().getPort();

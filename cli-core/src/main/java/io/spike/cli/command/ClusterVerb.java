@@ -52,6 +52,11 @@ public abstract class ClusterVerb implements Verb {
     return common;
   }
 
+  /** Overridden by a command whose flags can name another credential. */
+  protected Connector connector(ParsedArguments parsed, Console console) throws CommandException {
+    return console.connector();
+  }
+
   /** Whether the command may outlive its SVID, for example by running until interrupted. */
   protected boolean isLongRunning(ParsedArguments parsed) {
     return false;
@@ -69,7 +74,7 @@ public abstract class ClusterVerb implements Verb {
     Call call = prepareCall(parsed, console);
     if (call instanceof OfflineCall offline)
       return offline.runOffline();
-    Connector connector = console.connector();
+    Connector connector = connector(parsed, console);
     try (SpikeClient client = isLongRunning(parsed)
         ? connector.connectLongRunning(console, options)
         : connector.connect(console, options)) {

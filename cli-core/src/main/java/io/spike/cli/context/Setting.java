@@ -20,7 +20,7 @@ public enum Setting {
   TRUST_ROOT("trustRoot", "--trust-root", "ROOT",
       "trust domain of the Nexus nodes' SPIFFE IDs, with an optional path, such as example.org"),
 
-  ISSUER("issuer", "--issuer", "NAME", "the JWT issuer to log in with, as named in 'spike auth issuer list'"),
+  ISSUER("issuer", "--issuer", "NAME", "the issuer to log in with, as named in 'spike auth issuer list'"),
 
   TENANT("tenant", "--tenant", "NAME", "the tenant that owns the issuer; omit it for a cluster-wide issuer"),
 

@@ -7,8 +7,9 @@ import static io.spike.cli.context.Setting.ROLE;
 import static io.spike.cli.context.Setting.SERVER_CA;
 import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
+import static io.spike.cli.login.CredentialFlags.JWT_FILE;
+import static io.spike.cli.login.CredentialFlags.ROLE_ID;
 
-import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRequest;
@@ -26,7 +27,6 @@ import io.spike.cli.context.ConfigFile;
 import io.spike.cli.context.Context;
 import io.spike.cli.context.Setting;
 import io.spike.cli.context.TokenFile;
-import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -47,9 +47,6 @@ public final class Login implements Verb {
   static final String CALLBACK_PORT = "--callback-port";
 
   private static final String NO_BROWSER = "--no-browser";
-  private static final String JWT_FILE = "--jwt-file";
-  private static final String ROLE_ID = "--role-id";
-  private static final String SECRET_ID_FILE = "--secret-id-file";
   private static final String TOKEN_ONLY = "--token-only";
   private static final String DEFAULT_CONTEXT = "default";
   private static final int MAX_PORT = 65_535;
@@ -67,10 +64,8 @@ public final class Login implements Verb {
     for (Setting setting : List.of(ADDRESSES, CA_BUNDLE, SERVER_CA, TRUST_ROOT, ISSUER, TENANT, ROLE)) {
       command.with(setting.toFlag());
     }
-    command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE))
-        .with(Flag.value("FILE", "log in with the JWT in this file; - for standard input", JWT_FILE))
-        .with(Flag.value("ID", "log in by AppRole with this role ID", ROLE_ID))
-        .with(Flag.value("FILE", "the AppRole secret ID; - for standard input", SECRET_ID_FILE))
+    command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE));
+    CredentialFlags.addTo(command)
         .with(Flag.toggle("print the token, and store nothing", TOKEN_ONLY))
         .with(Flag.toggle("print the provider's URL without opening a browser", NO_BROWSER))
         .with(Flag.value("PORT", "port of the redirect URI http://127.0.0.1:PORT/callback; 0 for any free port",
@@ -82,13 +77,12 @@ public final class Login implements Verb {
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
     parsed.rejectTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
-    parsed.rejectTogether(ROLE_ID, JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT, ROLE.flag());
-    parsed.rejectDependentsWithout(ROLE_ID, SECRET_ID_FILE);
-    parsed.rejectDependentsWithout(SECRET_ID_FILE, ROLE_ID);
+    parsed.rejectTogether(ROLE_ID, DEVICE, NO_BROWSER, CALLBACK_PORT);
+    CredentialFlags.validate(parsed);
     if (parsed.number(CALLBACK_PORT) < 0 || parsed.number(CALLBACK_PORT) > MAX_PORT)
       throw CommandException.usage(CALLBACK_PORT + " must be between 0 and " + MAX_PORT + ".");
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    Context context = resolveContext(parsed, options, console);
+    Context context = resolveContext(parsed, options, console, !parsed.has(TOKEN_ONLY));
     if (parsed.has(TOKEN_ONLY)) {
       console.out().println(login(context, parsed, options.callOptions(), console).token());
       return ExitCode.OK;
@@ -110,7 +104,7 @@ public final class Login implements Verb {
   }
 
   /** The selected context, changed by flags and variables with the same precedence as in other commands. */
-  private static Context resolveContext(ParsedArguments parsed, GlobalOptions options, Console console)
+  static Context resolveContext(ParsedArguments parsed, GlobalOptions options, Console console, boolean willBeSaved)
       throws CommandException {
     ConfigFile config = ConfigFile.read(console);
     String name = config.selectedName(options.context(), console);
@@ -132,9 +126,9 @@ public final class Login implements Verb {
       throw CommandException.usage((stored.has(ADDRESSES) && !stored.has(ISSUER)
           ? "context '" + stored.name()
               + "' uses an SVID and needs no login; for a new context, specify --context NAME with"
-          : "the first login needs")
+          : willBeSaved ? "the first login needs" : "the login needs")
           + " --addr (or SPIKE_ADDR) and --issuer, and --ca-bundle (or SPIKE_CA_BUNDLE) if the token listener presents an SVID.");
-    if (!stored.has(ADDRESSES) || parsed.has(TOKEN_ONLY))
+    if (!stored.has(ADDRESSES) || !willBeSaved)
       return context.validated();
     boolean sameCluster = stored.hasAddresses(context.addresses());
     if (!hasContextFlag && !(sameCluster && stored.has(ISSUER)))
@@ -151,47 +145,19 @@ public final class Login implements Verb {
     return value.isEmpty() ? context : context.withInput(setting, value, console);
   }
 
-  private static LoginAnswer login(Context context, ParsedArguments parsed, CallOptions options, Console console)
+  static LoginAnswer login(Context context, ParsedArguments parsed, CallOptions options, Console console)
       throws CommandException {
     try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of())
         .open("")
         .with(options)) {
-      if (parsed.has(ROLE_ID))
-        return client.call(AuthEndpoints.APP_ROLE_LOGIN, new AppRoleLoginRequest(context.get(TENANT),
-            context.get(ISSUER), parsed.value(ROLE_ID, ""), readSecretId(parsed.value(SECRET_ID_FILE, ""), console)));
-      return parsed.has(JWT_FILE)
-          ? exchange(client, context, readJwt(parsed.value(JWT_FILE, ""), console))
+      return CredentialFlags.isPresent(parsed)
+          ? CredentialFlags.logIn(client, context, parsed, console)
           : signIn(client, context, parsed, console);
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
       throw CallErrors.of(e, false);
     }
-  }
-
-  private static String readSecretId(String file, Console console) throws CommandException {
-    String secretId;
-    try {
-      secretId = TextFile.read(file, console).strip();
-    } catch (CommandException _) {
-      // That error names the file, and would reveal a secret ID that was passed by mistake.
-      throw CommandException.usage(SECRET_ID_FILE + " must name a readable text file, or be - for standard input.");
-    }
-    if (secretId.isEmpty())
-      throw CommandException.usage("the input of " + SECRET_ID_FILE + " is empty; see 'spike auth secret-id create'.");
-    return secretId;
-  }
-
-  private static String readJwt(String file, Console console) throws CommandException {
-    // Errors name the file, and would reveal a JWT that was passed by mistake.
-    if (file.matches("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*"))
-      throw CommandException
-          .usage(JWT_FILE + " takes a file name, not the JWT; to pipe the JWT in, use " + JWT_FILE + " -.");
-    String jwt = TextFile.read(file, console).strip();
-    if (jwt.isEmpty())
-      throw CommandException
-          .usage(JWT_FILE + ": " + (file.equals("-") ? "standard input" : "'" + file + "'") + " is empty.");
-    return jwt;
   }
 
   private static LoginAnswer exchange(SpikeClient client, Context context, String jwt) {

@@ -2,6 +2,7 @@ package io.spike.cli.secret;
 
 import io.spike.api.platform.Platform;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Connector;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.context.ActiveContext;
@@ -12,8 +13,10 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.login.LoginConnector;
 import io.spike.cli.process.CallersEnvironment;
 import io.spike.client.CallOptions;
+import io.spike.client.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,14 +35,21 @@ public final class SecretRun extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return ReadArguments.addTo(SecretEnvironment.addTo(
+    return LoginConnector.addTo(ReadArguments.addTo(SecretEnvironment.addTo(
         Command.named("run", "<path>... -- <program> [argument]...",
             "Run a program with secrets as environment variables.",
             "Nothing is written to disk. If two secrets have the same key, the later one wins and a "
                 + "warning is printed.",
+            "With --jwt-file or --role-id, it first logs in at the token listener, and stores no token.",
             "The program sets the exit code. On Linux, it replaces this process and receives signals directly."
-                + "\n\nExample:" + "\n  spike run --env-names app/db -- ./server --port 8080")
-            .with(Flag.toggle("pass SPIKE_TOKEN on to the program, which can then read other secrets", KEEP_TOKEN))));
+                + "\n\nExamples:" + "\n  spike run --env-names app/db -- ./server --port 8080"
+                + "\n  spike run --issuer approle --role-id shop --secret-id-file secret-id shop/db -- ./server")
+            .with(Flag.toggle("pass SPIKE_TOKEN, or the token of this login, on to the program, which can then read other secrets", KEEP_TOKEN)))));
+  }
+
+  @Override
+  protected Connector connector(ParsedArguments parsed, Console console) throws CommandException {
+    return LoginConnector.of(parsed, console.connector());
   }
 
   @Override
@@ -67,6 +77,8 @@ public final class SecretRun extends ClusterVerb {
         CallersEnvironment.restore(callerEnvironment);
         if (!parsed.has(KEEP_TOKEN))
           callerEnvironment.remove(ActiveContext.TOKEN);
+        else if (LoginConnector.isRequested(parsed) && client.credentials() instanceof Credentials.Token login)
+          callerEnvironment.put(ActiveContext.TOKEN, login.source().token());
         Map<String, byte[]> set = new HashMap<>();
         callerEnvironment.forEach((name, value) -> {
           if (!value.equals(console.environment().get(name)))
