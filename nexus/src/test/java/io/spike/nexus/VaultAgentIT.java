@@ -161,26 +161,27 @@ class VaultAgentIT {
   }
 
   @Test
-  void agentLogsInByAppRole() throws Exception {
+  void agentLogsInByAppRoleAlsoAfterRestart() throws Exception {
     call(admin, 200, "POST", "machines/" + SECRET, "{\"data\":{\"password\":\"for-machines\"}}");
     call(admin, 200, "POST", "acl/policy", """
         {"name":"machines","spiffeidPattern":"^spiffe://spike[.]ist/tenant/machines/workload/approle/web$",
          "pathPattern":"^tenants/machines/agent/db$","permissions":["read"]}""");
     assertThat(run("auth", "enable", "-ns=machines", "approle")).doesNotContain("WARNING");
-    call(admin, 204, "POST", "machines/auth/approle/role/web", "{\"role_id\":\"web\",\"secret_id_num_uses\":1}");
+    call(admin, 204, "POST", "machines/auth/approle/role/web", "{\"role_id\":\"web\",\"secret_id_num_uses\":2}");
     Files.writeString(directory.resolve("role-id"), "web\n");
     Files.writeString(directory.resolve("secret-id"),
         run("write", "-ns=machines", "-f", "-field=secret_id", "auth/approle/role/web/secret-id"));
-    Files.writeString(directory.resolve("agent.hcl"), CONFIG.replace("method \"cert\" {}", """
-        method "approle" {
-          namespace = "machines"
-          config = { role_id_file_path = "role-id", secret_id_file_path = "secret-id" }
-        }"""));
-    Process agent = vault(Map.of(), "agent", "-config=agent.hcl");
-    try {
-      awaitRendered("for-machines");
-    } finally {
-      agent.destroyForcibly().waitFor();
+    String guide = Files.readString(Path.of("../docs/guides/approle.md"));
+    Files.writeString(directory.resolve("agent.hcl"),
+        guide.replaceFirst("(?s).*```hcl(.*?)```.*", "$1") + CONFIG.substring(CONFIG.indexOf("template_config")));
+    for (int start = 0; start < 2; start++) {
+      Process agent = vault(Map.of("VAULT_NAMESPACE", "machines"), "agent", "-config=agent.hcl");
+      try {
+        awaitRendered("for-machines");
+      } finally {
+        agent.destroyForcibly().waitFor();
+      }
+      Files.delete(directory.resolve("rendered"));
     }
   }
 
