@@ -199,7 +199,8 @@ class CliContextsTest {
     assertThat(shell.run("run --issuer corp a -- true").err()).contains("--issuer applies only to a login");
     assertThat(shell.run("run --jwt-file - a -- true").err()).contains("the login needs", "--issuer");
     assertThat(shell.run("run --issuer corp --role-id web a -- true").err()).contains("--secret-id-file");
-    assertThat(shell.run("run --issuer corp --jwt-file - --context typo a -- true").err()).contains("no context 'typo'");
+    assertThat(shell.run("run --issuer corp --jwt-file - --context typo a -- true").err())
+        .contains("no context 'typo'");
     assertThat(shell.run("run --issuer corp --jwt-file - a -- true").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
 
     assertThat(nexus.requests.getFirst()).endsWith("{'issuer':'corp','jwt':'a.b.c'}");

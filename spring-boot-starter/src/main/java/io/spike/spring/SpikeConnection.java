@@ -70,7 +70,8 @@ final class SpikeConnection implements AutoCloseable {
         TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), file), roles::isNexus);
   }
 
-  private static SpikeConnection withToken(SpikeSettings settings, Consumer<SharedAppRoleLogin> release) throws IOException {
+  private static SpikeConnection withToken(SpikeSettings settings, Consumer<SharedAppRoleLogin> release)
+      throws IOException {
     ClientSettings anonymous = anonymousSettings(settings).withDeadline(settings.timeout());
     if (!settings.token().isEmpty()) {
       return new SpikeConnection(anonymous.withToken(TokenSource.of(settings.token())), () -> {});

@@ -44,7 +44,9 @@ public final class SecretRun extends ClusterVerb {
             "The program sets the exit code. On Linux, it replaces this process and receives signals directly."
                 + "\n\nExamples:" + "\n  spike run --env-names app/db -- ./server --port 8080"
                 + "\n  spike run --issuer approle --role-id shop --secret-id-file secret-id shop/db -- ./server")
-            .with(Flag.toggle("pass SPIKE_TOKEN, or the token of this login, on to the program, which can then read other secrets", KEEP_TOKEN)))));
+            .with(Flag.toggle(
+                "pass SPIKE_TOKEN, or the token of this login, on to the program, which can then read other secrets",
+                KEEP_TOKEN)))));
   }
 
   @Override
