@@ -91,6 +91,6 @@ spec:
   usages: [digital signature, server auth, client auth]
   duration: {{ $identity.files.certManager.duration }}
   privateKey: {algorithm: ECDSA, rotationPolicy: Always}
-  issuerRef: {{ toJson $identity.files.certManager.issuerRef }}
+  issuerRef: {{ $identity.files.certManager.issuerRef | default (dict "name" (include "spike.ownIssuer" $) "kind" "Issuer") | toJson }}
 {{- end }}
 {{- end }}

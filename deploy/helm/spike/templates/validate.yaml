@@ -26,8 +26,19 @@
     {{- fail (printf "identity.%s has settings, but identity.mode is %s. Remove them, or set identity.mode to %s." $mode $v.identity.mode $mode) }}
   {{- end }}
 {{- end }}
-{{- if and $files.certManager.enabled (not $files.certManager.issuerRef.name) }}
-  {{- fail "identity.files.certManager.issuerRef.name is not set. Set it to a cert-manager issuer that only SPIKE uses." }}
+{{- if and $files.certManager.enabled (not $files.certManager.issuerRef.name) (not (include "spike.ownIssuer" .)) }}
+  {{- fail "identity.files.certManager.issuerRef.name is not set. Set it to a cert-manager issuer that only SPIKE uses, or set createIssuer and no issuerRef." }}
+{{- end }}
+
+{{- $missing := list }}
+{{- if and ($v.require).backupTarget (not (include "spike.target" .)) }}
+  {{- $missing = append $missing "a backup target (backup.bucket.url or backup.existingClaim)" }}
+{{- end }}
+{{- if and ($v.require).sealer (not (include "spike.sealerKind" $v.keeper.sealer)) }}
+  {{- $missing = append $missing "a sealer for unattended restarts (keeper.sealer)" }}
+{{- end }}
+{{- with $missing }}
+  {{- fail (printf "These values require %s. See docs/operations/helm.md#small-profile for an example." (join " and " .)) }}
 {{- end }}
 
 {{- $archive := (.Values.audit).archive | default dict }}

@@ -22,6 +22,7 @@ import org.awaitility.core.ConditionFactory;
  */
 final class Pods implements AutoCloseable {
 
+  static final String RELEASE = "app.kubernetes.io/name=spike";
   static final String NEXUS = "app.kubernetes.io/component=nexus";
   static final String SERVERS = "app.kubernetes.io/component in (nexus,keeper)";
   static final String DB = "tenants/acme/clusters/prod/namespaces/web/secrets/db";
@@ -95,6 +96,16 @@ final class Pods implements AutoCloseable {
   List<String> ids(String selector) {
     return List
         .of(run("kubectl -n spike get pods -l '" + selector + "' -o jsonpath='{.items[*].metadata.uid}'").split(" "));
+  }
+
+  /** No new pod starts before the last old one has gone, or it could get its keys from that one. */
+  void deleteAll() {
+    run("""
+        kubectl -n spike create quota no-pods --hard=pods=0
+        kubectl -n spike delete pod --now -l %s
+        kubectl -n spike delete quota no-pods
+        kubectl -n spike annotate statefulsets,replicasets --all retry=now
+        """.formatted(RELEASE));
   }
 
   /** Waits until exactly {@code count} Nexus pods exist, and are in this seal state. */

@@ -2,6 +2,7 @@ package io.spike.chaos.kubernetes;
 
 import static io.spike.chaos.kubernetes.Pods.DB;
 import static io.spike.chaos.kubernetes.Pods.NEXUS;
+import static io.spike.chaos.kubernetes.Pods.RELEASE;
 import static io.spike.chaos.kubernetes.Pods.SERVERS;
 import static io.spike.chaos.kubernetes.Pods.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class RunbooksIT {
 
-  private static final String RELEASE = "app.kubernetes.io/name=spike";
   private static final String ON_TERMINAL = "python3 -c 'import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) != 0)' ";
 
   private Pods pods;
@@ -66,7 +66,7 @@ class RunbooksIT {
     pods.run("helm test spike -n spike");
     SteadyWriter writer = SteadyWriter.start(pods);
 
-    deleteAllPods();
+    pods.deleteAll();
 
     pods.awaitNodes(3, "unsealed");
     writer.stopAndVerify();
@@ -335,7 +335,7 @@ class RunbooksIT {
   void recoveryShardsUnsealAfterTotalOutage() throws Exception {
     install("");
     runbook("Save the recovery shards");
-    deleteAllPods();
+    pods.deleteAll();
     pods.awaitNodes(3, "sealed");
 
     pods.run(Pods.outageCommand("Sealed cluster"));
@@ -439,16 +439,6 @@ class RunbooksIT {
     String commands = Pods.commands("operations/runbooks.md", heading);
     assertThat(Pods.countCommands(commands)).as(commands).isBetween(1L, 3L);
     return commands;
-  }
-
-  /** No new pod starts before the last old one has gone, or it could get its keys from that one. */
-  private void deleteAllPods() {
-    pods.run("""
-        kubectl -n spike create quota no-pods --hard=pods=0
-        kubectl -n spike delete pod --now -l %s
-        kubectl -n spike delete quota no-pods
-        kubectl -n spike annotate statefulsets,replicasets --all retry=now
-        """.formatted(RELEASE));
   }
 
   private List<String> voters() {

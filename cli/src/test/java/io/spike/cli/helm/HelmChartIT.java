@@ -42,6 +42,8 @@ class HelmChartIT {
   private static final String SYNC = "--set sync.enabled=true,sync.cluster=prod,sync.bindings.web=acme ";
   private static final String DEFAULTS = "";
   private static final String ENTERPRISE = PROFILE + "enterprise.yaml --set backup.existingClaim=backups ";
+  private static final String SMALL = PROFILE
+      + "small.yaml --set backup.existingClaim=backups,keeper.sealer.keySecret.name=sealer ";
   private static final String KAAS = PROFILE
       + "kaas.yaml --set networkPolicy.extraClients[0].ipBlock.cidr=10.0.0.0/8 --set-json nexus.extraEnv=[] ";
   private static final String SAAS = PROFILE + "saas.yaml --set tenancy.tenant=acme,tenancy.soleTenantNodes=true ";
@@ -65,8 +67,8 @@ class HelmChartIT {
   private static final String CUSTOM_SAAS = SAAS + "--set pilot.enabled=true "
       + "--set %1$s[0].matchExpressions[0].key=ssd,%1$s[1].matchExpressions[0].key=nvme".formatted(TERMS);
   private static final Pattern NEEDS_A_CRD = Pattern
-      .compile("(?m)^kind: (ClusterSPIFFEID|Certificate|PodMonitor|PrometheusRule)$");
-  static final List<String> VARIANTS = List.of(DEFAULTS, ENTERPRISE, KAAS, SAAS, OPTIONS);
+      .compile("(?m)^kind: (ClusterSPIFFEID|Certificate|Issuer|PodMonitor|PrometheusRule)$");
+  static final List<String> VARIANTS = List.of(DEFAULTS, SMALL, ENTERPRISE, KAAS, SAAS, OPTIONS);
   private static final Map<String, Role> ROLES = Map.of("nexus", Role.NEXUS, "keeper", Role.KEEPER, "bootstrap",
       Role.BOOTSTRAP, "pilot", Role.SUPERUSER, "recover", Role.RECOVER, "restore", Role.RESTORE, "test", Role.AUDITOR);
   private static final Map<String, String> RENDERED = new HashMap<>();
@@ -346,6 +348,43 @@ class HelmChartIT {
         assertThat(named(manifests, "PriorityClass", pod.text("priorityClassName")).text("value")).isEqualTo("1000000");
       }
     }
+  }
+
+  @Test
+  void smallProfileIsProtectedWithoutSpireOrZones() throws Exception {
+    List<Manifest> manifests = render(SMALL);
+    assertThat(environment(manifests, "nexus")).containsEntry("SPIKE_BACKUP_CONTINUOUS", "true")
+        .containsEntry("SPIKE_ACCEPTED_PROBLEMS", "zone-indispensable,zones-not-checked")
+        .containsKey("SPIKE_NEXUS_AUDIT_SIZE_LIMIT").doesNotContainKey("SPIFFE_ENDPOINT_SOCKET");
+    assertThat(ofKind(manifests, "Deployment")).isEmpty();
+    for (String server : List.of("nexus", "keeper")) {
+      assertThat(pod(manifests, server).all("topologySpreadConstraints"))
+          .filteredOn(constraint -> constraint.text("whenUnsatisfiable").equals("DoNotSchedule"))
+          .extracting(constraint -> constraint.text("topologyKey")).containsExactly("kubernetes.io/hostname");
+    }
+    assertThat(Helm.offline(directory).release("template", "spike", PROFILE + "small.yaml").failed())
+        .contains("backup.bucket.url", "keeper.sealer");
+  }
+
+  @Test
+  void smallProfileHasOwnCaThatNoPodMounts() throws Exception {
+    List<Manifest> manifests = render(SMALL);
+    Manifest ca = named(manifests, "Certificate", "spike-issuer");
+    assertThat(ca.text("spec.privateKey.rotationPolicy")).isEqualTo("Never");
+    assertThat(named(manifests, "Issuer", ca.text("spec.issuerRef.name")).text("spec")).contains("selfSigned");
+    for (String role : ROLES.keySet()) {
+      Manifest certificate = named(manifests, "Certificate", "spike-" + role);
+      assertThat(named(manifests, "Issuer", certificate.text("spec.issuerRef.name")).text("spec.ca.secretName"))
+          .isEqualTo(ca.text("spec.secretName"));
+      assertThat(pod(manifests, role).texts("volumes.secret.secretName")).contains(certificate.text("spec.secretName"))
+          .doesNotContain(ca.text("spec.secretName"));
+    }
+
+    // The values of an earlier release have no "require".
+    List<Manifest> external = render(SMALL + "--set identity.files.certManager.issuerRef.name=mine,require=null");
+    assertThat(ofKind(external, "Issuer")).isEmpty();
+    assertThat(ofKind(external, "Certificate")).extracting(each -> each.text("spec.issuerRef.name"))
+        .containsOnly("mine");
   }
 
   @Test
