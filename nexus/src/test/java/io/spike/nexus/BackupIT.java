@@ -126,7 +126,7 @@ class BackupIT {
           () -> status(cluster).contains(target + " does not exist"));
       write(cluster, "backup/refused", "goes on");
       Files.move(aside, target);
-      TestCluster.await("backups succeed again", () -> !status(cluster).contains(target.toString()));
+      TestCluster.await("backups succeed again", () -> !status(cluster).contains("backup-failing"));
     }
   }
 
