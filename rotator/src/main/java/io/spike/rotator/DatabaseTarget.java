@@ -27,6 +27,7 @@ final class DatabaseTarget implements Target {
   /** The users that this attempt has left with no other password and no earlier connection. */
   private final Set<String> completelyReset = new HashSet<>();
   private final Map<String, Replicas.Coverage> replicasByUser = new HashMap<>();
+  private String resetServer = "";
 
   /** @param admins the administrator's credentials; the first that works is used */
   DatabaseTarget(DatabaseAccounts accounts, Rotation rotation, List<Values> admins) throws RotationException {
@@ -95,7 +96,29 @@ final class DatabaseTarget implements Target {
 
   @Override
   public void apply(Values current, Values pending) throws RotationException {
-    reset(accounts.requireUser(pending), accounts.passwordOf(pending));
+    String user = accounts.requireUser(pending);
+    reset(user, accounts.passwordOf(pending));
+    if (rotation.revoke() && completelyReset.contains(user) && warnings.isEmpty()) {
+      resetServer = accounts.server();
+    }
+  }
+
+  @Override
+  public String resetServer() {
+    return resetServer;
+  }
+
+  @Override
+  public boolean adoptReset(Values pending, String server) throws RotationException {
+    String user = accounts.requireUser(pending);
+    if (!server.equals(accounts.server())
+        || accounts.logins().tryPublished(user, accounts.passwordOf(pending)).outcome() != Login.Outcome.ACCEPTED) {
+      return false;
+    }
+    completelyReset.add(user);
+    // Any other coverage comes with a warning.
+    replicasByUser.put(user, Replicas.Coverage.COMPLETE);
+    return true;
   }
 
   private void reset(String user, String password) throws RotationException {

@@ -31,8 +31,9 @@ final class PendingValues {
    * @param version of the secret that holds it
    * @param replaced what the secret had before, if the target needs that to revoke it
    * @param replacedVersion the version that was current then; 0 if 0.2.0 stored these values
+   * @param resetServer the {@link Target#resetServer} of the attempt that published them; empty if there is none
    */
-  record Pending(long version, Values next, Values replaced, long replacedVersion) {}
+  record Pending(long version, Values next, Values replaced, long replacedVersion, String resetServer) {}
 
   PendingValues(SpikeClient spike, String ownId) {
     this.spike = spike;
@@ -68,21 +69,37 @@ final class PendingValues {
       return Values.of(stored).get("rotation").equals(id)
           ? Optional.of(new Pending(version, Values.of(fields.getOrDefault("new", RawJson.NULL)),
               Values.of(fields.getOrDefault("old", RawJson.NULL)),
-              Long.parseLong("0" + Values.of(stored).get("oldVersion"))))
+              Long.parseLong("0" + Values.of(stored).get("oldVersion")), Values.of(stored).get("resetServer")))
           : Optional.empty();
     }
   }
 
   Pending store(Rotation rotation, Values next, Values replaced, long replacedVersion) {
+    return write(rotation, next, replaced, replacedVersion, "", revision(pathOf(rotation.path())));
+  }
+
+  /** Does nothing if other values were stored since, which a stalled controller must not hide. */
+  Pending storeResetServer(Rotation rotation, Pending pending, String server) {
+    var stored = spike.readMetadata(pathOf(rotation.path()));
+    return stored.currentVersion() == pending.version
+        ? write(rotation, pending.next, pending.replaced, pending.replacedVersion, server, stored.secret().revision())
+        : pending;
+  }
+
+  private Pending write(Rotation rotation, Values next, Values replaced, long replacedVersion, String resetServer,
+      String revision) {
     String path = pathOf(rotation.path());
     JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id()).name("oldVersion")
         .string(Long.toString(replacedVersion));
+    if (!resetServer.isEmpty()) {
+      json.name("resetServer").string(resetServer);
+    }
     next.writeTo(json.name("new"));
     byte[] data = replaced.writeTo(json.name("old")).endObject().finish();
     SecretAttributes bound = new SecretAttributes(SecretType.WORKLOAD, ownId, Map.of(), Map.of(), null, null);
-    try (WriteTypedRequest request = new WriteTypedRequest(path, bound, data, revision(path), null, null)) {
+    try (WriteTypedRequest request = new WriteTypedRequest(path, bound, data, revision, null, null)) {
       return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced,
-          replacedVersion);
+          replacedVersion, resetServer);
     }
   }
 

@@ -103,7 +103,11 @@ final class Rotator {
       done(Step.STARTED);
       credentials.forgetRevoked();
       Pending pending = findOrCreatePending();
-      applyAndPublish(pending.next());
+      if (!adoptPublished(pending)) {
+        applyAndPublish(pending.next());
+        pending = recordReset(pending);
+      }
+      done(Step.PUBLISHED);
       versions.reload();
       credentials.addNewVersions();
       credentials.mark(versions.current(), PublishedCredential.State.WORKING);
@@ -157,7 +161,25 @@ final class Rotator {
         }
         throw e;
       }
-      done(Step.PUBLISHED);
+    }
+
+    /** Applying a published credential again would end the connections of the applications that have switched to it. */
+    private boolean adoptPublished(Pending pending) throws RotationException {
+      return versions.currentNumber() == pending.replacedVersion() + 1 && versions.current().containsAll(pending.next())
+          && target.adoptReset(pending.next(), pending.resetServer());
+    }
+
+    private Pending recordReset(Pending pending) {
+      if (target.resetServer().equals(pending.resetServer())) {
+        return pending;
+      }
+      try {
+        return pendingValues.storeResetServer(rotation, pending, target.resetServer());
+      } catch (SpikeException e) {
+        // This must not delay a revocation. Without the record, a resumed attempt repeats the reset.
+        LOG.debug("{}: cannot record the reset: {}", Printable.line(rotation.path()), e.kind());
+        return pending;
+      }
     }
 
     /** A rollback must not revive a revoked password, or set one that a writer chose since the last test. */

@@ -43,6 +43,19 @@ interface Target extends AutoCloseable {
   /** Makes the pending credential work. After a crash, it may already be the current one. */
   default void apply(Values current, Values pending) throws RotationException {}
 
+  /**
+   * The server at which {@link #apply} has ended all earlier connections and passwords of the pending user, without a
+   * warning; otherwise empty.
+   */
+  default String resetServer() {
+    return "";
+  }
+
+  /** Adopts an earlier attempt's {@link #resetServer} in place of {@link #apply}; false if it no longer holds. */
+  default boolean adoptReset(Values pending, String server) throws RotationException {
+    return false;
+  }
+
   /** Logs in with the pending credential. */
   default void test(Values current, Values pending) throws RotationException {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.PublishedCredential;
+import io.spike.api.PublishedCredential.State;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.SetRotationRequest;
@@ -16,6 +17,7 @@ import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,6 +72,25 @@ class RotatorIT extends DatabaseRotationCases {
     assertThat(database.accepts(held)).isTrue();
     assertThat(finished.version()).isEqualTo(2);
     assertThat(finished.completed()).isEqualTo(finished.requested());
+  }
+
+  @Test
+  void resumedRevocationKeepsConnectionsWithPublishedPassword() throws Exception {
+    String path = create("switched", "switched_a", "switched_b");
+    spike.rotate(path, false);
+    Rotation requested = spike.admin.rotations().rotate(path, true);
+    Awaitility.await()
+        .untilAsserted(() -> assertThatThrownBy(() -> spike.crashingAfter(Step.PUBLISHED).rotate(requested))
+            .isInstanceOf(RotatorFixture.Crash.class));
+    Values published = spike.read(path);
+
+    try (Connection application = database.database.connect(database.url, published.get("username"),
+        published.get("password"))) {
+      spike.resume(path);
+      assertThat(application.isValid(0)).isTrue();
+    }
+    assertThat(Objects.requireNonNull(spike.status(path).verification()).credentials())
+        .extracting(PublishedCredential::state).containsExactly(State.REVOKED, State.REVOKED, State.WORKING);
   }
 
   @Test
