@@ -16,7 +16,7 @@ KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "
          8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 13: "Frozen", 14: "Unfrozen", 15: "HolderShardsStored", 16: "TenantCreated",
          17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed", 20: "TenantKeyRetired", 21: "CipherKeyRotated", 22: "TenantChanged",
          23: "TenantErased", 24: "TenantKeysErased", 25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved", 32: "SecretWritten",
-         33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed", 36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten",
+         33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed", 36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten", 40: "NoteWritten",
          48: "PolicyWritten", 49: "PolicyDeleted", 64: "AccessDenied", 65: "AccessDenied", 66: "AccessRecorded", 67: "AccessBatch", 76: "RetentionChanged",
          77: "RecordsRemoved", 78: "RetentionChanged", 79: "StorageConfigured", 80: "Checkpointed", 81: "StateRootRecorded", 82: "LogCompacted",
          96: "NodeErased", 112: "ScopeLimited", 113: "ScopeCounted", 128: "IssuerWritten", 129: "IssuerDeleted"}
@@ -380,9 +380,9 @@ def operation_of(kind, facts, path):
         return "tenant " + SETTINGS.get(setting, ("update", "update"))[value != 0]
     if kind == 27:
         return "tenant hold-key" if facts[5] else "tenant return-key"
-    if kind == 39 and path.startswith("spike/system/transit/"):
+    if kind in (39, 40) and path.startswith("spike/system/transit/"):
         return "transit list change" if path == "spike/system/transit/list" else "transit key change"
-    if kind == 39:
+    if kind in (39, 40):
         named = {"secrets": "tenant terms", "mounts": "mount change", "pruning": "pruning progress"}
         return named.get(path, "secret terms" if path.startswith("secret/") else "token change")
     return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
@@ -416,10 +416,10 @@ def records_of(one, form):
             yield Record((sequence, 0), tenant, target_of(form, tenant, operation, path), actor, operation, path, True, policy, "denied",
                          facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter, login)
             return
-        operation, inner = operation_of(kind, facts, path), subject in (3, 5) or kind == 39 and path.startswith("spike/system/transit/")
+        operation, inner = operation_of(kind, facts, path), subject in (3, 5) or kind in (39, 40) and path.startswith("spike/system/transit/")
         if operation in ("tenant terms", "secret terms"):
             path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
-        target = path if subject == 2 else target_of(form, tenant, operation, path, actor, login, policy) if kind == 39 else ""
+        target = path if subject == 2 else target_of(form, tenant, operation, path, actor, login, policy) if kind in (39, 40) else ""
         yield Record((sequence, 0), tenant, target, actor, operation, path, inner, policy, "", "", None,
                      struct.unpack_from(">Q", data, 87)[0], presenter, login)
 

@@ -32,6 +32,7 @@ export const api = {
   capabilities: post<"CapabilitiesRequest", "CapabilitiesResponse">("/v1/acl/capabilities"),
   issuers: post<"IssuerRequest", "IssuersAnswer">("/v1/acl/issuers?action=list"),
   block: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=block"),
+  blockId: post<"BlockIdRequest", "BlockIdResponse">("/v1/acl/blocked-ids?action=block"),
   unblock: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=unblock"),
   cluster: get<"ClusterAnswer">("/v1/cluster"),
   members: get<"MembersAnswer">("/v1/cluster/members"),

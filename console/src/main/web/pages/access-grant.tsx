@@ -43,7 +43,9 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
       <div id={`${id}-examples`}>
         <Facts
           facts={{
-            "A person": <Example text="ann@example.org" hint="or sso:ann@example.org" />,
+            "A person": (
+              <Example text="ann@example.org" hint="or sso:ann@example.org; with a certificate, person:ann" />
+            ),
             "A team": <Example text="group:sso:payments" hint="issuer and group" />,
             "A pod": <Example text="serviceaccount:shop:web" hint="namespace and service account" />,
             "A CI job": <Example text="github:acme/shop" hint="issuer and repository; any branch" />,

@@ -72,3 +72,36 @@ export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
     </>
   );
 }
+
+export function BlockCertificate({ scan, reload }: { scan: Scan; reload(): void }) {
+  const { isSuperuser } = useCaller();
+  const [chosen, setChosen] = useState<string>();
+  const [warnings, setWarnings] = useState<string[]>([]);
+  const exposed = scan.items.find(({ kind, state }) => kind === "svid" && state === "exposed");
+  const run = async () => {
+    setWarnings((await api.blockId({ id: chosen ?? "", incident: scan.incident.id })).warnings ?? []);
+    reload();
+  };
+  return (
+    <>
+      {warnings.map((warning) => (
+        <Notice key={warning} tone="warning">
+          {sentence(warning)}
+        </Notice>
+      ))}
+      {exposed && isSuperuser && (
+        <Notice tone="bad" title="The subject's certificate may still work">
+          <button type="button" class="danger" onClick={() => setChosen(exposed.name)}>
+            Block its SPIFFE ID
+          </button>
+        </Notice>
+      )}
+      {chosen && (
+        <ActionDialog title="Block the SPIFFE ID?" submit="Block" danger run={run} onClose={() => setChosen(undefined)}>
+          <p>This rejects every certificate with this ID, also a new one, and revokes all its tokens:</p>
+          <code>{chosen}</code>
+        </ActionDialog>
+      )}
+    </>
+  );
+}

@@ -13,7 +13,7 @@ import { awaitScan, isUnknownSubject, isUnresolved, type Scan, scanIncident } fr
 import { useAction, useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
 import { count, number } from "../lib/text";
-import { BlockLogins } from "./incident-block";
+import { BlockCertificate, BlockLogins } from "./incident-block";
 import { ResolvedItems, UnresolvedItems } from "./incident-items";
 
 export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolean }) {
@@ -66,6 +66,7 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
         <>
           <Summary scan={scan} />
           <BlockLogins scan={scan} reload={reload} />
+          <BlockCertificate scan={scan} reload={reload} />
           {!scan.incident.closed && <UnresolvedItems scan={scan} reload={reload} />}
           <Notes notes={scan.notes} />
           <ResolvedItems scan={scan} />

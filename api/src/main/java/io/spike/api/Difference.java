@@ -7,8 +7,8 @@ import java.util.List;
  * The changes to one subject between two points in time. Contains no values.
  *
  * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member}, {@code issuer}, {@code cluster},
- *     {@code transit-key}, {@code mount}, {@code groups}, {@code login-roles}, {@code secret-id} or {@code defaults}
- * @param name the secret's path as commands take it, the SPIFFE ID that has the groups, the login that has lost roles,
+ *     {@code transit-key}, {@code mount}, {@code groups}, {@code login-roles}, {@code secret-id}, {@code id-block} or {@code defaults}
+ * @param name the secret's path as commands take it, the SPIFFE ID that has the groups or the block, the login that has lost roles,
  *     {@code ISSUER/ROLE ACCESSOR} for a
  *     secret ID, or the subject's name; empty if there is only one such subject
  * @param tenant the owning tenant; empty for the system tenant, and for a secret, tenant, key, member or cluster
@@ -24,7 +24,7 @@ import java.util.List;
 @Json
 public record Difference(@JsonField(oneOf = {
     "secret", "policy", "tenant", "key", "member", "issuer", "cluster", "transit-key", "mount", "groups", "secret-id",
-    "defaults", "login-roles"}) String subject,
+    "defaults", "login-roles", "id-block"}) String subject,
     String name, @OmitEmpty String tenant, String before, String after, List<String> kinds, List<String> actors,
     long entries, Position position, Instant time) {
 

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 @Json
 public record ResolveSubjectRequest(String subject) {
 
-  /** Whether the text starts like a group, a login role or a service account, and not like a login. */
+  /** Whether the text starts like a person, a group, a login role or a service account, and not like a login. */
   public static boolean hasKeyword(String text) {
-    return Stream.of("group:", "role:", "serviceaccount:", "system:serviceaccount:").anyMatch(text::startsWith);
+    return Stream.of("person:", "group:", "role:", "serviceaccount:", "system:serviceaccount:")
+        .anyMatch(text::startsWith);
   }
 }

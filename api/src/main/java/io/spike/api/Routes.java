@@ -61,6 +61,8 @@ public final class Routes {
   public static final String SECRET_IDS = "/v1/acl/secret-ids";
   /** {@code POST}, extension: renews the caller's token, or revokes all tokens of an identity. */
   public static final String TOKENS = "/v1/acl/tokens";
+  /** {@code POST}, extension: blocks, unblocks and lists SPIFFE IDs. */
+  public static final String BLOCKED_IDS = "/v1/acl/blocked-ids";
   /** {@code POST}, extension: exchanges a JWT for a token. */
   public static final String LOGIN = "/v1/acl/login";
   /** {@code POST}, extension: an issuer's settings for interactive login. */

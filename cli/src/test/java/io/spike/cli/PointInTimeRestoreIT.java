@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.BlockIdRequest;
 import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.LoginRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.RotateRequest;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.nexus.restore.LaterRevocations;
@@ -144,6 +146,7 @@ class PointInTimeRestoreIT {
     logIn(nexus, "default", "bob", "bob", "pay");
     nexus.admin.destroy("tenants/acme/leaked", List.of(1L));
     nexus.run("auth role update approle used --token-creation deny", "auth issuer update sso --expiry-claim warnafter");
+    nexus.admin.call(AuthEndpoints.BLOCK_ID, new BlockIdRequest("person:leaver", ""));
     nexus.run("auth block approle:blocked", "auth block sso:bob@example.org", "auth revoke-tokens approle:cutoff",
         "auth revoke-tokens spiffe://spike.ist/leaver", "tenant suspend paused",
         "secret put tenants/acme/bound password=new --type workload --spiffe-id spiffe://spike.ist/narrowed");
@@ -178,6 +181,7 @@ class PointInTimeRestoreIT {
       assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(403);
       assertThatThrownBy(() -> logIn(nexus, "default", "bob", "robert", "pay")).hasMessageContaining("blocked");
       assertThat(nexus.run("auth issuer list").out()).doesNotContain("retired");
+      assertThat(nexus.shell("person/leaver").run("secret get " + DB).err()).contains("is blocked");
       assertThat(nexus.sendVault("POST", "auth/token/create", "{}", token("used")).statusCode()).isEqualTo(403);
       assertThat(nexus.run("auth issuer get sso").out()).contains("warnafter");
       assertThat(nexus.shell().run("secret get tenants/paused/db").err()).contains("suspended");

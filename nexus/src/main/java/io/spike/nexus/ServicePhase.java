@@ -82,7 +82,7 @@ final class ServicePhase {
         backups.holders::status, config.acceptedProblems());
 
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
-    authorizer = new Authorizer(config.roles(), policies(config, store), grants);
+    authorizer = new Authorizer(config.roles(), policies(config, store), grants, store.idBlocks()::isKnownToBeBlocked);
     NodeContext node = new NodeContext(config, startup.id(), store, raft, reader, writer, clock,
         new Tenants(store, reader, writer, config.autoCreateTenants()), new CheckpointWaiter(store, keys.checkpoints));
     AuditFeature auditing = new AuditFeature(node, storage.index);

@@ -193,6 +193,8 @@ final class LifecycleCases {
       case RecordKind.Pruning _ -> null;
       // It belongs to no tenant. ShardHoldersIT takes it through rotations and restores.
       case RecordKind.ShardHolders _ -> null;
+      // Likewise; see IdBlockIT and PointInTimeRestoreIT.
+      case RecordKind.IdBlocks _ -> null;
     };
   }
 

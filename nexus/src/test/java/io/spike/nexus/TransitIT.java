@@ -334,7 +334,7 @@ class TransitIT {
         new Call(new Permissions(authorizer, access, ""), "test", ReadMode.DEFAULT, Call.deadlineFromNow()), tenant,
         "k").value());
     return RequestScope.run(() -> {
-      RequestScope.setAccess(access);
+      RequestScope.setPermissions(new Permissions(authorizer, access, ""));
       request.run();
       return request;
     }).get();

@@ -37,6 +37,7 @@ public final class EventStore implements AutoCloseable {
   private final RequestProposals requestProposals;
   private final StoredMetadata metadata;
   private final StoredIssuers issuers;
+  private final StoredIdBlocks idBlocks;
   private final StoredScopes scopes;
   private final MetadataLimits metadataLimits;
   private final ControlProposals controlProposals;
@@ -65,6 +66,7 @@ public final class EventStore implements AutoCloseable {
     this.requestProposals = new RequestProposals(log, sealManager);
     this.metadata = new StoredMetadata(log, sealManager);
     this.issuers = new StoredIssuers(log, sealManager, metadata);
+    this.idBlocks = new StoredIdBlocks(sealManager);
     this.scopes = new StoredScopes(log, sealManager::requireUnsealed);
     this.metadataLimits = new MetadataLimits(log, sealManager::requireUnsealed);
     this.controlProposals = new ControlProposals(log, sealManager);
@@ -170,6 +172,10 @@ public final class EventStore implements AutoCloseable {
 
   public StoredMetadata metadata() {
     return metadata;
+  }
+
+  public StoredIdBlocks idBlocks() {
+    return idBlocks;
   }
 
   public TransitKeyCatalog transitKeys() {

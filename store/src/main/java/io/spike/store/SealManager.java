@@ -142,6 +142,22 @@ public final class SealManager implements LogStore.ApplyListener {
     }
   }
 
+  /**
+   * Which of these SPIFFE IDs are blocked, without unsealing the store.
+   *
+   * @param rootKey stays owned by the caller
+   * @throws IllegalStateException if the root key is wrong
+   */
+  public List<String> findBlocked(SecretBytes rootKey, List<String> ids) {
+    LogState state = log.state();
+    RootKeys roots = rootKeys(state.requireCluster(), rootKey)
+        .orElseThrow(() -> new IllegalStateException("the key is not this cluster's root key"));
+    try (TenantHeldKeys none = new TenantHeldKeys(); UnsealedState temporary = new UnsealedState(log, roots, none)) {
+      temporary.rebuild(state);
+      return ids.stream().filter(id -> StoredIdBlocks.findBlock(temporary, id, state.sequence()).isPresent()).toList();
+    }
+  }
+
   /** Catches up to the newest entry at the time of the call. */
   private void catchUp(UnsealedState newState) {
     long end = log.state().sequence();

@@ -3,8 +3,11 @@ package io.spike.api.endpoint;
 import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
+import io.spike.api.BlockIdRequest;
+import io.spike.api.BlockIdResponse;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.BlockLoginResponse;
+import io.spike.api.BlockedIdsResponse;
 import io.spike.api.CapabilitiesRequest;
 import io.spike.api.CapabilitiesResponse;
 import io.spike.api.CodeLoginRequest;
@@ -107,6 +110,19 @@ public final class AuthEndpoints {
    */
   public static final Endpoint<RevokeTokensRequest, RevokeTokensResponse> REVOKE_TOKENS = Endpoint
       .write(Routes.TOKENS, RevokeTokensRequest.class, RevokeTokensResponse.class, "token revoke").withAction("revoke");
+
+  /** Reject every credential with one exact SPIFFE ID, revoke its tokens, and open an incident about it. */
+  public static final Endpoint<BlockIdRequest, BlockIdResponse> BLOCK_ID = Endpoint
+      .write(Routes.BLOCKED_IDS, BlockIdRequest.class, BlockIdResponse.class, "id block").withAction("block");
+
+  /** Lift the block of a SPIFFE ID. Its certificates work again, and its earlier tokens stay revoked. */
+  public static final Endpoint<BlockIdRequest, BlockIdResponse> UNBLOCK_ID = Endpoint
+      .write(Routes.BLOCKED_IDS, BlockIdRequest.class, BlockIdResponse.class, "id unblock").withAction("unblock");
+
+  /** List the blocked SPIFFE IDs. */
+  public static final Endpoint<EmptyRequest, BlockedIdsResponse> LIST_BLOCKED_IDS = Endpoint
+      .read(Routes.BLOCKED_IDS, EmptyRequest.class, BlockedIdsResponse.class, "blocked-id list")
+      .withAction(Routes.ACTION_LIST);
 
   /** Exchange an AppRole role ID and secret ID for a token. Needs no other credential. A retry counts as another use. */
   public static final Endpoint<AppRoleLoginRequest, LoginAnswer> APP_ROLE_LOGIN = Endpoint

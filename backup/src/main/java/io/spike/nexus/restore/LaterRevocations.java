@@ -80,7 +80,7 @@ public final class LaterRevocations {
     return switch (kind) {
       case POLICY_WRITTEN, POLICY_DELETED -> this::comparePolicy;
       case ISSUER_WRITTEN, ISSUER_DELETED -> this::compareIssuer;
-      case NOTE_WRITTEN -> this::compareRecord;
+      case NOTE_WRITTEN, PERMISSION_NOTE_WRITTEN -> this::compareRecord;
       case TENANT_CHANGED, TENANT_KEY_ROTATED, TENANT_KEYS_MOVED -> this::compareTenant;
       case ROOT_ROTATION_STARTED -> timeline -> found.add(Revocation.manual(timeline.included().getLast(),
           "root key: its rotation is undone, so the old shards work again; run 'spike operator rotate root'"));

@@ -10,6 +10,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.GroupMembership;
 import io.spike.store.metadata.HolderRegistration;
+import io.spike.store.metadata.IdBlockChange;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
@@ -73,6 +74,7 @@ final class RecordRevocations {
       case RecordKind.SecretMetadata _ -> compareAttributes();
       case RecordKind.Mounts _ -> compareMounts();
       case RecordKind.ShardHolders _ -> compareHolders();
+      case RecordKind.IdBlocks _ -> compareIdBlocks();
       case RecordKind.Incident _ -> found.add(Revocation.manual(timeline.included().getFirst(), label("incident " + key)
           + (stored(RecordKind.INCIDENT).sequence() == 0
               ? "is lost; run 'spike incident open' again"
@@ -109,6 +111,22 @@ final class RecordRevocations {
     return last.isTemporary()
         ? new EntryLifetime(last.deletionTime(), last.deletionTime() - last.logTime())
         : EntryLifetime.PERMANENT;
+  }
+
+  /** An ID that was blocked at the restore point stays blocked. */
+  private void compareIdBlocks() {
+    Function<Header, IdBlockChange> changeAt = entry -> contentAt(RecordKind.ID_BLOCKS, entry);
+    timeline.included().stream().collect(Collectors.groupingBy(changeAt.andThen(IdBlockChange::id)))
+        .forEach((id, entries) -> {
+          if (rollback.earlier().idBlocks().isBlocked(id, Long.MAX_VALUE)) {
+            return;
+          }
+          String label = "SPIFFE ID " + id + ": ";
+          IdBlockChange after = changeAt.apply(entries.getLast());
+          add(entries.getLast(), label + (after.isBlocked() ? "blocked" : "tokens revoked by a block"),
+              RecordKind.ID_BLOCKS, EntryLifetime.PERMANENT, _ -> after);
+          Regrants.find(label, entries, entry -> changeAt.apply(entry).isBlocked()).ifPresent(found::add);
+        });
   }
 
   private void compareRoles() {

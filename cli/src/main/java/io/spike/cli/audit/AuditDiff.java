@@ -101,7 +101,7 @@ public final class AuditDiff extends ClusterVerb {
 
   private static void print(PrintStream out, Difference difference) {
     boolean hasState = List
-        .of("secret", "policy", "issuer", "transit-key", "mount", "groups", "login-roles", "secret-id")
+        .of("secret", "policy", "issuer", "transit-key", "mount", "groups", "login-roles", "secret-id", "id-block")
         .contains(difference.subject());
     String sign = difference.kinds().contains("TenantCreated")
         ? "+"

@@ -297,11 +297,21 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
+    return printFor(client, console, "", login);
+  }
+
+  /** The same for a SPIFFE ID. */
+  public static int printForId(SpikeClient client, Console console, String id) {
+    return printFor(client, console, id, "");
+  }
+
+  private static int printFor(SpikeClient client, Console console, String id, String login) {
     Set<String> notes = new LinkedHashSet<>();
     AuditGapCollector gaps = new AuditGapCollector();
     List<SecretUse> uses = fetch(gaps.listenTo(client.audit()), console,
-        new SecretUsesRequest("", "", null, null, "", List.of(), login), page -> notes.addAll(page.notes()));
-    int exitCode = print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
+        new SecretUsesRequest("", id, null, null, "", List.of(), login), page -> notes.addAll(page.notes()));
+    int exitCode = print(console, Format.HUMAN, uses,
+        "no secrets are recorded as exposed to this " + (id.isEmpty() ? "login" : "ID"), gaps);
     notes.forEach(console::notice);
     return exitCode;
   }

@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
+import io.spike.api.BlockIdRequest;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.IncidentItem;
 import io.spike.api.OpenIncidentRequest;
@@ -21,6 +22,7 @@ import io.spike.cli.output.Format;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
+import java.util.Set;
 
 /** The {@code spike incident open} command. */
 final class IncidentOpen extends ClusterVerb {
@@ -29,6 +31,7 @@ final class IncidentOpen extends ClusterVerb {
   private static final String TENANT = "--tenant";
   private static final String BLOCK = "--block";
   private static final String DRY_RUN = "--dry-run";
+  private static final Set<String> BLOCKABLE_KINDS = Set.of("login", "svid");
 
   IncidentOpen() {
     super(/* write= */ true);
@@ -40,14 +43,14 @@ final class IncidentOpen extends ClusterVerb {
         "Open an incident, and list everything that an identity took or left behind.",
         """
             WHO is one identity as in 'spike access grant', such as an address, a login or a SPIFFE ID, or the path
-            of a secret or folder that has leaked. On a terminal, it offers to block the logins that it finds.
+            of a secret or folder that has leaked. On a terminal, it offers to block its logins and SPIFFE ID.
             For a leaked value, store it in a new secret and name that path: the incident lists its copies.
 
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'
               spike incident open tenants/shop/db --since 2d"""), "when its access ends; for a path, now")
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
-        .with(Flag.toggle("block its logins without a prompt", BLOCK))
+        .with(Flag.toggle("block its logins and SPIFFE ID without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
         .with(Flag.toggle("list the items without storing or blocking anything", DRY_RUN)));
   }
@@ -91,9 +94,9 @@ final class IncidentOpen extends ClusterVerb {
   private static List<String> loginsToBlock(ParsedArguments parsed, Console console, IncidentCalls.Scan scan)
       throws CommandException {
     List<String> logins = scan.items().stream()
-        .filter(item -> item.kind().equals("login") && item.state() == IncidentItem.State.EXPOSED)
+        .filter(item -> BLOCKABLE_KINDS.contains(item.kind()) && item.state() == IncidentItem.State.EXPOSED)
         .map(IncidentItem::name).toList();
-    if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> item.kind().equals("login")))
+    if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> BLOCKABLE_KINDS.contains(item.kind())))
       console.notice("nothing was blocked, because the subject has no login");
     return parsed.has(BLOCK) || (!logins.isEmpty() && console.isInteractive()
         && Confirmation.offer(console.withOutputOnStderr(), "Block " + String.join(", ", logins) + "?"))
@@ -101,13 +104,20 @@ final class IncidentOpen extends ClusterVerb {
             : List.of();
   }
 
+  /** Returns the warnings. */
+  private static List<String> sendBlock(SpikeClient client, String who, String incident) throws CommandException {
+    if (!AuditSubject.isLogin(who))
+      return client.call(AuthEndpoints.BLOCK_ID, new BlockIdRequest(who, incident)).warnings();
+    BlockLoginRequest named = LoginArgument.parse(who);
+    return client
+        .call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
+        .warnings();
+  }
+
   /** One refusal must not leave the other logins open. */
   private static boolean block(SpikeClient client, Console console, String login, String incident) {
     try {
-      BlockLoginRequest named = LoginArgument.parse(login);
-      client.call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
-          .warnings()
-          .forEach(warning -> console.notice("warning: " + warning));
+      sendBlock(client, login, incident).forEach(warning -> console.notice("warning: " + warning));
       console.notice("blocked " + login);
       return true;
     } catch (SpikeException | CommandException e) {

@@ -13,6 +13,7 @@ public final class AuthCommands {
         .add("apply", () -> new AuthApply())
         .add("block", () -> new LoginBlocking(true))
         .add("unblock", () -> new LoginBlocking(false))
+        .add("blocked-ids", () -> new BlockedIdList())
         .add("revoke-tokens", () -> new RevokeTokens())
         .group("issuer", () -> new CommandTable()
             .add("create", () -> new IssuerCreate())

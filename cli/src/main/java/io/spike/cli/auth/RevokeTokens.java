@@ -63,7 +63,8 @@ final class RevokeTokens extends ClusterVerb {
     return client -> {
       client.call(AuthEndpoints.REVOKE_TOKENS, new RevokeTokensRequest(id, "", "", ""));
       console.out().println("All tokens that an SVID obtained for '" + id + "' are revoked.");
-      console.out().println("The SVID still works and can log in again; to stop that, remove its entry in SPIRE.");
+      console.out().println("The SVID still works and can log in again; to stop that, run 'spike auth block " + id
+          + "', or remove its entry in SPIRE.");
       console.out().println("Tokens that an issuer gave this ID stay valid; to revoke those, name their login.");
       console.out().println(spellingAdvice("actor"));
       return ExitCode.OK;

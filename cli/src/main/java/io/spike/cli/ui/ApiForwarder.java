@@ -48,7 +48,7 @@ final class ApiForwarder {
       RotationEndpoints.LIST_ROTATIONS, RotationEndpoints.SET_ROTATION, RotationEndpoints.ROTATION_COPIES,
       RotationEndpoints.REVOCATION_IMPACT,
       AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
-      AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, PolicyEndpoints.LIST_TENANT_POLICIES,
+      AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, AuthEndpoints.BLOCK_ID, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,
       PolicyEndpoints.SIMULATE_POLICIES, PolicyEndpoints.EXPLAIN, AuditEndpoints.AUDIT_QUERY,

@@ -20,7 +20,7 @@ public final class EntryKinds {
       Map.entry(32, "SecretWritten"),
       Map.entry(33, "SecretDeleted"), Map.entry(34, "SecretUndeleted"), Map.entry(35, "SecretDestroyed"),
       Map.entry(36, "SecretImported"), Map.entry(37, "SecretPruned"), Map.entry(38, "SecretDestroyed"),
-      Map.entry(39, "NoteWritten"),
+      Map.entry(39, "NoteWritten"), Map.entry(40, "NoteWritten"),
       Map.entry(48, "PolicyWritten"), Map.entry(49, "PolicyDeleted"),
       Map.entry(64, "AccessDenied"), Map.entry(65, "AccessDenied"),
       Map.entry(66, "AccessRecorded"), Map.entry(67, "AccessBatch"),

@@ -16,6 +16,7 @@ final class EntryOperations {
   private static final int TENANT_CHANGED = 22;
   private static final int TENANT_KEYS_MOVED = 27;
   private static final int METADATA_WRITTEN = 39;
+  private static final int PERMISSION_RECORD_WRITTEN = 40;
   private static final String TENANT_UPDATE = "tenant update";
   private static final Map<Integer, String> BY_KIND = Map.ofEntries(Map.entry(1, "bootstrap verify"),
       Map.entry(4, "operator seal"), Map.entry(5, "operator unseal"), Map.entry(6, "operator recover"),
@@ -36,7 +37,7 @@ final class EntryOperations {
     return switch (entry.kind()) {
       case TENANT_CHANGED -> ofTenantSettings(entry.eventData().position(4));
       case TENANT_KEYS_MOVED -> entry.eventData().get(5) == 0 ? "tenant return-key" : "tenant hold-key";
-      case METADATA_WRITTEN -> switch (path) {
+      case METADATA_WRITTEN, PERMISSION_RECORD_WRITTEN -> switch (path) {
         case "secrets" -> "tenant terms";
         case "mounts" -> "mount change";
         case "pruning" -> "pruning progress";

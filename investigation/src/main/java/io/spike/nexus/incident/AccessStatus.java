@@ -8,6 +8,7 @@ import io.spike.api.ShellWord;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.block.IdBlocks;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.token.Tokens;
@@ -16,6 +17,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
+import io.spike.store.metadata.IdBlockChange;
 import io.spike.store.metadata.SecretIdCreation;
 import io.spike.store.metadata.StoredSecretId;
 import java.util.Collections;
@@ -61,10 +63,21 @@ record AccessStatus(ScanContext scan) {
   }
 
   Status ofSvid(Item item) {
-    return Status.exposed(item.finding.name(),
-        "its certificate; delete its entry in SPIRE, and confirm once its last SVID has expired",
-        "spire-server entry show -spiffeID " + ShellWord.of(item.finding.name()),
-        "spire-server entry delete -entryID ENTRY", scan.resolveCommand(item));
+    String id = item.finding.name();
+    if (blockOf(id).filter(IdBlockChange::isBlocked).isPresent()) {
+      return Status.resolved(id, "its certificate", scan.evidence("the SPIFFE ID is blocked", 0));
+    }
+    String block = "spike auth block " + ShellWord.of(id);
+    String withSpire = ", or delete its entry in SPIRE and confirm once its last SVID has expired";
+    if (!IdBlocks.canBlock(scan.services().authorizer().principal(SpiffeId.parse(id)))) {
+      return Status.exposed(id, "its certificate; no block stops this role, so replace the CA and confirm" + withSpire,
+          IdBlocks.REPLACE_CA_COMMAND, scan.resolveCommand(item));
+    }
+    return scan.viewer().scope().isEmpty()
+        ? Status.exposed(id, "its certificate; block the ID" + withSpire, block)
+        : Status.exposed(id, "its certificate; have a superuser run '" + block + "'" + withSpire,
+            "spire-server entry show -spiffeID " + ShellWord.of(id), "spire-server entry delete -entryID ENTRY",
+            scan.resolveCommand(item));
   }
 
   Status ofSecretIds(Item item) {
@@ -146,7 +159,9 @@ record AccessStatus(ScanContext scan) {
     boolean usesJwts = issuer != null && !issuer.isAppRole();
     long revoked = login != null && usesJwts
         ? revokedWithJwtsAt(login, issuedUntil)
-        : LongStream.of(tokensRevokedAt(name, login), block == null ? 0 : unblockedAt(block))
+        : LongStream
+            .of(tokensRevokedAt(name, login), block == null ? 0 : unblockedAt(block),
+                revokedByIdBlockAt(name, issuedUntil))
             .filter(time -> time >= issuedUntil).min().orElse(Long.MAX_VALUE);
     // A subject that presented such a token itself may also have the JWT, and get new tokens with it.
     boolean mayHoldJwt = usesJwts && item.finding.origins().contains(Finding.DIRECT);
@@ -232,6 +247,16 @@ record AccessStatus(ScanContext scan) {
   private Optional<Issuer> issuerOf(IssuerScopedName login) {
     return scan.issuers().current(login.tenant(), login.issuer()).filter(issuer -> !issuer.isAppRole()
         || issuer.roles().stream().anyMatch(role -> role.name().equalsIgnoreCase(login.name())));
+  }
+
+  private Optional<IdBlockChange> blockOf(String id) {
+    return scan.store().idBlocks().latestChange(id);
+  }
+
+  /** Up to when a block has revoked the tokens of a SPIFFE ID; 0 if none has. */
+  private long revokedByIdBlockAt(String id, long issuedUntil) {
+    return blockOf(id).map(change -> change.isBlocked() ? Math.max(change.time(), issuedUntil) : change.time())
+        .orElse(0L);
   }
 
   private static Optional<LoginBlock> blockOf(Issuer issuer, IssuerScopedName login) {

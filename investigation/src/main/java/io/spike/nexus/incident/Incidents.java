@@ -13,6 +13,7 @@ import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.Position;
 import io.spike.api.ResolveIncidentRequest;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
@@ -125,6 +126,18 @@ public final class Incidents {
           ? wasBlocked || isStillCollecting(id)
           : other.type() != SubjectType.PATH && isStillCollecting(id) && records.load(id).item(item).isPresent();
     }).value().id();
+  }
+
+  /** The same for a SPIFFE ID. */
+  String openForBlock(Call call, SpiffeId blocked, String chosen, boolean wasBlocked) throws Exception {
+    Opening opening = new Opening(SubjectType.SPIFFE_ID, blocked.toString(), 0, 0, 0, 0);
+    Predicate<IncidentId> isEnough = id -> subjects.isSameSubject(opening, records.opening(id))
+        && (wasBlocked || isStillCollecting(id));
+    if (!chosen.isEmpty() && isEnough.test(require(call, chosen))) {
+      return chosen;
+    }
+    return open(call, requireTenant(call, ""), opening, "the SPIFFE ID was blocked",
+        id -> records.opening(id).equals(opening) && isEnough.test(id)).value().id();
   }
 
   /** Whether a new leak of the same subject would show up in it. That of a path is a moment. */
@@ -318,6 +331,15 @@ public final class Incidents {
           return incident != null && incident.item(item).map(each -> each.endedAt().isEmpty())
               .orElse(opening.name().equalsIgnoreCase(login.toString()));
         }).map(IncidentId::toString).toList();
+  }
+
+  /** The same for a SPIFFE ID, among the incidents that cover all tenants. */
+  List<String> incidentsAbout(Call call, SpiffeId unblocked) throws Exception {
+    Opening opening = new Opening(SubjectType.SPIFFE_ID, unblocked.toString(), 0, 0, 0, 0);
+    return records.listStoredIn(requireTenant(call, "")).stream()
+        .filter(id -> subjects.isSameSubject(opening, records.opening(id))
+            && records.load(id).items(Kind.SVID).stream().allMatch(item -> item.decision().isEmpty()))
+        .map(IncidentId::toString).toList();
   }
 
   /** Uses only what is stored, because a credential can be unusable while its tokens are not yet an item. */

@@ -1,6 +1,7 @@
 package io.spike.nexus.feature;
 
 import io.spike.identity.SvidSource;
+import io.spike.nexus.api.spike.IdBlockRoutes;
 import io.spike.nexus.api.spike.IssuerRoutes;
 import io.spike.nexus.api.spike.SecretIdRoutes;
 import io.spike.nexus.api.spike.SessionRoutes;
@@ -10,6 +11,7 @@ import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.auth.LoopbackLogins;
+import io.spike.nexus.block.IdBlocks;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.incident.Incidents;
 import io.spike.nexus.incident.LoginBlocks;
@@ -41,6 +43,7 @@ public final class AuthFeature {
   private final SecretIds secretIds;
   private final Tokens tokens;
   private final TokenRevocations revocations;
+  private final IdBlocks idBlocks;
   private final JwtSvids svids;
   private final Logins logins;
   private final KnownCallers callers;
@@ -58,6 +61,7 @@ public final class AuthFeature {
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     revocations = new TokenRevocations(node.store(), node.reader(), node.writer(), registry, node.config().roles(),
         node.clock());
+    idBlocks = new IdBlocks(node.store(), node.reader(), node.writer(), node.config().roles(), node.clock());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
     RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock(), node.id());
@@ -79,7 +83,7 @@ public final class AuthFeature {
         ? List.of()
         : Stream
             .of(IssuerRoutes.of(issuers, new LoginBlocks(issuers, history, incidents)), SecretIdRoutes.of(secretIds),
-                TokenRoutes.of(revocations),
+                TokenRoutes.of(revocations), IdBlockRoutes.of(idBlocks, incidents, revocations),
                 SessionRoutes.of(logins, tokens, codeFlow))
             .flatMap(List::stream)
             .toList();

@@ -4,6 +4,7 @@ import io.spike.api.AccessEntry;
 import io.spike.api.AccessEntry.AccessHolder;
 import io.spike.api.Issuer;
 import io.spike.api.ListAccessResponse;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
@@ -92,10 +93,15 @@ final class AccessListing {
       }
       if (describer.isVisible(each.tenant, each.policy)) {
         Optional<Grantee> login = describer.findOnlyLogin(each.policy);
-        Match match = login
-            .flatMap(grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
-                each.policy, each.part))
-            .orElse(Match.ACTIVE);
+        boolean isIdBlocked = Literals.findExact(each.policy.text().spiffeIdPattern()).filter(issuers::isIdBlocked)
+            .isPresent();
+        Match match = isIdBlocked
+            ? new Match(AccessEntry.INACTIVE, DenialReason.ID_BLOCKED.code())
+            : login
+                .flatMap(
+                    grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
+                        each.policy, each.part))
+                .orElse(Match.ACTIVE);
         entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, known),
             login.isPresent() ? List.of() : holdersOf(each, known)));
       } else {
@@ -282,6 +288,7 @@ final class AccessListing {
     Map<String, AccessHolder> holders = new LinkedHashMap<>();
     Stream.concat(
         issuers.rolesReaching(tenant).stream().takeWhile(_ -> hasTime())
+            .filter(role -> !role.ids().isSingle() || !issuers.isIdBlocked(role.ids().example()))
             .filter(role -> hasAccess.test(SubjectIdentities.ofRole(role)))
             .map(role -> new AccessHolder(issuers.describe(role), null)),
         known.filter(caller -> hasAccess.test(SubjectIdentity.of(caller, false)))

@@ -21,6 +21,7 @@ import io.spike.nexus.subject.GranteeResolver;
 import io.spike.nexus.subject.SubjectName;
 import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Literals;
 import io.spike.store.policy.Permission;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -120,6 +121,10 @@ final class GrantPlanner {
   private String findObstacle(GrantTarget target, SubjectName subject, Grantee grantee, ActivePolicy policy) {
     if (targets.isClosed(target) && call.principal().scope().isEmpty()) {
       return "the tenant is closed to operators, so only its pilot can grant access to it";
+    }
+    Optional<String> blockedId = Literals.findExact(grantee.pattern()).filter(issuers::isIdBlocked);
+    if (blockedId.isPresent()) {
+      return issuers.spellId(blockedId.get()) + " is blocked; run 'spike auth unblock' first";
     }
     if (grantee.isBlocked()) {
       return grantee.subject() + " is blocked; run 'spike auth unblock' first";

@@ -1,7 +1,6 @@
 package io.spike.nexus.grant;
 
 import io.spike.api.AccessEntry;
-import io.spike.api.EscapedIds;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
@@ -62,10 +61,10 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
         .filter(grantee -> grantee.pattern().equals(grant.grantee()));
   }
 
-  private static Optional<String> plainGrantee(PolicyText text) {
+  private Optional<String> plainGrantee(PolicyText text) {
     return text.isForGroup()
         ? Optional.of(text.spiffeIdPattern())
-        : Literals.findExact(text.spiffeIdPattern()).map(EscapedIds::toReadable);
+        : Literals.findExact(text.spiffeIdPattern()).map(issuers::spellId);
   }
 
   private static String describePaths(String tenant, PolicyText text) {

@@ -58,6 +58,10 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
         failure.message(), failure);
   }
 
+  HttpResponse withStreamedBody(StreamedBody other) {
+    return new HttpResponse(status, contentType, body, other, position, reason, error, message, failure);
+  }
+
   /** Releases a body that will not be sent. */
   void abandon() {
     Crypto.wipe(body);

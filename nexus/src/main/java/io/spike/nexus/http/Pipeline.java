@@ -66,6 +66,10 @@ final class Pipeline {
     return RequestScope.run(() -> dispatch(api, match, httpRequest, id, deadline, context));
   }
 
+  boolean hasBlockedCertificate(HttpRequest request) {
+    return Authenticator.certificate(request).filter(peer -> authorizer.isBlocked(peer.id().toString())).isPresent();
+  }
+
   private <Q> HttpResponse dispatch(Api api, RouteMatch<Q> match, HttpRequest httpRequest, RequestId id,
       Instant deadline,
       RequestContext context) {
@@ -92,6 +96,10 @@ final class Pipeline {
     RouteMatch<?> match;
     try {
       Credential caller = authenticate(api, provisional, provisional.operation().auditName(), httpRequest);
+      if (authorizer.isBlocked(caller.id().toString())) {
+        readBarrier.await(deadline);
+        permissions(caller, provisional, provisional.operation().auditName(), httpRequest, context).requireNotBlocked();
+      }
       match = authenticatedAs(caller, resolver.resolve(authorizer.principal(caller), deadline));
     } catch (Throwable e) {
       RequestBodies.discard(httpRequest);
@@ -239,8 +247,8 @@ final class Pipeline {
         counted -> throttle.acquire(counted, permissions.access()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     context.setCall(call);
-    RequestScope.setAccess(permissions.access());
-    return throttle.run(call, () -> route.handler().handle(call, request));
+    RequestScope.setPermissions(permissions);
+    return BlockCheckingStream.wrap(throttle.run(call, () -> route.handler().handle(call, request)), permissions);
   }
 
   /** Catches up before refusing, because another node may have granted the permission, or resumed or unsealed the tenant. */

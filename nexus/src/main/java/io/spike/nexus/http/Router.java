@@ -210,6 +210,9 @@ public final class Router extends Handler.Abstract {
           // A load balancer avoids an unready node only for new connections.
           MtlsRequest.retireConnection(request, response);
         }
+        if (result.failure() != null && pipeline.hasBlockedCertificate(in)) {
+          MtlsRequest.retireConnection(request, response);
+        }
         writer.write(callback);
       } catch (Throwable e) {
         try {

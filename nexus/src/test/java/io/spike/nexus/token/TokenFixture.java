@@ -221,7 +221,7 @@ public final class TokenFixture implements AutoCloseable {
       return attempt.call();
     };
     return RequestScope.run(() -> {
-      RequestScope.setAccess(call().permissions().access());
+      RequestScope.setPermissions(call().permissions());
       assertThatCode(request::commit).doesNotThrowAnyException();
       return writes;
     });

@@ -10,6 +10,7 @@ import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.Tenant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ public final class Authorizer {
   private final Roles trustRoots;
   private final PolicyLookup policies;
   private final TenantLookup tenants;
+  private final Predicate<String> isBlocked;
 
   /** Looks up the active policies. */
   @FunctionalInterface
@@ -59,7 +61,13 @@ public final class Authorizer {
     }
   }
 
+  /** Without any blocked SPIFFE ID. */
   public Authorizer(Roles trustRoots, PolicyLookup policies, TenantLookup tenants) {
+    this(trustRoots, policies, tenants, _ -> false);
+  }
+
+  public Authorizer(Roles trustRoots, PolicyLookup policies, TenantLookup tenants, Predicate<String> isBlocked) {
+    this.isBlocked = isBlocked;
     this.trustRoots = trustRoots;
     this.policies = policies;
     this.tenants = tenants;
@@ -67,12 +75,12 @@ public final class Authorizer {
 
   /** The same rules over other policies, for reports about proposed or earlier ones. */
   public Authorizer withPolicies(PolicyLookup other) {
-    return new Authorizer(trustRoots, other, tenants);
+    return new Authorizer(trustRoots, other, tenants, isBlocked);
   }
 
   /** The same rules over an earlier state of the tenants. */
   public Authorizer withTenants(TenantLookup other) {
-    return new Authorizer(trustRoots, policies, other);
+    return new Authorizer(trustRoots, policies, other, isBlocked);
   }
 
   public PolicyLookup policies() {
@@ -82,6 +90,11 @@ public final class Authorizer {
   /** See {@link TenantLookup#isClosedToOperators}. */
   public boolean isClosedToOperators(String path) {
     return tenants.isClosedToOperators(path);
+  }
+
+  /** Whether a SPIFFE ID is blocked now. {@link Permissions} checks that with the credential, before any decision. */
+  public boolean isBlocked(String id) {
+    return isBlocked.test(id);
   }
 
   public Principal principal(SpiffeId id) {

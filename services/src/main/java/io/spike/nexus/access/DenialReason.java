@@ -29,6 +29,12 @@ public enum DenialReason {
 
   TOKEN_LOGIN_BLOCKED(Kind.TOKEN, "the token's login was blocked"),
 
+  TOKEN_ID_BLOCKED(Kind.TOKEN, "the token's SPIFFE ID was blocked"),
+
+  PRESENTER_BLOCKED(Kind.TOKEN, "the token was presented with a certificate whose SPIFFE ID is blocked"),
+
+  ID_BLOCKED(Kind.OTHER, "the SPIFFE ID is blocked"),
+
   PRIVILEGED_SECRET_ID(Kind.ROLE, "the role grants a built-in role, so only a superuser can create its secret IDs"),
 
   POLICY_OF_NAMED_TENANT(Kind.ROLE, "only a superuser may name the tenant of a policy that it changes"),

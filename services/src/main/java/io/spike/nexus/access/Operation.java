@@ -219,6 +219,12 @@ public enum Operation {
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Revoke all tokens of a SPIFFE ID or a login. */
   TOKEN_REVOKE("token revoke", role(Role.SUPERUSER), PILOT),
+  /** Block a SPIFFE ID. It then loses access to all tenants, so no pilot may do this. */
+  ID_BLOCK("id block", role(Role.SUPERUSER), NOBODY),
+  /** Lift the block of a SPIFFE ID. */
+  ID_UNBLOCK("id unblock", role(Role.SUPERUSER), NOBODY),
+  /** List the blocked SPIFFE IDs. */
+  BLOCKED_ID_LIST("blocked-id list", role(Role.SUPERUSER, Role.AUDITOR), NOBODY, AS_OF),
   /** Read what an API offers, and the caller's own capabilities. */
   CAPABILITIES_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Watch for changes; each change is authorized separately. */

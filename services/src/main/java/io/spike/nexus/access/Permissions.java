@@ -49,12 +49,28 @@ public final class Permissions {
     return caller(authorizer.authorize(access, view));
   }
 
-  /** Throws if the caller's token has expired or, in this node's current state, was revoked. */
+  /** Throws if the caller's token has expired or, in this node's current state, was revoked, or if its ID is blocked. */
   public void requireValidCredential() throws DeniedException, TenantClosedException {
+    requireNotBlocked();
     Optional<String> reason = access.principal().credential().validity().invalidReason();
     if (reason.isPresent()) {
       throw invalidTokenDenial(reason.get());
     }
+  }
+
+  /** Throws if the caller's SPIFFE ID is blocked, or that of the certificate that presented its token. */
+  public void requireNotBlocked() throws DeniedException {
+    boolean isOwnId = authorizer.isBlocked(access.principal().toString());
+    if (isOwnId || authorizer.isBlocked(tokenPresenterId)) {
+      DenialReason reason = isOwnId ? DenialReason.ID_BLOCKED : DenialReason.PRESENTER_BLOCKED;
+      throw new DeniedException(access, caller(reason.code()), false, Disclosure.REASON);
+    }
+  }
+
+  /** The same for the credential of a login, which the denial then names as its caller. */
+  public void requireNotBlocked(Credential other) throws DeniedException {
+    new Permissions(authorizer, new Access(authorizer.principal(other), access.operation(), access.resource()), address)
+        .requireNotBlocked();
   }
 
   /** The caller for the audit record, for an access that only the tenant's state prevents. */

@@ -3,6 +3,7 @@ package io.spike.nexus.issuer;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.store.policy.IdShape;
@@ -98,7 +99,12 @@ public final class CredentialFinder {
         });
       }
     }
-    return options;
+    return callers.isIdBlocked(id.toString(), upTo)
+        ? options.stream()
+            .map(
+                each -> new Option(each.principal, each.issuer, each.isSeen, List.of(), DenialReason.ID_BLOCKED.code()))
+            .toList()
+        : options;
   }
 
   private List<Option> optionsIn(String tenant, SpiffeId id, Map<String, String> seenSubjects) {
@@ -143,6 +149,7 @@ public final class CredentialFinder {
     return issuersOf(tenant).stream()
         .flatMap(issuer -> issuer.rolesAcceptingLogins().stream().map(role -> new RoleIds(
             new LoginRole(issuer.definition(), role.binding().role()), role.ids(), role.binding().exampleId())))
+        .filter(role -> !role.ids.isSingle() || !callers.isIdBlocked(role.ids.example(), upTo))
         .toList();
   }
 

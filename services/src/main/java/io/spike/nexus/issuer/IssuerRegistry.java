@@ -70,6 +70,11 @@ public final class IssuerRegistry {
     }
   }
 
+  /** Whether the ID is blocked at all issuers, and as an SVID, as of the entry at {@code upTo}. */
+  boolean isIdBlocked(String id, long upTo) {
+    return store.idBlocks().isBlocked(id, upTo);
+  }
+
   /** The issuer as of the entry at {@code upTo}; empty also if its tenant is sealed or erased. */
   Optional<TrustedIssuer> findReadable(String tenant, String name, long upTo) {
     return readableTenant(tenant).map(number -> store.issuers().definitionSequence(number, name, upTo))

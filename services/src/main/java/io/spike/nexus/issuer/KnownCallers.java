@@ -37,7 +37,7 @@ public final class KnownCallers {
    * The caller of a recorded request.
    *
    * @param principal with the groups that a request would have
-   * @param canAuthenticate false if it used an issuer that has blocked it or can no longer give it this ID, as
+   * @param canAuthenticate false if its ID is blocked, or it used an issuer that has blocked it or can no longer give it this ID, as
    *     after it lost the group that its role binds
    * @param hasConfirmedGroups whether a recent login has reported its groups
    * @param longAbsentSince its last login, if that was over {@link #LONG_ABSENCE} ago or is unknown; otherwise null
@@ -72,6 +72,15 @@ public final class KnownCallers {
     return new IssuerView(new TrustedIssuer(draft, List::of, trustRoots), this, roles, accounts, GroupDirectory.LATEST);
   }
 
+  public String trustDomain() {
+    return trustRoots.trustDomain();
+  }
+
+  /** As of the entry at {@code upTo}. */
+  public boolean isIdBlocked(String id, long upTo) {
+    return issuers.isIdBlocked(id, upTo);
+  }
+
   /** The holder of an SVID. */
   public Principal holderOf(SpiffeId id) {
     return Principal.of(trustRoots, id);
@@ -80,8 +89,9 @@ public final class KnownCallers {
   /** The caller with a record's actor and login, as of the entry at {@code upTo}. */
   public RecordedCaller ofRecord(SpiffeId id, String recordedLogin, long upTo) {
     IssuerScopedName login = IssuerScopedName.parse(recordedLogin).orElse(null);
+    boolean isIdAccepted = !isIdBlocked(id.toString(), upTo);
     if (login == null) {
-      return new RecordedCaller(Principal.of(trustRoots, id), true, true, null);
+      return new RecordedCaller(Principal.of(trustRoots, id), isIdAccepted, true, null);
     }
     Optional<TrustedIssuer> issuer = issuers.findReadable(login.tenant(), login.issuer(), upTo);
     List<RoleStatus> statuses = issuer.filter(TrustedIssuer::bindsGroups).map(_ -> roles.statuses(login, upTo))
@@ -94,7 +104,7 @@ public final class KnownCallers {
     Instant lastLogin = membership.map(GroupMembership::confirmedAt).orElse(Instant.EPOCH);
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
-        issuer.filter(each -> each.canYield(id) && !each.isBlocked(login.name())
+        isIdAccepted && issuer.filter(each -> each.canYield(id) && !each.isBlocked(login.name())
             && !each.hasLostId(id, login.name(), statuses)).isPresent(),
         lastLogin.plus(CONFIRMED_FOR).isAfter(clock.instant()),
         lastLogin.plus(LONG_ABSENCE).isAfter(clock.instant()) ? null : lastLogin);

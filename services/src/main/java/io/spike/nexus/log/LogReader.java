@@ -3,6 +3,7 @@ package io.spike.nexus.log;
 import io.spike.api.AsOf;
 import io.spike.api.Consistency;
 import io.spike.api.Position;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.call.Result;
@@ -135,6 +136,11 @@ public final class LogReader {
     }
     if (RequestScope.markCaughtUp()) {
       quorumRounds.increment();
+    }
+    // A role needs no policy, so many of an operator's requests are authorized only once, on a state that may be stale.
+    Optional<Permissions> request = RequestScope.permissions();
+    if (request.isPresent()) {
+      request.get().requireNotBlocked();
     }
   }
 

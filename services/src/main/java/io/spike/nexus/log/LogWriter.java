@@ -2,6 +2,7 @@ package io.spike.nexus.log;
 
 import io.spike.api.Reason;
 import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -149,7 +150,7 @@ public final class LogWriter {
               store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view,
                   mutations),
               deadline);
-      Optional<Access> request = RequestScope.access();
+      Optional<Access> request = RequestScope.permissions().map(Permissions::access);
       Outcome outcome = request.isEmpty()
           ? attempt.call()
           : gate.pass(new WriteGate.Write(request.get(), authorized, requestId, mutations, deadline), attempt);

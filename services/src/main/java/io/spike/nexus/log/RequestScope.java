@@ -1,6 +1,6 @@
 package io.spike.nexus.log;
 
-import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Permissions;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,7 +13,7 @@ public final class RequestScope {
   private static final ScopedValue<RequestScope> CURRENT = ScopedValue.newInstance();
 
   private boolean caughtUp;
-  private Optional<Access> access = Optional.empty();
+  private Optional<Permissions> permissions = Optional.empty();
 
   private RequestScope() {}
 
@@ -23,13 +23,13 @@ public final class RequestScope {
   }
 
   /** Attributes the writes that follow, side effects included, to this authorized request. */
-  public static void setAccess(Access authorized) {
-    CURRENT.get().access = Optional.of(authorized);
+  public static void setPermissions(Permissions authorized) {
+    CURRENT.get().permissions = Optional.of(authorized);
   }
 
   /** Empty outside a request, and before it is authorized. */
-  static Optional<Access> access() {
-    return CURRENT.isBound() ? CURRENT.get().access : Optional.empty();
+  static Optional<Permissions> permissions() {
+    return CURRENT.isBound() ? CURRENT.get().permissions : Optional.empty();
   }
 
   static boolean hasCaughtUp() {

@@ -32,7 +32,8 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, boolean hasIncidents, MountTable mounts,
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasBlockedIds, boolean hasIssuers, boolean hasIncidents,
+      MountTable mounts,
       boolean lacksHistory,
       boolean withoutHistory) {
     List<Loss> losses = new ArrayList<>();
@@ -44,6 +45,10 @@ final class ExportOmissions {
     }
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
       losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
+    }
+    if (hasBlockedIds) {
+      losses.add(new Loss("blocked SPIFFE IDs",
+          "if the new cluster trusts the same CA, have a superuser block there what 'spike auth blocked-ids' lists here"));
     }
     if (withoutHistory) {
       losses.add(new Loss("audit history",
@@ -87,6 +92,8 @@ final class ExportOmissions {
       // These mean nothing in another cluster.
       case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _,RecordKind.ShardHolders _ ->
         List.of();
+      // They belong to the cluster, and are declared only if there are any.
+      case RecordKind.IdBlocks _ -> List.of();
       // ManualItems lets the import compare the next two.
       case RecordKind.Mounts _ -> mounts.aliases().values().stream().map(ExportOmissions::omissionOf).toList();
       case RecordKind.SecretIds _ -> ofIssuers.apply("give each AppRole client a new one from the new cluster");

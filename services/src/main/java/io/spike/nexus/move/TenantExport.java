@@ -141,7 +141,8 @@ public final class TenantExport {
   }
 
   private List<Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory, boolean withoutHistory) {
-    return ExportOmissions.of(tenant, view.logTime(), !store.issuers().definitionSequences(tenant.number()).isEmpty(),
+    return ExportOmissions.of(tenant, view.logTime(), !store.idBlocks().list(view.sequence()).isEmpty(),
+        !store.issuers().definitionSequences(tenant.number()).isEmpty(),
         store.metadata().sequence(tenant.number(), RecordKind.INCIDENT.name("1")) != 0,
         MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory, withoutHistory);
   }

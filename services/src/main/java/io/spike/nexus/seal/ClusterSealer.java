@@ -2,6 +2,7 @@ package io.spike.nexus.seal;
 
 import io.spike.api.Reason;
 import io.spike.keeper.ShardCollector;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.checkpoint.CheckpointWaiter;
@@ -17,6 +18,7 @@ import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +75,10 @@ public final class ClusterSealer {
                 + "recovery shards");
       }
       try (SecretBytes key = found.get()) {
+        // Blocks are encrypted, so the request was authorized without them.
+        if (!store.sealManager().findBlocked(key, List.of(caller.spiffeId(), caller.presenter())).isEmpty()) {
+          throw call.permissions().explainedDenial(DenialReason.ID_BLOCKED.code());
+        }
         requireRecorded(writer.submitControlEntry(
             () -> store.controlProposals().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
         call.audit().setRecordedByEntry();

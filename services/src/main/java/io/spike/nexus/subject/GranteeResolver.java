@@ -26,7 +26,7 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
   public Grantee resolve(SubjectName subject) throws Failure {
     return switch (subject) {
       case SubjectName.Id(SpiffeId id) ->
-        new Grantee(EscapedIds.toReadable(id.toString()), Literals.exactly(id.toString()),
+        new Grantee(issuers.spellId(id.toString()), Literals.exactly(id.toString()),
             List.of(IdShape.of(id.toString())), issuers.holderOf(id), false, "");
       case SubjectName.AtAnyIssuer(String name) -> login(onlyIssuerOf(name), name);
       case SubjectName.Login(IssuerScopedName name) -> login(requireIssuer(name), name.name());
@@ -50,7 +50,7 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
         .flatMap(issuer -> issuer.roles().stream()).filter(role -> role.ids().contains(id)).map(VisibleIssuers::spell);
     return Stream.concat(Stream.of(login), roles).flatMap(subject -> find(subject).stream())
         .filter(grantee -> grantee.pattern().equals(Literals.exactly(id))).map(Grantee::subject).findFirst()
-        .orElseGet(() -> EscapedIds.toReadable(id));
+        .orElseGet(() -> issuers.spellId(id));
   }
 
   private IssuerView requireIssuer(IssuerScopedName name) throws Failure {

@@ -43,10 +43,12 @@ public final class SubjectIdentities {
     tenants.stream().flatMap(tenant -> issuers.findNamesake(subject, tenant).stream())
         .flatMap(namesake -> ofName(namesake, tenants))
         .forEach(identity -> found.add(identity.doubted("the tenant has an issuer of the same name")));
-    return found;
+    return found.stream().map(identity -> identity.ids().isSingle() && issuers.isIdBlocked(identity.ids().example())
+        ? identity.withBlockedId()
+        : identity).toList();
   }
 
-  /** No block and no closed tenant stops an SVID. Pods often have one, and people seldom. */
+  /** No block of a login and no closed tenant stops an SVID. Pods often have one, and people seldom. */
   private boolean mayHaveSvid(SubjectName subject, SubjectIdentity identity, Collection<String> tenants) {
     return identity.relation() == Relation.OWN && identity.ids().isSingle() && !(subject instanceof SubjectName.Id)
         && ((subject instanceof SubjectName.AtAnyIssuer(String name) && LoginClaims.isServiceAccount(name))

@@ -1,5 +1,6 @@
 package io.spike.nexus.subject;
 
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.issuer.RoleView;
@@ -51,6 +52,10 @@ public record SubjectIdentity(Relation relation, Principal principal, IdShape id
         .filter(group -> role != null && role.issuer().qualify(group.name()).equals(group)
             && role.providesGroup(group.name()))
         .isPresent();
+  }
+
+  SubjectIdentity withBlockedId() {
+    return new SubjectIdentity(relation, principal, ids, role, hasUnknownGroups, doubt, DenialReason.ID_BLOCKED.code());
   }
 
   SubjectIdentity doubted(String reason) {

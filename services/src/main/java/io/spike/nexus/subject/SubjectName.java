@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 /** A subject as someone has typed it. */
 public sealed interface SubjectName {
 
-  String FORMS = "an address, ISSUER:SUBJECT, group:ISSUER:GROUP, role:ISSUER:ROLE, serviceaccount:NAMESPACE:NAME or a SPIFFE ID";
+  String FORMS = "an address, ISSUER:SUBJECT, group:ISSUER:GROUP, role:ISSUER:ROLE, serviceaccount:NAMESPACE:NAME, person:NAME or a SPIFFE ID";
 
   /** A literal SPIFFE ID. */
   record Id(SpiffeId id) implements SubjectName {}
@@ -30,7 +30,7 @@ public sealed interface SubjectName {
   record LoginRole(IssuerScopedName name) implements SubjectName {}
 
   /** @param isSystemIssuer lets an issuer that is named like a keyword keep the spelling of its logins */
-  static SubjectName parse(String typed, Predicate<String> isSystemIssuer) throws Failure {
+  static SubjectName parse(String typed, String trustDomain, Predicate<String> isSystemIssuer) throws Failure {
     String text = typed.strip();
     if (text.contains("*") || text.startsWith("^")) {
       throw Failure.badRequest("a subject cannot be a pattern; for several identities, name their group or login role");
@@ -52,6 +52,7 @@ public sealed interface SubjectName {
     String keyword = text.substring(0, colon);
     String rest = text.substring(colon + 1);
     return switch (isSystemIssuer.test(keyword) ? "" : keyword) {
+      case PersonIds.KEYWORD -> new Id(PersonIds.idOf(rest, trustDomain));
       case "group" -> new Group(scoped(rest, "a group is group:ISSUER:GROUP, such as group:sso:payments"));
       case "role" -> new LoginRole(scoped(rest, "a login role is role:ISSUER:ROLE, such as role:github:deploy"));
       case "serviceaccount" -> serviceAccount("system:" + text.replace('/', ':'));

@@ -1,5 +1,6 @@
 package io.spike.nexus.subject;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.Issuer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
@@ -49,7 +50,7 @@ public final class VisibleIssuers {
 
   /** In a pilot's request, an issuer without a tenant is its own if there is no system issuer of that name. */
   public SubjectName parse(String text) throws Failure {
-    SubjectName subject = SubjectName.parse(text, name -> find("", name).isPresent());
+    SubjectName subject = SubjectName.parse(text, callers.trustDomain(), name -> find("", name).isPresent());
     return subject.mapName(name -> find(name).isPresent() || SubjectName.insistsOnSystemIssuer(text)
         ? name
         : preferring(callerTenant(), name));
@@ -92,6 +93,16 @@ public final class VisibleIssuers {
   private List<IssuerView> of(String tenant) {
     boolean isVisible = tenant.isEmpty() || caller.scope().isEmpty() || callerTenant().equals(tenant);
     return isVisible ? byTenant.computeIfAbsent(tenant, _ -> callers.issuersAt(tenant, upTo)) : List.of();
+  }
+
+  /** The shortest text that {@link #parse} reads as this SPIFFE ID. */
+  public String spellId(String id) {
+    return PersonIds.subjectOf(id, callers.trustDomain()).filter(_ -> find("", PersonIds.KEYWORD).isEmpty())
+        .orElseGet(() -> EscapedIds.toReadable(id));
+  }
+
+  public boolean isIdBlocked(String id) {
+    return callers.isIdBlocked(id, upTo);
   }
 
   Principal holderOf(SpiffeId id) {

@@ -32,6 +32,10 @@ record CutoffCheck(Optional<String> invalidReason, int tenant, List<StoredRecord
     if (identity.value().revokes(token.cutoffs().identity())) {
       return passed.failing(DenialReason.TOKEN_REVOKED_WITH_IDENTITY.code());
     }
+    if (store.idBlocks().latestChange(token.id().toString()).filter(change -> change.revokes(token.issuedAt()))
+        .isPresent()) {
+      return passed.failing(DenialReason.TOKEN_ID_BLOCKED.code());
+    }
     if (login == null) {
       return passed;
     }

@@ -118,6 +118,14 @@ public final class Tokens {
     return issue(caller, requested, Token.UNLIMITED);
   }
 
+  /** The same for a login, whose request was not authorized as the SVID's ID if that is a JWT-SVID. */
+  public IssuedToken logInWithSvid(Call call, Credential svid, Lifetime requested) throws Exception {
+    IssuedToken issued = issueToSvid(svid, requested);
+    // Afterwards, because issuing stores nothing and has caught this node up.
+    call.permissions().requireNotBlocked(svid);
+    return issued;
+  }
+
   /** Issues a token under the cutoff that this node has for {@code caller}, and none for its role. */
   public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) throws TenantClosedException {
     return issue(caller, requested, maxExpiresAt, new Token.Cutoffs(currentCutoff(caller), TokenCutoff.NONE));

@@ -66,7 +66,7 @@ class AuthorizerTest {
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY, INCIDENT_READ, INCIDENT_CHANGE,
           BACKUP_SAVE, BACKUP_RESTORE, BACKUP_DELETE, MOVE_START, MOVE_CANCEL, HEALTH_READ, SECRET_NAMES,
           CAPABILITIES_READ, WATCH, LOGIN,
-          TOKEN_CHANGE, TOKEN_REVOKE,
+          TOKEN_CHANGE, TOKEN_REVOKE, ID_BLOCK, ID_UNBLOCK, BLOCKED_ID_LIST,
           LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
           TRANSIT_KEY_IMPORT,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
@@ -188,7 +188,8 @@ class AuthorizerTest {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
               .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN,
-                  Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST, Operation.HOLDERS_LIST)
+                  Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST, Operation.HOLDERS_LIST,
+                  Operation.BLOCKED_ID_LIST)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {

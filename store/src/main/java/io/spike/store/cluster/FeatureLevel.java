@@ -48,6 +48,9 @@ public final class FeatureLevel {
   public static final int TOKEN_CUTOFFS = 6;
   /** From this level on, a revocation can refuse a login's earlier JWTs. */
   public static final int JWT_CUTOFFS = 7;
+
+  /** From this level on, all nodes reject a blocked SPIFFE ID. */
+  public static final int ID_BLOCKS = 7;
   /** From this level on, page cursors have a key of their own. */
   public static final int CURSOR_KEY = 7;
   /** From this level on, the result of a login test says where the credential was rejected. */

@@ -80,6 +80,8 @@ public enum EntryKind {
   SECRET_DESTROYED_BY_ENTRY(38, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** A metadata record was written: a secret's metadata or a token's expiry. */
   NOTE_WRITTEN(39, Subject.NOTE, PayloadLayout.VALUE, false, 3),
+  /** As {@link #NOTE_WRITTEN}, and it counts as a change of its tenant's permissions. */
+  PERMISSION_NOTE_WRITTEN(40, Subject.NOTE, PayloadLayout.VALUE, false, 7),
   /** A policy is active with this text. */
   POLICY_WRITTEN(48, Subject.POLICY, PayloadLayout.VALUE, false),
   /** A policy is no longer active. */
@@ -146,6 +148,9 @@ public enum EntryKind {
     if (this == RETENTION_CHANGED_KEEPING_SUMMARY) {
       return RETENTION_CHANGED.label();
     }
+    if (this == PERMISSION_NOTE_WRITTEN) {
+      return NOTE_WRITTEN.label();
+    }
     if (this == SECRET_DESTROYED_BY_ENTRY) {
       return SECRET_DESTROYED.label();
     }
@@ -194,7 +199,7 @@ public enum EntryKind {
           PAYLOADS_ENCRYPTED_ANEW, TENANT_KEY_RETIRED, CIPHER_KEY_ROTATED, TENANT_CHANGED, TENANT_ERASED,
           TENANT_KEYS_ERASED, TENANT_PAYLOADS_ERASED, TENANT_ERASURE_CERTIFIED, TENANT_KEYS_MOVED, SECRET_WRITTEN,
           SECRET_DELETED, SECRET_UNDELETED, SECRET_DESTROYED, SECRET_IMPORTED, SECRET_PRUNED, SECRET_DESTROYED_BY_ENTRY,
-          NOTE_WRITTEN, POLICY_WRITTEN, POLICY_DELETED, RETENTION_CHANGED, RECORDS_REMOVED,
+          NOTE_WRITTEN, PERMISSION_NOTE_WRITTEN, POLICY_WRITTEN, POLICY_DELETED, RETENTION_CHANGED, RECORDS_REMOVED,
           RETENTION_CHANGED_KEEPING_SUMMARY, STORAGE_CONFIGURED, LOG_COMPACTED, SCOPE_LIMITED, SCOPE_COUNTED,
           ISSUER_WRITTEN, ISSUER_DELETED ->
         false;

@@ -4,6 +4,7 @@ import io.spike.store.audit.RetentionState;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
@@ -29,7 +30,7 @@ public final class OperationNames {
       case TenantEvent.TenantChanged changed -> of(changed.changes());
       case TenantEvent.TenantKeysMoved keySwitch ->
         keySwitch.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
-      default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofMetadataRecord(path) : of(event.kind());
+      default -> event instanceof MetadataEvent ? ofMetadataRecord(path) : of(event.kind());
     };
   }
 
@@ -88,6 +89,7 @@ public final class OperationNames {
       case SECRET_DESTROYED, SECRET_DESTROYED_BY_ENTRY -> "secret destroy";
       case SECRET_IMPORTED -> "secret import";
       case NOTE_WRITTEN -> RecordKind.SECRET_METADATA.auditName();
+      case PERMISSION_NOTE_WRITTEN -> RecordKind.ID_BLOCKS.auditName();
       case POLICY_WRITTEN -> "policy put";
       case POLICY_DELETED -> "policy delete";
       case ISSUER_WRITTEN -> "issuer put";

@@ -46,8 +46,7 @@ public sealed interface MetadataCommand extends Command {
 
     @Override
     public Decision decide(LogView log) {
-      byte[] head = log.head();
-      long last = head == null ? 0 : MetadataHead.decode(head);
+      long last = lastSequence(log);
       if (last != expectedSequence) {
         return Decision.refuse(new Refusal.VersionConflict(last));
       }
@@ -58,11 +57,46 @@ public sealed interface MetadataCommand extends Command {
     }
   }
 
+  /** Like {@link WriteMetadata}, for a permanent record that authorization reads. */
+  record WritePermissionRecord(long expectedSequence) implements MetadataCommand {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.PERMISSION_NOTE_WRITTEN;
+    }
+
+    @Override
+    public RequestFingerprint fingerprint() {
+      return new RequestFingerprint(kind(), List.of(), OptionalLong.empty());
+    }
+
+    @Override
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getWritePermissionNoteBuilder().setExpected(expectedSequence);
+    }
+
+    @Override
+    public Decision decide(LogView log) {
+      long last = lastSequence(log);
+      return last == expectedSequence
+          ? new Decision.Accepted(new MetadataEvent.PermissionRecordWritten(), 0, 0, List.of(), 0)
+          : Decision.refuse(new Refusal.VersionConflict(last));
+    }
+  }
+
+  private static long lastSequence(LogView log) {
+    byte[] head = log.head();
+    return head == null ? 0 : MetadataHead.decode(head);
+  }
+
   static boolean isTemporary(Command command) {
     return command instanceof WriteMetadata write && write.lifetime.isTemporary();
   }
 
   static MetadataCommand read(io.spike.store.proto.Command in) {
+    if (in.hasWritePermissionNote()) {
+      return new WritePermissionRecord(in.getWritePermissionNote().getExpected());
+    }
     require(in.hasWriteNote());
     return new WriteMetadata(in.getWriteNote().getExpected(),
         new EntryLifetime(in.getWriteNote().getNeededUntil(), in.getWriteNote().getNeededFor()));

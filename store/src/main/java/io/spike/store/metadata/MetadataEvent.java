@@ -22,6 +22,26 @@ public sealed interface MetadataEvent extends Event {
     }
   }
 
+  /** The same for a record that authorization reads. The log then refuses proposals that were authorized before it. */
+  record PermissionRecordWritten() implements MetadataEvent {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.PERMISSION_NOTE_WRITTEN;
+    }
+
+    @Override
+    public byte[] encodeData() {
+      return new byte[0];
+    }
+
+    @Override
+    public void evolve(Header header, MutableState state) {
+      MetadataEvent.super.evolve(header, state);
+      state.markPermissionsChanged(header.tenant());
+    }
+  }
+
   @Override
   default long lastSequence(byte[] head) {
     return MetadataHead.decode(head);
@@ -33,9 +53,10 @@ public sealed interface MetadataEvent extends Event {
   }
 
   static MetadataEvent read(EntryKind kind) {
-    if (kind != EntryKind.NOTE_WRITTEN) {
-      throw new IllegalArgumentException("kind " + kind + " is not a metadata event");
-    }
-    return new MetadataWritten();
+    return switch (kind) {
+      case NOTE_WRITTEN -> new MetadataWritten();
+      case PERMISSION_NOTE_WRITTEN -> new PermissionRecordWritten();
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a metadata event");
+    };
   }
 }

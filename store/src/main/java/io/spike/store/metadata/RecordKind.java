@@ -52,11 +52,12 @@ public abstract sealed class RecordKind<T> {
   public static final ImportReceipts IMPORT_RECEIPTS = new ImportReceipts();
   public static final Pruning PRUNING = new Pruning();
   public static final ShardHolders SHARD_HOLDERS = new ShardHolders();
+  public static final IdBlocks ID_BLOCKS = new IdBlocks();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
       TRANSIT_KEY_NAMES, TOKEN, ID_CUTOFF, LOGIN_CUTOFF, JWT_CUTOFF, LOGIN_ROLES,
       SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
-      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING, SHARD_HOLDERS);
+      ROTATION_TEST, INCIDENT, ACKNOWLEDGED_GAPS, IMPORT_RECEIPTS, PRUNING, SHARD_HOLDERS, ID_BLOCKS);
 
   /** The limits that a record counts toward. */
   public enum Quota {
@@ -320,6 +321,19 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
+  /** The blocked SPIFFE IDs. Each entry holds only one change. */
+  public static final class IdBlocks extends RecordKind<IdBlockChange> {
+    private IdBlocks() {
+      super("ID blocks", "id-blocks", FeatureLevel.ID_BLOCKS, TOKEN_CHANGE, Quota.SYSTEM_TENANT, Retention.PERMANENT,
+          Export.INTERNAL, CreatorLeaves.STAYS_IN_FORCE, IdBlockChange::decode, IdBlockChange::encode);
+    }
+
+    @Override
+    boolean changesPermissions() {
+      return true;
+    }
+  }
+
   @FunctionalInterface
   private interface Decoder<T> {
     T decode(byte[] content) throws DecryptionException, IOException;
@@ -381,7 +395,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,IdCutoff _,LoginCutoff _,JwtCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _,ShardHolders _ ->
+      case Mounts _,Token _,IdCutoff _,LoginCutoff _,JwtCutoff _,LoginRoles _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Incident _,AcknowledgedGaps _,ImportReceipts _,Pruning _,ShardHolders _,IdBlocks _ ->
         Optional.empty();
     };
   }
@@ -411,6 +425,11 @@ public abstract sealed class RecordKind<T> {
   /** The operation of its entries in audit queries. Verifiers derive it too, so it never changes. */
   public String auditName() {
     return auditName;
+  }
+
+  /** Whether requests that were authorized before a write of this record must be authorized again. */
+  boolean changesPermissions() {
+    return false;
   }
 
   public Quota quota() {

@@ -20,7 +20,9 @@ public record StoredRecord<T>(RecordKind<T> kind, String key, long sequence, Opt
     if (lifetime.isTemporary() && !kind.retention().allowsTemporaryEntries()) {
       throw new IllegalArgumentException("the entries of this kind are permanent: " + kind);
     }
-    return Mutation.withReason(reason, kind.name(key), new MetadataCommand.WriteMetadata(sequence, lifetime),
-        kind.encode(next));
+    MetadataCommand command = kind.changesPermissions()
+        ? new MetadataCommand.WritePermissionRecord(sequence)
+        : new MetadataCommand.WriteMetadata(sequence, lifetime);
+    return Mutation.withReason(reason, kind.name(key), command, kind.encode(next));
   }
 }

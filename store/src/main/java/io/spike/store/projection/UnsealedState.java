@@ -30,6 +30,7 @@ public final class UnsealedState implements AutoCloseable {
   private final TenantScopes scopes;
   private final SecretPathProjection secrets;
   private final MetadataUsage metadata;
+  private final IdBlockProjection idBlocks;
   /** In dependency order. */
   private final List<Projection> projections;
   private final TenantAvailability availability;
@@ -45,7 +46,8 @@ public final class UnsealedState implements AutoCloseable {
     scopes = new TenantScopes(log, keys, decryptor, availability, skippedEntries);
     secrets = new SecretPathProjection(log, keys, decryptor, tenants, availability, skippedEntries);
     metadata = new MetadataUsage(log, keys, decryptor, skippedEntries);
-    projections = List.of(keys, scopes, tenants, policies, secrets, metadata);
+    idBlocks = new IdBlockProjection(log, keys, decryptor, skippedEntries);
+    projections = List.of(keys, idBlocks, scopes, tenants, policies, secrets, metadata);
   }
 
   public KeyRing keys() {
@@ -74,6 +76,10 @@ public final class UnsealedState implements AutoCloseable {
 
   public MetadataUsage metadata() {
     return metadata;
+  }
+
+  public IdBlockProjection idBlocks() {
+    return idBlocks;
   }
 
   public SkippedEntries skippedEntries() {

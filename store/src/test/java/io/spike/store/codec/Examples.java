@@ -97,6 +97,7 @@ final class Examples {
       case SECRET_DESTROYED_BY_ENTRY -> new SecretEvent.SecretDestroyed(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_IMPORTED -> new SecretEvent.SecretImported(10, 0x1718, 0x191a, List.of(1L, 4L));
       case NOTE_WRITTEN -> new MetadataEvent.MetadataWritten();
+      case PERMISSION_NOTE_WRITTEN -> new MetadataEvent.PermissionRecordWritten();
       case ISSUER_WRITTEN -> new IssuerEvent.IssuerWritten();
       case ISSUER_DELETED -> new IssuerEvent.IssuerDeleted();
       case POLICY_WRITTEN -> new PolicyEvent.PolicyWritten();
@@ -161,6 +162,7 @@ final class Examples {
       case SECRET_PRUNED -> new SecretCommand.PruneVersions(List.of(5L, 0x0607L), List.of(8L));
       case SECRET_IMPORTED -> new SecretCommand.ImportSecret(4, 0x1718, 0x191a, 10);
       case NOTE_WRITTEN -> new MetadataCommand.WriteMetadata(0x0708);
+      case PERMISSION_NOTE_WRITTEN -> new MetadataCommand.WritePermissionRecord(0x0708);
       case ISSUER_WRITTEN -> new IssuerCommand.WriteIssuer(0x0708);
       case ISSUER_DELETED -> new IssuerCommand.DeleteIssuer();
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.of(0));

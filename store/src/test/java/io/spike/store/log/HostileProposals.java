@@ -192,6 +192,7 @@ final class HostileProposals implements AutoCloseable {
       case SECRET_IMPORTED ->
         new SecretCommand.ImportSecret(random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(9),
             Long.MAX_VALUE, 1, 1 + random.nextInt(3));
+      case PERMISSION_NOTE_WRITTEN -> new MetadataCommand.WritePermissionRecord(random.nextBoolean() ? 0 : -1);
       case NOTE_WRITTEN -> new MetadataCommand.WriteMetadata(random.nextBoolean() ? 0 : -1);
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.empty());
       case POLICY_DELETED -> new PolicyCommand.DeletePolicy(OptionalLong.empty());
@@ -325,7 +326,7 @@ final class HostileProposals implements AutoCloseable {
       parts.add(part(of, epoch, context, Descriptor.newBuilder().setPath(claimed).build().toByteArray()));
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
-        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
+        || kind == EntryKind.ACCESS_RECORDED || kind.subject() == Subject.NOTE || kind == EntryKind.ISSUER_WRITTEN) {
       parts.add(part(of, epoch,
           new Payload.Context(context.clusterId(), of.tenant(), stream, kind, PayloadType.VALUE, request,
               ordinal),

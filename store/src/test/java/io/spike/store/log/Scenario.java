@@ -17,6 +17,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
@@ -182,7 +183,7 @@ final class Scenario {
       parts.add(opaque(PayloadType.DESCRIPTOR));
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
-        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
+        || kind == EntryKind.ACCESS_RECORDED || kind.subject() == Subject.NOTE || kind == EntryKind.ISSUER_WRITTEN) {
       parts.add(opaque(PayloadType.VALUE));
     }
     if (kind == EntryKind.INITIALIZED || kind == EntryKind.TENANT_KEY_ROTATED) {

@@ -38,7 +38,7 @@ class RecordKindTest {
     new MetadataCommand.WriteMetadata(1, new EntryLifetime(2, 3)).writeTo(command);
     String text = "a".repeat(16);
     Stream<byte[]> formats = Stream.of(command.build().toByteArray(),
-        new TokenCutoff(9).encode(),
+        new TokenCutoff(9).encode(), new IdBlockChange("a", true, 9).encode(),
         ImportReceiptCodec.encode(Map.of("a", Set.of(7L))),
         RoleStatus.encode(
             List.of(new RoleStatus("a", true, Instant.ofEpochSecond(3), Instant.ofEpochSecond(2), new TokenCutoff(9)))),

@@ -94,7 +94,10 @@ public final class DenialExplainer {
         .flatMap(new AuditCoverage(store)::gapIfUnavailable);
     if (permission.isPresent() && unavailableTenantGap.isEmpty() && !DenialReason.isDueToToken(access.policy())) {
       SpiffeId id = SpiffeId.parse(access.actor());
-      List<String> grantees = callers.ofRecord(id, access.login(), sequence).principal().grantees();
+      // No policy would have helped a blocked ID.
+      List<String> grantees = access.policy().equals(DenialReason.ID_BLOCKED.code())
+          ? List.of()
+          : callers.ofRecord(id, access.login(), sequence).principal().grantees();
       Explanation.combine(grantees.stream()
           .map(grantee -> store.history().asOf(sequence).explain(grantee, access.path(), permission.get())).toList())
           .nearMisses().stream()

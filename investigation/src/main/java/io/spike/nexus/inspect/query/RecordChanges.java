@@ -70,6 +70,7 @@ final class RecordChanges {
       case RecordKind.Incident _ -> incident(key, descriptor.reason());
       case RecordKind.AcknowledgedGaps _ -> List.of(new Change("gaps", "", "", "acknowledged"));
       case RecordKind.ShardHolders _ -> List.of(compare("key", "shard holders", record, this::holders));
+      case RecordKind.IdBlocks _ -> List.of(idBlock(read(RecordKind.ID_BLOCKS, header.sequence()).orElseThrow().id()));
       // These are shown with their secret, key, secret ID or groups.
       case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _ ->
         List.of();
@@ -84,6 +85,11 @@ final class RecordChanges {
         _ -> new Ends(store.metadata().sequence(record.tenant, record.name, first),
             store.metadata().sequence(record.tenant, record.name, last)));
     return new Change(subject, name, describeEntry.apply(ends.first), describeEntry.apply(ends.last));
+  }
+
+  private Change idBlock(String id) {
+    LongFunction<String> stateAt = sequence -> store.idBlocks().isBlocked(id, sequence) ? "blocked" : "";
+    return new Change("id-block", id, stateAt.apply(first), stateAt.apply(last));
   }
 
   private String holders(long sequence) {

@@ -122,7 +122,7 @@ final class IssuerLoginRoute {
           logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.SERVICE)), metadata);
     }
     return LoginRoutes.authResponse(call, login.request, verified == null
-        ? tokens.issueToSvid(login.credential, TokenParameters.loginLifetime(login.request))
+        ? tokens.logInWithSvid(call, login.credential, TokenParameters.loginLifetime(login.request))
         : logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
   }
 

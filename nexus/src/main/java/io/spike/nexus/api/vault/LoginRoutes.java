@@ -104,7 +104,7 @@ final class LoginRoutes {
 
   private HttpResponse login(Call call, Login login) throws Exception {
     return authResponse(call, login.request(),
-        tokens.issueToSvid(login.credential(), TokenParameters.loginLifetime(login.request())));
+        tokens.logInWithSvid(call, login.credential(), TokenParameters.loginLifetime(login.request())));
   }
 
   static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued) {

@@ -1,0 +1,16 @@
+package io.spike.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of blocking or unblocking a SPIFFE ID.
+ *
+ * @param spiffeId the full ID
+ * @param warnings what a block does not cover, or the incidents that an unblock affects
+ * @param incident the ID of the incident about a blocked ID; empty if it could not be stored, which a warning explains
+ * @param err null on success
+ */
+@Json
+public record BlockIdResponse(String spiffeId, @OmitEmpty List<String> warnings, @OmitEmpty String incident,
+    @Nullable ErrorCode err) {}
