@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,19 @@ class IdBlockIT {
 
   private static String logIn(String id) throws Exception {
     return text(call(cluster.client(0, id), 200, "POST", "auth/cert/login", ""), "auth", "client_token");
+  }
+
+  /** Runs {@code action} once the node has routed the request and asks for its body. Returns the raw response. */
+  private static String sendBodyAfter(RawHttps client, String target, String body, RawHttps.Action action)
+      throws Exception {
+    try (SSLSocket socket = client.sent(("POST " + target + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
+        + "Expect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n").getBytes(UTF_8))) {
+      String interim = "HTTP/1.1 100";
+      assertThat(socket.getInputStream().readNBytes(interim.length())).asString(UTF_8).isEqualTo(interim);
+      action.run();
+      socket.getOutputStream().write(body.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
   }
 
   @Test
@@ -247,7 +261,11 @@ class IdBlockIT {
       operator.ok(BLOCK, body(id));
       operator.ok(BLOCK, body(AuditCaller.SCOPED + "acme"));
       operator.ok(OperatorEndpoints.OPERATOR_ROTATE.target(), "{'key':'tenant'}");
-      operator.ok(OperatorEndpoints.OPERATOR_SEAL.target(), "{}");
+      assertThat(sendBodyAfter(eve.client(), OperatorEndpoints.OPERATOR_TRANSFER.target(),
+          "{\"node\":\"" + own.node(0).raft().status().leader() + "\"}", () -> {
+            operator.ok(OperatorEndpoints.OPERATOR_SEAL.target(), "{}");
+            TestCluster.await("the seal", () -> !own.node(0).store().sealManager().isUnsealed());
+          })).as("a request that began before the seal").contains("HTTP/1.1 503 ");
 
       assertThat(eve.post(unseal, "{}").header(MESSAGE)).contains("is blocked");
       assertThat(own.node(0).store().state().requireCluster().sealed()).isTrue();

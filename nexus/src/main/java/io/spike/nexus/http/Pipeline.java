@@ -1,6 +1,7 @@
 package io.spike.nexus.http;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Reason;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
@@ -219,7 +220,9 @@ final class Pipeline {
             .orElse(Credential.ANONYMOUS);
     Permissions permissions = permissions(credential, route, resource, httpRequest, context);
     try {
-      context.setAllowed(permissions, authorize(permissions, deadline));
+      Caller caller = authorize(permissions, deadline);
+      requireStillUnsealed(route);
+      context.setAllowed(permissions, caller);
     } catch (TenantClosedException e) {
       // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
       if (e.state() != Tenant.State.ERASED) {
@@ -249,6 +252,14 @@ final class Pipeline {
     context.setCall(call);
     RequestScope.setPermissions(permissions);
     return BlockCheckingStream.wrap(throttle.run(call, () -> route.handler().handle(call, request)), permissions);
+  }
+
+  /** The router checked this before the body arrived. A node that was sealed since has authorized without the blocks. */
+  private void requireStillUnsealed(Route<?> route) throws Failure {
+    Optional<Failure> failure = route.isServedIfNotReady() ? Optional.empty() : notReady.get();
+    if (failure.isPresent() && failure.get().reason() == Reason.SEALED) {
+      throw failure.get();
+    }
   }
 
   /** Catches up before refusing, because another node may have granted the permission, or resumed or unsealed the tenant. */
