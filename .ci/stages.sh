@@ -19,6 +19,7 @@ stage_lint() {
   shellcheck -x spike .ci/{run,*.sh} \
     scripts/{admission-policies,chaos,compare-api,coverage,find-java,kubernetes,mutations,nightly,release,reproduce,test-tools,test-upgrade}.sh \
     scripts/{nightly,release,test/kube}/*.sh scripts/test/{arm64,kube-cluster,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,x86-64-v2}.sh \
+    scripts/test/{compose,docker-sandbox,init-spire,machines,systemd-machines}.sh \
     console/bundle.sh examples/spring-boot/demo.sh deploy/package.sh deploy/helm/spike/bin/kubectl-spike
   actionlint
   scripts/version.py

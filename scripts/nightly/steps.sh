@@ -30,6 +30,8 @@ has_docker() { { is_root_on_debian || docker version; } > /dev/null 2>&1 || lack
 can_emulate_arm64() { is_x86_64 && has_namespaces && { [ -d /proc/sys/fs/binfmt_misc ] || lacks 'a kernel with binfmt_misc'; }; }
 can_run_pods() { scripts/test/kube-cluster.sh check target/kube; }
 has_spire() { [ -n "${SPIRE_BIN-}" ] || lacks "SPIRE's programs in SPIRE_BIN"; }
+can_run_machines() { is_root_on_debian && has_namespaces; }
+can_run_machines_with_spire() { can_run_machines && has_spire; }
 can_run_zones() { can_run_pods && has_spire; }
 
 # Prints the integration tests of module $1 as paths, because modules have classes of the same name.
@@ -110,6 +112,11 @@ with_mysql() {
     [ -x "$directory/bin/mysqld" ] || micromamba create -q -y -p "$directory" -c conda-forge mysql-server
   fi
   SPIKE_TEST_MYSQLD=$directory/bin/mysqld SPIKE_TEST_MARIADB_PLUGINS=$root/target/tools/mariadb-server/usr/lib/mysql/plugin "$@"
+}
+
+compose() {
+  install_conda_package docker-compose docker-compose
+  scripts/test/compose.sh
 }
 
 kubernetes() {
@@ -215,6 +222,9 @@ step arm64 --needs can_emulate_arm64 scripts/test/arm64.sh "$results/arm64"
 step release --needs has_docker release
 step image --needs has_docker scripts/release/image.sh "$results/image/image.tar"
 step x86-64-v2 --needs is_x86_64 oldest_processor
+step machines --needs can_run_machines scripts/test/machines.sh
+step machines-spire --needs can_run_machines_with_spire scripts/test/init-spire.sh
+step compose --needs can_run_machines compose
 step kubernetes --needs can_run_pods kubernetes
 step zones --needs can_run_zones scripts/kubernetes.sh --zones
 step what-happens examples/what-happens-when.sh all

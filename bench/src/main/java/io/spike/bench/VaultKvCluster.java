@@ -2,12 +2,13 @@ package io.spike.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.dev.Pem;
+import io.spike.chaos.http.Client;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.identity.dev.IssuedSvid;
+import io.spike.identity.dev.Pem;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

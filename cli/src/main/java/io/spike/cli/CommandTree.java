@@ -12,6 +12,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.completion.Completion;
 import io.spike.cli.config.ConfigCommands;
 import io.spike.cli.context.ContextCommands;
+import io.spike.cli.init.InitCommands;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.login.Login;
@@ -54,6 +55,7 @@ public final class CommandTree {
       .group("config", () -> ConfigCommands.table())
       .group("operator", () -> OperatorCommands.table())
       .group("context", () -> ContextCommands.table())
+      .group("init", () -> InitCommands.table(() -> new Status()))
       .add("login", () -> new Login())
       .add("logout", () -> new Logout())
       .add("whoami", () -> new WhoAmI())
@@ -84,11 +86,11 @@ public final class CommandTree {
     Command root = root();
     Command parent = root;
     CommandTable table = TOP_LEVEL;
-    for (int i = 0; table.entries().get(words.get(i)) instanceof CommandTable.Group next; i++) {
-      Command group = group(words.get(i));
+    for (int i = 0; i < words.size() - 1 && table.entries().get(words.get(i)) instanceof CommandTable.Group next; i++) {
+      table = next.table().get();
+      Command group = group(words.get(i), table);
       parent.with(group);
       parent = group;
-      table = next.table().get();
     }
     parent.with(withHelp(verb.command()));
     return CommandAliases.addTo(root);
@@ -103,7 +105,7 @@ public final class CommandTree {
         .withSection("Connect to a cluster", "login", "logout", "whoami", "context")
         .withSection("Manage access and tenants", "access", "policy", "auth", "tenant", "tenancy", "mount", "config")
         .withSection("Investigate", "audit", "incident", "why")
-        .withSection("Operate a cluster", "status", "operator", "bootstrap", "bench")
+        .withSection("Operate a cluster", "init", "status", "operator", "bootstrap", "bench")
         .withSection("Run servers and controllers", "dev", "nexus", "keeper", "sync", "rotator")
         .withSection("Other", "completion", "version");
   }
@@ -111,7 +113,7 @@ public final class CommandTree {
   private static Command addAll(Command parent, CommandTable table) {
     table.entries().forEach((name, entry) -> parent.with(switch (entry) {
       case CommandTable.Leaf leaf -> withHelp(leaf.verb().get().command());
-      case CommandTable.Group group -> addAll(group(name), group.table().get());
+      case CommandTable.Group group -> addAll(group(name, group.table().get()), group.table().get());
     }));
     return parent;
   }
@@ -128,7 +130,10 @@ public final class CommandTree {
             .with(Flag.toggle("print the version", VERSION)));
   }
 
-  private static Command group(String name) {
+  private static Command group(String name, CommandTable table) {
+    Verb own = table.find(List.of());
+    if (own != null)
+      return withHelp(own.command());
     return withHelp(Command.named(name, "", switch (name) {
       case "secret" -> "Read, write and delete secrets." + "\n\nExamples:"
           + "\n  spike secret put app/db user=app password=@password.txt" + "\n  spike secret get app/db password";

@@ -62,13 +62,13 @@ class ArchitectureTest {
 
   /**
    * The launcher gives quick commands a short class path and an AOT cache. The exceptions belong to the commands that it
-   * gives the full class path: bootstrap, operator import-cipher-key, tenant hold-key and operator backup.
+   * gives the full class path: init, bootstrap, operator import-cipher-key, tenant hold-key and operator backup.
    */
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
       .that(not(belongToAnyOf(BootstrapRunner.class))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey")))
-          .and(not(simpleName("BackupUnsealer"))))
+          .and(not(simpleName("BackupUnsealer"))).and(resideOutsideOfPackage("io.spike.cli.init..")))
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",
           "io.spike.identity.http..",
           "io.spike.identity.dev..", "org.eclipse..", "io.spiffe..", "io.grpc..", "org.bouncycastle..", "ch.qos..",

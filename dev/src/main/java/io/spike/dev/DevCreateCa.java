@@ -11,6 +11,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.FileAuthority;
+import io.spike.identity.dev.Pem;
 import io.spike.server.KubernetesApi;
 import java.io.IOException;
 import java.io.PrintWriter;

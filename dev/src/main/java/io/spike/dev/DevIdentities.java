@@ -6,6 +6,7 @@ import io.spike.identity.TrustRoot;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSocket;
 import io.spike.identity.dev.DevWorkloadApi;
+import io.spike.identity.dev.Pem;
 import io.spike.identity.dev.Registrations;
 import java.io.IOException;
 import java.nio.file.Files;

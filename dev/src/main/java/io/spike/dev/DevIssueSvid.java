@@ -12,6 +12,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.FileAuthority;
 import io.spike.identity.dev.IssuedSvid;
+import io.spike.identity.dev.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

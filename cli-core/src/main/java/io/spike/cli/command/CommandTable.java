@@ -20,6 +20,14 @@ public final class CommandTable {
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
+  private @Nullable Supplier<Verb> own;
+
+  /** Registers what runs if no subcommand is named. Its help and flags become the group's. */
+  public CommandTable withOwnCommand(Supplier<Verb> verb) {
+    own = verb;
+    return this;
+  }
+
   public CommandTable add(String name, Supplier<Verb> verb) {
     return put(name, new Leaf(verb));
   }
@@ -39,9 +47,11 @@ public final class CommandTable {
     return entries;
   }
 
-  /** Creates the command that the leading words name; returns null if they name a group or nothing. */
+  /** Creates the command that the leading words name; returns null if there is none. */
   public @Nullable Verb find(List<String> words) {
-    Entry entry = words.isEmpty() ? null : entries.get(words.getFirst());
+    if (words.isEmpty())
+      return own == null ? null : own.get();
+    Entry entry = entries.get(words.getFirst());
     if (entry instanceof Group group)
       return group.table.get().find(words.subList(1, words.size()));
     return entry instanceof Leaf leaf ? leaf.verb.get() : null;

@@ -152,4 +152,9 @@ public final class ConfigFile {
     if (current.equals(name))
       current = "";
   }
+
+  /** Where the certificate and key of an imported context are kept. */
+  Path importedFiles(String name) throws CommandException {
+    return sibling(path(), ".certificates").resolve(Context.named(name).name());
+  }
 }

@@ -46,10 +46,14 @@ public record Context(String name, Map<Setting, String> settings) {
 
   /** Returns a context without settings. */
   public static Context named(String name) throws CommandException {
-    if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
+    if (!isName(name))
       throw CommandException
           .usage("a context name must be 1 to 63 letters, digits, '.', '_' and '-', and begin with a letter or digit.");
     return new Context(name, Map.of());
+  }
+
+  static boolean isName(String name) {
+    return name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
   }
 
   /** The setting's value; empty if it is not set. */

@@ -11,6 +11,7 @@ public final class ContextCommands {
   public static CommandTable table() {
     return new CommandTable()
         .add("set", () -> new ContextSet())
+        .add("import", () -> new ContextImport())
         .add("use", () -> new ContextUse())
         .add("list", () -> new ContextList())
         .add("get", () -> new ContextGet())

@@ -14,7 +14,7 @@ final class ContextDelete implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("delete", "<name>", "Delete a context and its stored token.",
+    return Command.named("delete", "<name>", "Delete a context, with its stored token or imported certificate.",
         "Run 'spike logout' first to revoke the token." + "\n\nExample:" + "\n  spike context delete staging");
   }
 
@@ -24,6 +24,7 @@ final class ContextDelete implements Verb {
     ConfigFile.update(console, (config, tokens) -> {
       LoginAnswer login = tokens.get(config.require(name));
       config.remove(name);
+      ContextDirectory.deleteImportedFiles(config, name);
       if (login != null && login.expires().isAfter(Instant.now()))
         console.notice("its token is not revoked, and expires at " + TokenFile.expiry(login));
     });

@@ -94,7 +94,7 @@ public final class OutputTarget extends OutputStream {
     finished = true;
   }
 
-  private static void syncDirectoryOf(Path file) {
+  static void syncDirectoryOf(Path file) {
     try (FileChannel directory = FileChannel.open(file.resolveSibling("."))) {
       directory.force(true);
     } catch (IOException _) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Writes the root key's recovery shards (Shamir shares) to files named as in Go SPIKE,
  * {@code spike.recovery.<index>.txt}, in a directory that only its owner can read.
  */
-final class RecoveryFiles {
+public final class RecoveryFiles {
 
   private static final Pattern NAME = Pattern.compile("spike\\.recovery\\.[0-9]+\\.txt");
 
@@ -36,7 +36,7 @@ final class RecoveryFiles {
    *
    * @param force whether existing recovery files may be replaced
    */
-  RecoveryFiles(Path directory, boolean force) throws CommandException {
+  public RecoveryFiles(Path directory, boolean force) throws CommandException {
     this.directory = directory;
     try {
       if (!Files.exists(directory)) {
@@ -60,7 +60,7 @@ final class RecoveryFiles {
   }
 
   /** Durably writes one file per shard before deleting old files; the caller still owns the shards. */
-  void write(SortedMap<Integer, byte[]> shards) throws CommandException {
+  public void write(SortedMap<Integer, byte[]> shards) throws CommandException {
     try {
       List<Path> staged = new ArrayList<>();
       for (Map.Entry<Integer, byte[]> shard : shards.entrySet()) {

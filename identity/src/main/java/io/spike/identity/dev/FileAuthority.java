@@ -6,14 +6,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
 
 /** A certificate authority in PEM files, for issuing SVIDs where there is no SPIRE. */
 public final class FileAuthority {
 
+  /** The clock of an administrator's machine can be less accurate than a server's. */
+  public static final Duration BACKDATING = Duration.ofMinutes(5);
   private static final int KEY_CERT_SIGN = 5;
 
   private final Path file;
@@ -28,7 +32,19 @@ public final class FileAuthority {
 
   /** A new self-signed EC P-256 CA, for the caller to store. */
   public static KeyStore.PrivateKeyEntry generate(String trustDomain, Duration lifetime) {
-    X509Authority authority = X509Authority.create(trustDomain, lifetime);
+    return toEntry(X509Authority.create(trustDomain, lifetime));
+  }
+
+  /** The same with a subject that does not mark the CA as one for development. */
+  public static KeyStore.PrivateKeyEntry generate(X500Principal subject, String trustDomain, Duration lifetime) {
+    return toEntry(X509Authority.create(subject, trustDomain, lifetime));
+  }
+
+  public static KeyPair newKeys() {
+    return X509Authority.newKeys();
+  }
+
+  private static KeyStore.PrivateKeyEntry toEntry(X509Authority authority) {
     return new KeyStore.PrivateKeyEntry(authority.privateKey(), new X509Certificate[]{authority.certificate()});
   }
 
@@ -55,6 +71,18 @@ public final class FileAuthority {
    * @throws IllegalArgumentException if the CA would expire before the SVID, or its key is neither RSA nor EC
    */
   public IssuedSvid issue(SpiffeId id, List<String> dnsNames, Duration ttl) {
+    requireValidFor(ttl);
+    KeyPair keys = newKeys();
+    return new IssuedSvid(id, List.of(authority.sign(id, dnsNames, keys.getPublic(), ttl)), keys.getPrivate());
+  }
+
+  /** Like {@link #issue} for an existing key. The certificate is valid from {@link #BACKDATING} ago. */
+  public X509Certificate certify(SpiffeId id, List<String> hosts, PublicKey key, Duration ttl) {
+    requireValidFor(ttl);
+    return authority.sign(new X500Principal("O=SPIKE"), id, hosts, key, BACKDATING, ttl);
+  }
+
+  private void requireValidFor(Duration ttl) {
     Instant now = Instant.now();
     Instant expiry = authority.certificate().getNotAfter().toInstant();
     if (expiry.isBefore(now)) {
@@ -64,7 +92,5 @@ public final class FileAuthority {
       throw new IllegalArgumentException("the CA in '" + file + "' expires at " + expiry
           + ", before the SVID would; use a shorter TTL or replace the CA");
     }
-    KeyPair keys = X509Authority.newKeys();
-    return new IssuedSvid(id, List.of(authority.sign(id, dnsNames, keys.getPublic(), ttl)), keys.getPrivate());
   }
 }

@@ -36,6 +36,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /** A certificate authority that signs SVIDs. Thread-safe. */
 final class X509Authority {
@@ -60,9 +61,12 @@ final class X509Authority {
   }
 
   static X509Authority create(String trustDomain, Duration lifetime) {
-    X500Principal name = new X500Principal("O=SPIKE development, CN=" + trustDomain);
+    return create(new X500Principal("O=SPIKE development, CN=" + trustDomain), trustDomain, lifetime);
+  }
+
+  static X509Authority create(X500Principal name, String trustDomain, Duration lifetime) {
     KeyPair keys = newKeys();
-    X509Certificate certificate = new Builder(name, name, keys.getPublic(), lifetime)
+    X509Certificate certificate = new Builder(name, name, keys.getPublic(), CLOCK_SKEW_ALLOWANCE, lifetime)
         .extension(Extension.basicConstraints, true, new BasicConstraints(true))
         .extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
         .extension(Extension.subjectAlternativeName, false, uri("spiffe://" + trustDomain))
@@ -84,8 +88,12 @@ final class X509Authority {
   }
 
   X509Certificate sign(SpiffeId id, List<String> dnsNames, PublicKey key, Duration lifetime) {
-    Builder leaf = new Builder(certificate.getSubjectX500Principal(), new X500Principal("O=SPIKE development"), key,
-        lifetime);
+    return sign(new X500Principal("O=SPIKE development"), id, dnsNames, key, CLOCK_SKEW_ALLOWANCE, lifetime);
+  }
+
+  X509Certificate sign(X500Principal subject, SpiffeId id, List<String> hosts, PublicKey key, Duration backdating,
+      Duration lifetime) {
+    Builder leaf = new Builder(certificate.getSubjectX500Principal(), subject, key, backdating, lifetime);
     // The authority's name survives its rotation; the key identifier tells the two apart. It is copied, because CAs compute it in different ways.
     byte[] identifier = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
     if (identifier != null) {
@@ -97,7 +105,7 @@ final class X509Authority {
         .extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
         .extension(Extension.extendedKeyUsage, false,
             new ExtendedKeyUsage(new KeyPurposeId[]{KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}))
-        .extension(Extension.subjectAlternativeName, false, names(id, dnsNames))
+        .extension(Extension.subjectAlternativeName, false, names(id, hosts))
         .sign(privateKey);
   }
 
@@ -116,9 +124,11 @@ final class X509Authority {
     return new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
   }
 
-  private static GeneralNames names(SpiffeId id, List<String> dnsNames) {
+  private static GeneralNames names(SpiffeId id, List<String> hosts) {
     GeneralNamesBuilder names = new GeneralNamesBuilder().addNames(uri(id.toString()));
-    dnsNames.forEach(name -> names.addName(new GeneralName(GeneralName.dNSName, name)));
+    for (String host : hosts) {
+      names.addName(new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host));
+    }
     return names.build();
   }
 
@@ -126,10 +136,10 @@ final class X509Authority {
   private static final class Builder {
     private final JcaX509v3CertificateBuilder certificate;
 
-    Builder(X500Principal issuer, X500Principal subject, PublicKey key, Duration lifetime) {
+    Builder(X500Principal issuer, X500Principal subject, PublicKey key, Duration backdating, Duration lifetime) {
       Instant now = Instant.now();
       this.certificate = new JcaX509v3CertificateBuilder(issuer, new BigInteger(SERIAL_BITS, RANDOM),
-          Date.from(now.minus(CLOCK_SKEW_ALLOWANCE)),
+          Date.from(now.minus(backdating)),
           // Round up: certificates have whole seconds and must not expire earlier than promised.
           Date.from(now.plus(lifetime).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)), subject, key);
       try {
@@ -161,7 +171,7 @@ final class X509Authority {
         return new JcaX509CertificateConverter().getCertificate(
             certificate.build(new JcaContentSignerBuilder(algorithm).build(issuerKey)));
       } catch (OperatorCreationException | CertificateException e) {
-        throw new IllegalStateException("the development CA failed to sign", e);
+        throw new IllegalStateException("the CA failed to sign", e);
       }
     }
   }

@@ -1,4 +1,4 @@
-package io.spike.dev;
+package io.spike.identity.dev;
 
 import java.io.IOException;
 import java.security.PrivateKey;

@@ -1,0 +1,96 @@
+package io.spike.cli.init;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.Context;
+import io.spike.cli.context.ContextDirectory;
+import io.spike.cli.init.cluster.ClusterAccess;
+import io.spike.cli.init.cluster.ClusterSetup;
+import io.spike.cli.init.cluster.KitRestore;
+import io.spike.cli.init.cluster.Waiter;
+import io.spike.cli.init.directory.SetupDirectory;
+import io.spike.cli.init.spec.ClusterSpec;
+import io.spike.cli.init.spec.ClusterState;
+import io.spike.cli.io.PrivateFiles;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.function.Supplier;
+
+/** The {@code spike init finish} command. */
+final class InitFinish extends InitVerb {
+
+  private static final String SHARD = "--shard";
+  private static final String JOIN_ONLY = "--join-only";
+
+  private final Supplier<Verb> status;
+
+  InitFinish(Supplier<Verb> status) {
+    this.status = status;
+  }
+
+  @Override
+  public Command command() {
+    return Command.named("finish", "[-- restore flags...]", "Bootstrap, grow or restore the cluster, and check it.",
+        "Waits for the servers, and does what is due. Saves the recovery kit and new recovery shards, sets up your",
+        "context, and exits like 'spike status --check'. You can run it again at any time. It never bootstraps a cluster",
+        "that had data, or beside backups. Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
+            + "\n  spike init finish" + "\n  spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
+        .with(Flag.value("FILE", "a recovery shard file or -, to restore or unseal; repeatable", SHARD).repeatable())
+        .with(Flag.toggle("only add new hosts' nodes, so that a single host can then restart without an outage", JOIN_ONLY))
+        .with(directoryFlag()).with(timeoutFlag());
+  }
+
+  @Override
+  int execute(ParsedArguments parsed, Console console) throws IOException, InterruptedException, CommandException {
+    SetupDirectory directory = directory(parsed, console);
+    if (parsed.arguments().size() > parsed.argumentsAfterDashes())
+      throw CommandException.usage("'spike init finish' takes no arguments; name the directory with --dir, and each shard with its own --shard.");
+    ClusterSpec spec = directory.spec();
+    ClusterState state = directory.state();
+    if (!parsed.arguments().isEmpty() && state.restoreFrom() == null)
+      throw CommandException.usage("no restore is due; omit the flags after --.");
+    if (parsed.has(JOIN_ONLY) && state.members() == 0)
+      throw CommandException.usage("there is no cluster to join yet; omit " + JOIN_ONLY + ".");
+    ClusterAccess cluster = new ClusterAccess(directory, spec, console, new Waiter(console, timeout(parsed)));
+    try (KitRestore restore = new KitRestore(cluster, parsed.arguments())) {
+      restore.readShards(parsed.values(SHARD));
+      // First, so that 'spike status' works if a step fails.
+      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "", console);
+      ClusterSetup setup = new ClusterSetup(cluster, restore);
+      setup.formCluster();
+      if (parsed.has(JOIN_ONLY)) {
+        console.out().println("All nodes have joined. Install the other hosts' files, and run '" + directory.command("finish") + "'.");
+        return ExitCode.OK;
+      }
+      if (setup.secureKeys())
+        console.out().println("Saved the recovery kit in " + directory.kit() + ".");
+      console.out().println("Your context is '" + context.name() + "'. 'spike ui' opens the console.");
+      ActiveContext.warnIfUnused(context, console);
+      if (spec.usesSpire() && spec.revision() > 1)
+        console.notice("with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
+      int exitCode = setup.printVerdict(status.get());
+      printWhatToMove(directory, spec, console.out());
+      if (spec.authorities().size() <= 1)
+        return exitCode;
+      console.notice("the old CA is still trusted; continue with '" + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
+      return exitCode == ExitCode.OK ? ExitCode.CHANGES : exitCode;
+    }
+  }
+
+  private static void printWhatToMove(SetupDirectory directory, ClusterSpec spec, PrintStream out) throws IOException {
+    out.println("\nMove these off this machine. The servers and your context do not need them.");
+    if (!PrivateFiles.list(directory.shards()).isEmpty())
+      out.println("  " + directory.shards() + "\n      " + (spec.hosts().size() == 1
+          ? "The shard decrypts the backups, and no restore works without it. Keep it apart from them."
+          : "Give each shard to another person. A restore needs " + spec.threshold() + " of the newest epoch. Older epochs open older backups."));
+    out.println("  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.");
+    if (!spec.usesSpire())
+      out.println("  The rest of " + directory.root() + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.");
+  }
+}

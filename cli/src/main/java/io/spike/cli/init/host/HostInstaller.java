@@ -1,0 +1,103 @@
+package io.spike.cli.init.host;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.context.ContextDirectory;
+import io.spike.cli.init.directory.SetupDirectory;
+import io.spike.cli.init.spec.BackupLocation;
+import io.spike.cli.init.spec.ClusterSpec;
+import io.spike.cli.init.spec.Sealer;
+import io.spike.cli.init.spec.Server;
+import io.spike.cli.io.PrivateFiles;
+import io.spike.cli.line.CommandException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Installs a host's files and starts its servers. An interrupted run can be repeated. */
+public record HostInstaller(HostFiles files, Machine machine, Console console) {
+
+  /** Marks settings that are installed, but that the running server has not read. */
+  private static final String RESTART_DUE = "restart-due";
+
+  /** @param isBehindNat whether the host's address is known not to be a local one */
+  public void install(boolean isBehindNat) throws IOException, InterruptedException, CommandException {
+    machine.check(files);
+    HostChecks checks = new HostChecks(files, machine);
+    if (!isBehindNat)
+      checks.requireOwnName();
+    // A host that has since been shut down must not keep the others from getting new certificates.
+    if (!checks.requireNoOtherInstallation())
+      checks.requireKnownNames();
+    checks.requireFreePorts();
+    Map<Server, Map<String, byte[]>> settings = new EnumMap<>(Server.class);
+    for (Server server : Server.values()) {
+      settings.put(server, files.settings(server));
+    }
+    prepareDirectories();
+    Sealer sealer = SealerKey.createIfMissing(files.spec().sealer(), machine);
+    publish(files.directory().resolve(ClusterSpec.FILE));
+    publish(files.directory().resolve(SetupDirectory.HOST_FILE));
+    if (!files.spec().usesSpire())
+      publish(files.directory().resolve(Server.NEXUS.command()).resolve(ContextDirectory.BUNDLE));
+    boolean changed = false;
+    for (Map.Entry<Server, Map<String, byte[]>> each : settings.entrySet()) {
+      changed |= installServer(each.getKey(), each.getValue());
+    }
+    console.out().println(changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
+    console.out().println("Sealer: " + sealer.describe());
+  }
+
+  private void prepareDirectories() throws IOException, InterruptedException, CommandException {
+    if (files.spec().backup().isDirectory())
+      prepareBackupDirectory(machine.path(files.spec().backup().target()));
+    for (Server server : Server.values()) {
+      Ownership.letRead(Files.createDirectories(machine.path(server.configDirectory())), machine.user(server));
+    }
+  }
+
+  /** Takes over only an empty directory of root, because any other may be in use, also by another host's node. */
+  private void prepareBackupDirectory(Path directory) throws IOException, InterruptedException, CommandException {
+    String user = machine.user(Server.NEXUS);
+    if (!Files.isDirectory(Objects.requireNonNull(directory.getParent())))
+      throw CommandException.usage(directory.getParent() + " does not exist; mount the backup disk, or correct --backup of 'spike init'.");
+    Files.createDirectories(directory);
+    if (machine.canWrite(Server.NEXUS, directory))
+      return;
+    if (Files.getAttribute(directory, "unix:uid").equals(0) && PrivateFiles.list(directory).isEmpty())
+      Ownership.giveTo(directory, user);
+    if (!machine.canWrite(Server.NEXUS, directory))
+      throw CommandException.usage("the user " + user + " cannot write to " + directory + "; if only this cluster uses it, run 'chown -R "
+          + user + " " + directory + "'. On a shared directory, that user needs the same ID on every host.");
+  }
+
+  private void publish(Path source) throws IOException {
+    PrivateFiles.write(machine.path(Server.CONFIG_ROOT).resolve(String.valueOf(source.getFileName())), Files.readAllBytes(source), Ownership::publish);
+  }
+
+  private boolean installServer(Server server, Map<String, byte[]> settings) throws IOException, InterruptedException, CommandException {
+    Path target = machine.path(server.configDirectory());
+    PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
+    for (Map.Entry<String, byte[]> file : settings.entrySet()) {
+      if (!PrivateFiles.hasContent(target.resolve(file.getKey()), file.getValue()))
+        PrivateFiles.write(target.resolve(RESTART_DUE), "");
+      PrivateFiles.write(target.resolve(file.getKey()), file.getValue(), access);
+    }
+    for (String name : BackupLocation.FILES.values()) {
+      if (!settings.containsKey(name))
+        Files.deleteIfExists(target.resolve(name));
+    }
+    boolean changed = false;
+    if (!files.spec().usesSpire()) {
+      for (String name : List.of(ContextDirectory.BUNDLE, ContextDirectory.KEY, ContextDirectory.CERTIFICATE)) {
+        changed |= PrivateFiles.write(target.resolve(name), Files.readAllBytes(files.directory().resolve(server.command()).resolve(name)), access);
+      }
+    }
+    machine.start(server, files, Files.exists(target.resolve(RESTART_DUE)));
+    console.out().flush();
+    return Files.deleteIfExists(target.resolve(RESTART_DUE)) || changed;
+  }
+}

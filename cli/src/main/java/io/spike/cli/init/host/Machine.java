@@ -1,0 +1,35 @@
+package io.spike.cli.init.host;
+
+import io.spike.cli.init.spec.Server;
+import io.spike.cli.line.CommandException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** What runs a host's servers: systemd or Docker Compose. */
+public interface Machine {
+
+  /** Where this process finds a path of the servers' settings. */
+  default Path path(String absolute) {
+    return Path.of(absolute);
+  }
+
+  /** The name or number of the server's user and group. */
+  String user(Server server);
+
+  /** Throws if the servers could not run here. Changes nothing. */
+  void check(HostFiles files) throws IOException, InterruptedException, CommandException;
+
+  /** Whether the server itself may be using its ports. */
+  boolean mayBeRunning(Server server) throws IOException, InterruptedException, CommandException;
+
+  boolean canWrite(Server server, Path directory) throws IOException, InterruptedException;
+
+  /** Whether a Keeper can be given a key that a TPM has encrypted. */
+  boolean supportsTpm();
+
+  /** How to stop the servers and delete their data. */
+  String eraseCommand();
+
+  /** Makes the server run with its installed files, now and after a reboot. */
+  void start(Server server, HostFiles files, boolean hasNewSettings) throws IOException, InterruptedException, CommandException;
+}

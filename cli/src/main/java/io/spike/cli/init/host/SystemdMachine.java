@@ -1,0 +1,153 @@
+package io.spike.cli.init.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.init.spec.BackupLocation;
+import io.spike.cli.init.spec.Sealer;
+import io.spike.cli.init.spec.Server;
+import io.spike.cli.init.spec.ServerSettings;
+import io.spike.cli.io.PrivateFiles;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the servers with the units of the Debian package. */
+public record SystemdMachine(Console console, Duration timeout) implements Machine {
+
+  static final String RUNNING = "/run/systemd/system";
+  private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/tmp", "/var/tmp", "/run/user");
+  private static final int PROBE_MILLIS = 3000;
+
+  @Override
+  public String user(Server server) {
+    return server.service();
+  }
+
+  @Override
+  public void check(HostFiles files) throws IOException, InterruptedException, CommandException {
+    if (!Files.isDirectory(Path.of(RUNNING)) || !property(Server.NEXUS, "LoadState").equals("loaded"))
+      throw CommandException.usage("this machine lacks systemd or the Debian package of SPIKE; install it, or run "
+          + "'docker compose up -d' in '" + files.directory() + "'.");
+    BackupLocation backup = files.spec().backup();
+    if (backup.isDirectory() && HIDDEN_DIRECTORIES.stream().anyMatch(Path.of(backup.target())::startsWith))
+      throw CommandException.usage("the services cannot see " + backup.target()
+          + " from their sandbox; run 'spike init' again with a --backup such as /mnt/backups.");
+    Map<String, String> overrides = variables(Server.NEXUS.overridesFile());
+    for (String variable : ServerSettings.GENERATED_ONLY) {
+      if (overrides.containsKey(variable))
+        throw new CommandException(ExitCode.CONFLICT, Server.NEXUS.overridesFile() + " sets " + variable
+            + ", which would override these files; remove that line, unless this machine belongs to another cluster.");
+    }
+  }
+
+  @Override
+  public boolean mayBeRunning(Server server) throws IOException, InterruptedException, CommandException {
+    return property(server, "ActiveState").equals("active");
+  }
+
+  @Override
+  public boolean canWrite(Server server, Path directory) throws IOException, InterruptedException {
+    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--init-groups", "test", "-w", directory.toString()).succeeded();
+  }
+
+  @Override
+  public boolean supportsTpm() {
+    return true;
+  }
+
+  @Override
+  public String eraseCommand() {
+    return "systemctl stop spike-nexus spike-keeper && rm -r " + Server.NEXUS.dataDirectory() + " " + Server.KEEPER.dataDirectory();
+  }
+
+  @Override
+  public void start(Server server, HostFiles files, boolean hasNewSettings) throws IOException, InterruptedException, CommandException {
+    Path dropIns = Files.createDirectories(Path.of("/etc/systemd/system/" + server.service() + ".service.d"));
+    Ownership.publish(dropIns);
+    PrivateFiles.write(dropIns.resolve("20-init.conf"), dropIn(server, files.spec().backup()).getBytes(UTF_8), Ownership::publish);
+    Programs.require("systemctl", "daemon-reload");
+    Programs.require("systemctl", "enable", "--no-reload", server.service());
+    boolean wasRunning = mayBeRunning(server);
+    // Whoever installs one host after another must not take down the next before this one serves again.
+    boolean wasReady = wasRunning && healthStatus(server, "/ready") == 200;
+    if (hasNewSettings || !wasRunning) {
+      Programs.run("systemctl", "reset-failed", server.service());
+      Programs.require("systemctl", "restart", server.service());
+    }
+    await(server, wasReady);
+    if (hasNewSettings || !wasRunning)
+      console.out().println((wasRunning ? "Restarted " : "Started ") + server.service() + ".");
+  }
+
+  private String dropIn(Server server, BackupLocation backup) {
+    Path credential = SealerKey.tpmFile(this);
+    String own = switch (server) {
+      // A missing backup disk is reported by the node, and must not keep it from starting.
+      case NEXUS -> backup.isDirectory() ? "ReadWritePaths=-" + backup.target() + "\n\n[Unit]\nAfter=remote-fs.target\n" : "";
+      case KEEPER -> Files.exists(credential) ? "LoadCredentialEncrypted=" + Sealer.KEY + ":" + credential + "\n" : "";
+    };
+    return """
+        # Written by 'spike init install', which replaces this file.
+        [Service]
+        EnvironmentFile=
+        EnvironmentFile=%s/%s
+        EnvironmentFile=-%s
+        %s""".formatted(server.configDirectory(), ServerSettings.FILE, server.overridesFile(), own);
+  }
+
+  private void await(Server server, boolean untilReady) throws IOException, InterruptedException, CommandException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    int restarts = Integer.parseInt(property(server, "NRestarts"));
+    while (healthStatus(server, untilReady ? "/ready" : "/health") != 200) {
+      // A node exits once on purpose when it finds that it must rejoin.
+      boolean hasFailed = property(server, "ActiveState").equals("failed") || Integer.parseInt(property(server, "NRestarts")) > restarts + 1;
+      if (hasFailed || System.nanoTime() - deadline > 0)
+        throw new CommandException(ExitCode.NOT_READY, server.service() + (hasFailed ? " does not start" : " is not ready")
+            + "; correct the cause, and run this again before you continue with another host. Its log ends with:",
+            Programs.require("journalctl", "_SYSTEMD_UNIT=" + server.service() + ".service", "-n", "5", "-o", "cat").lines().toList());
+      Thread.sleep(500);
+    }
+  }
+
+  /** 0 without a response. */
+  private static int healthStatus(Server server, String route) throws CommandException {
+    Map<String, String> settings = variables(server.configDirectory() + "/" + ServerSettings.FILE);
+    settings.putAll(variables(server.overridesFile()));
+    String address = settings.getOrDefault(server.healthVariable(), "").replaceFirst("^((0\\.0\\.0\\.0)?:)?(?=[0-9]+$)", "127.0.0.1:");
+    try {
+      HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + address + route).toURL().openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(PROBE_MILLIS);
+      connection.setReadTimeout(PROBE_MILLIS);
+      try {
+        return connection.getResponseCode();
+      } finally {
+        connection.disconnect();
+      }
+    } catch (IOException | IllegalArgumentException _) {
+      return 0;
+    }
+  }
+
+  private static Map<String, String> variables(String file) throws CommandException {
+    Map<String, String> variables = new HashMap<>();
+    if (Files.exists(Path.of(file)))
+      TextFile.read(Path.of(file), file).lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2)
+          .forEach(pair -> variables.put(pair[0].strip(), pair[1].strip().replaceAll("[\"']", "")));
+    return variables;
+  }
+
+  private static String property(Server server, String name) throws IOException, InterruptedException, CommandException {
+    return Programs.require("systemctl", "show", "--value", "--property", name, server.service());
+  }
+}

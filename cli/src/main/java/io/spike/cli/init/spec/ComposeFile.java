@@ -1,0 +1,26 @@
+package io.spike.cli.init.spec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+
+/** Derives the Docker Compose file that runs a host's servers from the files beside it. */
+public final class ComposeFile {
+
+  public static final String FILE = "compose.yaml";
+  /** The image's user and group. */
+  public static final String USER = "10001";
+
+  private ComposeFile() {}
+
+  public static String format(ClusterSpec spec) throws IOException {
+    try (InputStream template = Objects.requireNonNull(ComposeFile.class.getResourceAsStream(FILE))) {
+      return new String(template.readAllBytes(), UTF_8).lines()
+          .filter(line -> spec.backup().isDirectory() || !line.contains("@BACKUP@"))
+          .map(line -> line.replace("@BACKUP@", spec.backup().target()) + "\n").collect(joining());
+    }
+  }
+}

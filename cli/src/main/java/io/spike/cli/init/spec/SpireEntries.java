@@ -1,0 +1,51 @@
+package io.spike.cli.init.spec;
+
+import io.spike.identity.Role;
+import java.util.List;
+
+/** Derives shell scripts that register a cluster's identities with SPIRE. A script passes its arguments to {@code spire-server}. */
+public final class SpireEntries {
+
+  public static final String FILE = "spire-entries.sh";
+  public static final String FINISH_FILE = "spire-entries-for-finish.sh";
+  /** As in the package's settings. */
+  public static final String SOCKET = "unix:///run/spire/agent/public/api.sock";
+
+  private SpireEntries() {}
+
+  public static String forCluster(ClusterSpec spec) {
+    StringBuilder script = start("Registers the servers and the administrator.");
+    for (Host host : spec.hosts()) {
+      script.append(entry(spec, host, Role.KEEPER.path(), Server.KEEPER.service(), ""));
+      script.append(entry(spec, host, Role.NEXUS.path(), Server.NEXUS.service(), host.isAddress() ? "" : " -dns " + host.name()));
+    }
+    return script + entry(spec, spec.hosts().getFirst(), ClientRole.SUPERUSER.path(spec.admin()), spec.admin(), "");
+  }
+
+  public static String forFinish(ClusterSpec spec) {
+    StringBuilder script = start("Lets the administrator handle the root key for one hour, as 'spike init finish' requires.");
+    for (String path : List.of(Role.BOOTSTRAP.path(), ClientRole.RECOVER.path(spec.admin()), ClientRole.RESTORE.path(spec.admin()))) {
+      script.append(entry(spec, spec.hosts().getFirst(), path, spec.admin(), " -entryExpiry $(($(date +%s) + 3600))"));
+    }
+    return script.toString();
+  }
+
+  private static StringBuilder start(String purpose) {
+    return new StringBuilder("""
+        #!/bin/sh
+        # %s
+        # Run it on the SPIRE server, with any flags such as -socketPath. Existing entries are kept.
+        create() {
+          if output=$(spire-server entry create "$@" 2>&1); then echo "Registered $2 on $4."; return; fi
+          case $output in
+            *AlreadyExists*) ;;
+            *) echo "$output" >&2; exit 1 ;;
+          esac
+        }
+        """.formatted(purpose));
+  }
+
+  private static String entry(ClusterSpec spec, Host host, String path, String user, String flags) {
+    return "create -spiffeID " + spec.id(path) + " -parentID " + spec.id("/node/" + host.name()) + " -selector unix:user:" + user + flags + " \"$@\"\n";
+  }
+}
