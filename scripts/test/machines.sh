@@ -129,7 +129,7 @@ for machine in a b c; do
   ! curl_as old/clients/kim $machine || fail "$machine accepts the old CA"
 done
 copy laptop old/hosts/a.example.org a host
-expect 5 'older than the installed' on a spike init install host
+expect 5 'lack a change' on a spike init install host
 start_times | diff before -
 touch stop
 wait $writer

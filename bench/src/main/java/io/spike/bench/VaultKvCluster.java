@@ -2,7 +2,6 @@ package io.spike.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.chaos.http.Client;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;

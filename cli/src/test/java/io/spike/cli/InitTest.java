@@ -112,6 +112,7 @@ class InitTest {
       --host a.test,x=2,y=3                         | in this order
       --trust-domain acme.test                      | keeps its trust domain
       --sealer aws-kms:key                          | SPIKE_KEEPER_PREVIOUS_SEALER
+      --sealer tpm                                  | SPIKE_KEEPER_PREVIOUS_SEALER
       --port-offset 1                               | keep their ports
       --restore spike-cluster/recovery-kit --new-ca | needs a new directory
       certificate kim --role person                 | would stay valid
@@ -198,5 +199,15 @@ class InitTest {
     assertRefused("context import spike-cluster/clients/kim", "no unencrypted PEM private key");
     run("context delete kim-a.test");
     assertThat(copies).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--rehearsal,production cluster", "--to 2h,--dry-run to review", "--history 5f0c,--from TARGET"})
+  void riskyRestoreIsRefused(String flags, String cause) throws Exception {
+    run(ONE_HOST);
+    markFinished();
+    run("init --dir new --restore spike-cluster/recovery-kit --new-ca --backup /mnt/other");
+    Files.writeString(home.resolve("shard"), "spike:1:" + "01".repeat(32));
+    assertRefused("init finish --dir new --shard shard -- " + flags, cause);
   }
 }

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 
 /** A directory that can be handed to a person: a context, and the certificate, key and CA bundle that it needs. */
@@ -37,8 +39,9 @@ public final class ContextDirectory {
    * Copies the context and its files into the user's configuration. A new context becomes the current one.
    *
    * @param name empty for the name in the directory
+   * @param isVerified whether the servers are known to use its CA
    */
-  public static Context importFrom(Path directory, String name, Console console) throws CommandException {
+  public static Context importFrom(Path directory, String name, boolean isVerified, Console console) throws CommandException {
     Context given = read(directory, name);
     ConfigFile.update(console, (config, _) -> {
       Context before = config.getOrNew(given.name());
@@ -57,6 +60,9 @@ public final class ContextDirectory {
         else if (!isUpdate(before, after, directory))
           throw new CommandException(ExitCode.CONFLICT, "the context '" + given.name() + "' exists for another cluster or "
               + "login; delete it with 'spike context delete', or run 'spike context import --name NAME " + directory + "'.");
+        else if (!isVerified && !files.isEmpty() && Files.exists(copies.resolve(BUNDLE)) && oldestCa(directory).isBefore(oldestCa(copies)))
+          throw new CommandException(ExitCode.CONFLICT, "'" + directory + "' is older than the context '" + given.name()
+              + "', and may trust a retired CA; import a current directory, or delete the context first.");
         for (String file : files.values()) {
           PrivateFiles.write(copies.resolve(file), Files.readAllBytes(directory.resolve(file)));
         }
@@ -90,6 +96,11 @@ public final class ContextDirectory {
     } catch (IdentityUnavailableException e) {
       throw CommandException.usage(e.getMessage() + "; check this machine's clock, and copy current files.");
     }
+  }
+
+  private static Instant oldestCa(Path directory) throws IOException {
+    return PemFiles.completeCertificates(directory.resolve(BUNDLE)).stream().map(ca -> ca.getNotBefore().toInstant())
+        .min(Comparator.naturalOrder()).orElseThrow();
   }
 
   /** A cluster keeps an address when its CA is replaced, and its CA when it moves. */

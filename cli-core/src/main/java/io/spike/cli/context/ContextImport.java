@@ -25,7 +25,7 @@ final class ContextImport implements Verb {
   @Override
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     Path directory = console.directory().resolve(parsed.arguments(1, 1).getFirst());
-    Context context = ContextDirectory.importFrom(directory, parsed.value(NAME, ""), console);
+    Context context = ContextDirectory.importFrom(directory, parsed.value(NAME, ""), /* isVerified= */ false, console);
     console.out().println("Context '" + context.name() + "' imported.");
     ActiveContext.warnIfUnused(context, console);
     return ExitCode.OK;

@@ -84,6 +84,8 @@ final class Init extends InitVerb {
     }
     ClusterSpec spec = flags.applyTo(saved, state.members());
     Map<String, byte[]> bucketFiles = flags.bucketFiles(spec.backup(), setup.bucketFiles());
+    if (state.members() > 0 && !spec.backup().equals(saved.backup()))
+      flags.console().notice("your recovery kit will restore outdated backups; replace its copies after 'spike init finish'");
     boolean isSame = spec.equals(saved);
     for (Map.Entry<String, byte[]> file : bucketFiles.entrySet()) {
       isSame &= PrivateFiles.hasContent(setup.root().resolve(file.getKey()), file.getValue());

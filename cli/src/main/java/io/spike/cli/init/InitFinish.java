@@ -10,6 +10,7 @@ import io.spike.cli.init.cluster.ClusterSetup;
 import io.spike.cli.init.cluster.KitRestore;
 import io.spike.cli.init.cluster.Waiter;
 import io.spike.cli.init.directory.SetupDirectory;
+import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.ClusterState;
 import io.spike.cli.io.PrivateFiles;
@@ -20,6 +21,8 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The {@code spike init finish} command. */
@@ -60,21 +63,25 @@ final class InitFinish extends InitVerb {
     ClusterAccess cluster = new ClusterAccess(directory, spec, console, new Waiter(console, timeout(parsed)));
     try (KitRestore restore = new KitRestore(cluster, parsed.arguments())) {
       restore.readShards(parsed.values(SHARD));
-      // First, so that 'spike status' works if a step fails.
-      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "", console);
+      BackupLocation source = state.restoreFrom();
+      if (source != null)
+        restore.checkFlags(source);
       ClusterSetup setup = new ClusterSetup(cluster, restore);
+      setup.awaitServers();
+      // Before the other steps, so that 'spike status' works if one fails.
+      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "", /* isVerified= */ true, console);
       setup.formCluster();
       if (parsed.has(JOIN_ONLY)) {
         console.out().println("All nodes have joined. Install the other hosts' files, and run '" + directory.command("finish") + "'.");
         return ExitCode.OK;
       }
-      if (setup.secureKeys())
-        console.out().println("Saved the recovery kit in " + directory.kit() + ".");
+      String shards = setup.secureKeys();
       console.out().println("Your context is '" + context.name() + "'. 'spike ui' opens the console.");
       ActiveContext.warnIfUnused(context, console);
-      if (spec.usesSpire() && spec.revision() > 1)
+      if (spec.usesSpire() && spec.revisions().size() > 1)
         console.notice("with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
+      console.out().println("\nA restore needs the backups, the recovery kit and " + shards + ".");
       printWhatToMove(directory, spec, console.out());
       if (spec.authorities().size() <= 1)
         return exitCode;
@@ -84,11 +91,12 @@ final class InitFinish extends InitVerb {
   }
 
   private static void printWhatToMove(SetupDirectory directory, ClusterSpec spec, PrintStream out) throws IOException {
-    out.println("\nMove these off this machine. The servers and your context do not need them.");
-    if (!PrivateFiles.list(directory.shards()).isEmpty())
-      out.println("  " + directory.shards() + "\n      " + (spec.hosts().size() == 1
-          ? "The shard decrypts the backups, and no restore works without it. Keep it apart from them."
-          : "Give each shard to another person. A restore needs " + spec.threshold() + " of the newest epoch. Older epochs open older backups."));
+    out.println("Move these off this machine. The servers and your context do not need them.");
+    List<Path> epochs = PrivateFiles.list(directory.shards());
+    epochs.forEach(epoch -> out.println("  " + epoch));
+    if (!epochs.isEmpty())
+      out.println("      Shards decrypt the backups of their epoch. Keep them apart from the backups"
+          + (spec.hosts().size() == 1 ? "." : ", each with another person."));
     out.println("  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.");
     if (!spec.usesSpire())
       out.println("  The rest of " + directory.root() + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.");

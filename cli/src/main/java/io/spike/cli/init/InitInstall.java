@@ -20,6 +20,7 @@ import java.nio.file.Path;
 final class InitInstall extends InitVerb {
 
   private static final String BEHIND_NAT = "--behind-nat";
+  private static final String ALLOW_OUTDATED = "--allow-outdated";
   private static final String COMPOSE = "--compose";
 
   @Override
@@ -29,6 +30,7 @@ final class InitInstall extends InitVerb {
         "changed, and waits until it is ready again." + "\n\nExample:" + "\n  spike init install spike-cluster/hosts/a.example.org")
         .with(Flag.toggle("accept a host name whose address is forwarded to this machine", BEHIND_NAT))
         .with(Flag.toggle("prepare Docker volumes instead of systemd services; the host's compose.yaml passes this", COMPOSE))
+        .with(Flag.toggle("accept files from an outdated copy of the administrator's directory", ALLOW_OUTDATED))
         .with(timeoutFlag());
   }
 
@@ -39,7 +41,7 @@ final class InitInstall extends InitVerb {
     if (Platform.CURRENT.userId() != 0)
       throw new CommandException(ExitCode.DENIED, "this command changes system files; run it with sudo.");
     Machine machine = parsed.has(COMPOSE) ? new ComposeMachine() : new SystemdMachine(console, timeout(parsed));
-    new HostInstaller(files, machine, console).install(parsed.has(BEHIND_NAT));
+    new HostInstaller(files, machine, console).install(parsed.has(BEHIND_NAT), parsed.has(ALLOW_OUTDATED));
     if (!parsed.has(COMPOSE) && !files.spec().usesSpire() && !new SetupDirectory(directory.resolve("../..")).exists())
       console.out().println("Delete " + directory + " now: it has this host's private keys.");
     return ExitCode.OK;

@@ -65,7 +65,7 @@ record SpecFlags(ParsedArguments parsed, Console console) {
     if (parsed.has(SPIRE) && !parsed.has(TRUST_DOMAIN))
       throw CommandException.usage(SPIRE + " requires the " + TRUST_DOMAIN + " of your SPIRE server.");
     List<Host> hosts = hosts(List.of(), 0);
-    return new ClusterSpec(UUID.randomUUID(), 1, name(hosts), parsed.value(TRUST_DOMAIN, Roles.DEFAULT_TRUST_ROOT), hosts,
+    return new ClusterSpec(UUID.randomUUID(), List.of(ClusterSpec.FIRST_REVISION), name(hosts), parsed.value(TRUST_DOMAIN, Roles.DEFAULT_TRUST_ROOT), hosts,
         backup("", ""), new Sealer(parsed.value(SEALER, Sealer.AUTO.value())), parsed.value(ADMIN, userName()), List.of());
   }
 
@@ -76,14 +76,14 @@ record SpecFlags(ParsedArguments parsed, Console console) {
           + ", and the source of its certificates; for a new cluster, use another --dir.");
     List<Host> hosts = hosts(saved.hosts(), members);
     Sealer sealer = new Sealer(parsed.value(SEALER, saved.sealer().value()));
-    boolean isCompatible = sealer.equals(saved.sealer()) || (!sealer.isKeyService() && !saved.sealer().isKeyService());
+    // Hosts keep their keys, so a change must promise no more than they have.
+    boolean isCompatible = sealer.equals(saved.sealer())
+ || (!sealer.equals(Sealer.TPM) && !sealer.isKeyService() && !saved.sealer().isKeyService());
     if (members > 0 && !isCompatible)
       throw CommandException.usage("the Keepers' shards are encrypted by the current sealer; to change it, set " + Sealer.VARIABLE
           + " and SPIKE_KEEPER_PREVIOUS_SEALER in " + Server.KEEPER.overridesFile() + " on each host.");
     requireMembersKept(saved.hosts().stream().limit(members).toList(), hosts);
-    // Nodes that have started remember how many they are.
-    UUID group = members == 0 && hosts.size() != saved.hosts().size() ? UUID.randomUUID() : saved.group();
-    return new ClusterSpec(group, saved.revision(), members == 0 ? name(hosts) : saved.name(), saved.trustDomain(), hosts,
+    return new ClusterSpec(saved.group(), saved.revisions(), members == 0 ? name(hosts) : saved.name(), saved.trustDomain(), hosts,
         backup(saved.backup().target(), saved.backup().region()), sealer, parsed.value(ADMIN, saved.admin()), saved.authorities());
   }
 

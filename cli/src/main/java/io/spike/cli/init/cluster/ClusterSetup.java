@@ -18,6 +18,7 @@ import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import io.spike.identity.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,34 +38,57 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       ProblemCode.BACKUP_FAILING, ProblemCode.TOO_FEW_KEEPERS, ProblemCode.KEEPER_WITHOUT_SHARD, ProblemCode.KEEPER_NOT_CHECKED,
       ProblemCode.SEALED_AFTER_RESTART, ProblemCode.ROOT_ROTATION_UNFINISHED, ProblemCode.CERTIFICATE_EXPIRING);
 
+  /** Unsealing and the export of new shards are urgent, so they come before the wait for all servers. */
+  public void awaitServers() throws IOException, InterruptedException, CommandException {
+    if (cluster.setup().state().members() > 1) {
+      try (SpikeClient admin = cluster.open(Role.SUPERUSER)) {
+        ClusterAnswer status = admin.cluster();
+        if (status.initialized() && status.leader() != null) {
+          var _ = awaitUnsealed(admin);
+          var _ = new RootKeySetup(cluster, admin).saveShardsIfDue();
+        }
+      } catch (SpikeException _) {
+        // The next steps do the same, and report the cause for each server.
+      }
+    }
+    new ServerProbe(cluster).awaitRunning();
+  }
+
   /** Bootstraps or restores if that is due, and adds the nodes of new hosts. The other hosts need not have their new files yet. */
   public void formCluster() throws IOException, InterruptedException, CommandException {
     SetupDirectory setup = cluster.setup();
     ServerProbe probe = new ServerProbe(cluster);
-    probe.awaitRunning();
     try (SpikeClient admin = cluster.open(Role.SUPERUSER)) {
       if (!hasData())
         initialize(admin, probe);
       String clusterId = awaitUnsealed(admin);
-      for (Host host : cluster.spec().hosts()) {
+      List<Host> hosts = cluster.spec().hosts();
+      for (MemberDetails member : admin.members().list()) {
+        if (!member.state().equals(MemberDetails.ASKING) && hosts.stream().noneMatch(host -> host.node().equals(member.name())))
+          throw new CommandException(ExitCode.CONFLICT, "the cluster has the node " + member.name() + " at " + member.raftAddress()
+              + ", which this directory lacks; add its --host with 'spike init', or run 'spike operator members remove'.");
+      }
+      for (Host host : hosts) {
         cluster.waiter().require(host.name() + " has not joined the cluster; correct this, and run the command again:", () -> join(admin, host));
       }
-      int hosts = cluster.spec().hosts().size();
-      if (setup.state().members() != hosts)
+      if (setup.state().members() != hosts.size())
         PrivateFiles.write(keepersDue(), "");
-      setup.save(new ClusterState(clusterId, hosts, null));
+      setup.save(new ClusterState(clusterId, hosts.size(), null));
     }
   }
 
-  /** Gives new Keepers their shards, and saves what a restore needs. Returns whether the recovery kit has changed. */
-  public boolean secureKeys() throws IOException, InterruptedException, CommandException {
+  /** Gives new Keepers their shards, and saves what a restore needs. Returns a phrase for the shards that it takes. */
+  public String secureKeys() throws IOException, InterruptedException, CommandException {
     ServerProbe probe = new ServerProbe(cluster);
     probe.requireCurrentFiles();
     try (SpikeClient admin = cluster.open(Role.SUPERUSER)) {
-      new RootKeySetup(cluster, admin).run(Files.exists(keepersDue()));
+      RootKeySetup rootKey = new RootKeySetup(cluster, admin);
+      rootKey.run(Files.exists(keepersDue()));
       Files.deleteIfExists(keepersDue());
+      if (RecoveryKit.save(cluster.setup(), cluster.spec(), admin.logKey()))
+        cluster.console().out().println("Saved the recovery kit in " + cluster.setup().kit() + ".");
       checkRetiredCas(probe);
-      return RecoveryKit.save(cluster.setup(), cluster.spec(), admin.logKey());
+      return rootKey.describeShards();
     }
   }
 
@@ -110,13 +134,13 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       if (!status.initialized() || status.leader() == null)
         return List.of("the nodes that have data have no leader");
       if (setup.state().clusterId().isEmpty())
-        setup.save(new ClusterState(status.clusterId(), cluster.spec().hosts().size(), null));
+        setup.save(new ClusterState(status.clusterId(), status.nodes().size(), null));
       if (!setup.state().clusterId().equals(status.clusterId()))
         throw new CommandException(ExitCode.CONFLICT, "these hosts run the cluster " + status.clusterId() + ", but '" + setup.root()
             + "' is for " + setup.state().clusterId() + "; use that cluster's directory.");
       if (status.nodes().stream().anyMatch(node -> node.seal() == SealState.UNSEALED))
         return List.of();
-      if (status.nodes().stream().anyMatch(node -> node.seal() == SealState.SEALED_BY_OPERATOR))
+      if (!restore.hasShards() && status.nodes().stream().anyMatch(node -> node.seal() == SealState.SEALED_BY_OPERATOR))
         throw new CommandException(ExitCode.NOT_READY, "an operator has sealed the cluster; run 'spike operator unseal' first.");
       if (restore.hasShards())
         restore.unseal();

@@ -7,6 +7,7 @@ import io.spike.api.ClusterNode;
 import io.spike.api.NodeRole;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.Port;
+import io.spike.cli.init.spec.Server;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -63,7 +64,10 @@ record FirstBootstrap(ClusterAccess cluster) {
       else if (found.state() != BackupTargetState.EMPTY)
         obstacles.add(node.name() + " cannot use the backup target: " + Objects.requireNonNullElse(found.detail(), "it has none"));
     }
-    if (status.leader() == null || status.nodes().size() != cluster.spec().hosts().size())
+    if (status.nodes().size() != cluster.spec().hosts().size())
+      obstacles.addFirst("the nodes are empty, but were first started with another number of hosts; stop them, delete "
+          + Server.NEXUS.dataDirectory() + ", and install their files again");
+    if (status.leader() == null)
       obstacles.add("the nodes have not formed a cluster yet");
     return obstacles;
   }

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Restores the backups that a recovery kit names, and unseals them with the user's shards. */
 public final class KitRestore implements AutoCloseable {
@@ -48,21 +49,38 @@ public final class KitRestore implements AutoCloseable {
     return !shards.isEmpty();
   }
 
-  void upload(BackupLocation source) throws CommandException {
+  private boolean hasFlag(String flag) {
+    return restoreFlags.stream().anyMatch(given -> given.equals(flag) || given.startsWith(flag + "="));
+  }
+
+  /** Needs no servers. */
+  public void checkFlags(BackupLocation source) throws CommandException {
     if (!hasShards())
       throw CommandException.usage("a restore needs the recovery shards; pass each file with --shard.");
+    if (hasFlag("--rehearsal"))
+      throw CommandException.usage("this command makes a production cluster; to test the backups, use 'spike operator backup restore --dry-run'.");
+    if (hasFlag("--to") && !hasFlag("--dry-run") && !hasFlag("--yes"))
+      throw CommandException.usage("--to undoes changes; add --dry-run to review them, and then --yes instead.");
+    if (!source.target().equals(cluster.spec().backup().target()) && !hasFlag("--from"))
+      throw CommandException.usage("the kit's backup target is " + source.target() + ", but the new cluster's is "
+          + cluster.spec().backup().target() + "; name the one that has the newest backups with '-- --from TARGET'.");
+  }
+
+  void upload(BackupLocation source) throws CommandException {
     Path kit = cluster.setup().kit().toAbsolutePath();
     // The bucket's credentials may have been replaced since the kit was saved.
-    Path bucketFiles = source.target().equals(cluster.spec().backup().target()) ? cluster.setup().root().toAbsolutePath() : kit;
+    BackupLocation own = cluster.spec().backup();
+    boolean isOwnTarget = source.target().equals(own.target()) || restoreFlags.stream().anyMatch(given -> given.endsWith(own.target()));
+    Path bucketFiles = isOwnTarget ? cluster.setup().root().toAbsolutePath() : kit;
     List<String> arguments = new ArrayList<>(restoreFlags);
     arguments.addAll(List.of("--shard", "-"));
     Map.of("--from", source.target(), "--log-key", "@" + kit.resolve(SetupDirectory.LOG_KEY)).forEach((flag, value) -> {
-      if (restoreFlags.stream().noneMatch(given -> given.startsWith(flag)))
+      if (!hasFlag(flag))
         arguments.addAll(List.of(flag, value));
     });
     Console console = cluster.console();
     Map<String, String> environment = new HashMap<>(console.environment());
-    environment.putIfAbsent(BackupLocation.REGION_VARIABLE, source.region());
+    environment.putIfAbsent(BackupLocation.REGION_VARIABLE, (isOwnTarget ? own : source).region());
     BackupLocation.FILES.forEach((variable, file) -> {
       if (Files.exists(bucketFiles.resolve(file)))
         environment.putIfAbsent(variable, bucketFiles.resolve(file).toString());
@@ -71,7 +89,7 @@ public final class KitRestore implements AutoCloseable {
     try {
       int exitCode = cluster.run(Role.RESTORE, new BackupRestore(), arguments, new Console(new ByteArrayInputStream(input),
           console.out(), console.err(), environment, console.directory(), /* terminal= */ false, console.connector()));
-      if (exitCode != ExitCode.OK || restoreFlags.contains("--dry-run"))
+      if (exitCode != ExitCode.OK || hasFlag("--dry-run"))
         throw new CommandException(exitCode == ExitCode.OK ? ExitCode.NOT_READY : exitCode, "the restore is not complete; see above.");
     } finally {
       Arrays.fill(input, (byte) 0);
@@ -79,13 +97,18 @@ public final class KitRestore implements AutoCloseable {
   }
 
   private byte[] formatShards() {
-    List<byte[]> lines = shards.stream().map(shard -> RecoveryText.print((int) shard.id(), shard.shard())).toList();
+    List<byte[]> lines = shards.stream().map(KitRestore::format).toList();
     ByteBuffer all = ByteBuffer.allocate(lines.stream().mapToInt(line -> line.length + 1).sum());
     for (byte[] line : lines) {
       all.put(line).put((byte) '\n');
       Arrays.fill(line, (byte) 0);
     }
     return all.array();
+  }
+
+  private static byte[] format(RestoreRequest shard) {
+    byte[] value = Objects.requireNonNull(shard.shard());
+    return shard.label().isEmpty() ? RecoveryText.print((int) shard.id(), value) : RecoveryText.printLine((int) shard.id(), value, shard.label());
   }
 
   /** Shards of an earlier root key can be needed to read the backup, and are refused here. */

@@ -1,11 +1,13 @@
 package io.spike.cli.init.cluster;
 
+import io.spike.api.HoldersResponse;
 import io.spike.api.KeeperCountRequest;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.operator.RecoveryFiles;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Role;
@@ -32,12 +34,16 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
     cluster.waiter().require(failure, this::saveShardsIfDue);
   }
 
-  private List<String> saveShardsIfDue() throws IOException, CommandException {
+  List<String> saveShardsIfDue() throws IOException, CommandException {
     RootKeyStatus key = currentKey();
     // The cluster records an export before this process has written the files.
     Path started = cluster.setup().root().resolve("export-started");
     if (key.hasReadyHolders() || (key.recovery() == key.epoch() && !Files.exists(started)))
       return key.rotation() == null ? List.of() : List.of("the root key is being rotated: " + key.rotation());
+    HoldersResponse holders = key.holders();
+    if (holders != null && !holders.holders().isEmpty() && !Files.exists(started))
+      throw new CommandException(ExitCode.NOT_READY, "the holders cannot receive the new root key (" + holders.summary()
+          + "); correct that with 'spike operator holders', and run this again.");
     PrivateFiles.write(started, "");
     Path directory = cluster.setup().shards().resolve("epoch-" + key.epoch());
     try (SpikeClient recover = cluster.open(Role.RECOVER); RecoverAnswer response = recover.recover()) {
@@ -51,6 +57,15 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
       }
     }
     return List.of("the recovery shards are being exported");
+  }
+
+  /** Which shards a restore needs now, as a phrase. */
+  String describeShards() throws CommandException {
+    RootKeyStatus key = currentKey();
+    HoldersResponse holders = key.holders();
+    if (holders != null && holders.ready())
+      return "the shards of " + holders.threshold() + " holders";
+    return (cluster.spec().threshold() == 1 ? "the recovery shard" : cluster.spec().threshold() + " recovery shards") + " of root epoch " + key.epoch();
   }
 
   /** A follower's status can be from before the last change. */

@@ -51,7 +51,7 @@ public final class RecoveryKit {
     return """
         Recovery kit of the SPIKE cluster %s
 
-        A restore also needs the backups in %s, and %d of the newest recovery shards.
+        A restore also needs the backups in %s, and the recovery shards of the newest root key, or its holders.
         Stop the old machines permanently. Install the package on the new ones, and run:
 
           spike init --restore recovery-kit%s --host NAME
@@ -59,6 +59,6 @@ public final class RecoveryKit {
           spike init finish --shard FILE
 
         Repeat --host NAME=ZONE for several machines, and --shard for each shard. 'spike init --help' has the other options.
-        """.formatted(state.clusterId(), spec.backup().target(), spec.threshold(), spec.usesSpire() ? "" : " --ca-keys ca-keys");
+        """.formatted(state.clusterId(), spec.backup().target(),  spec.usesSpire() ? "" : " --ca-keys ca-keys");
   }
 }

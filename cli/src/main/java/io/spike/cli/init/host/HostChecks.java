@@ -15,8 +15,6 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 
 /** Finds the mistakes that would keep a host's servers from working, or damage another installation. Changes nothing. */
@@ -50,7 +48,7 @@ record HostChecks(HostFiles files, Machine machine) {
   }
 
   /** Returns whether this host's files were installed before. */
-  boolean requireNoOtherInstallation() throws IOException, CommandException {
+  boolean requireNoOtherInstallation(boolean allowOutdated) throws IOException, CommandException {
     Path root = machine.path(Server.CONFIG_ROOT);
     String other = "the data of a cluster that 'spike init' did not set up";
     if (HostFiles.exists(root)) {
@@ -58,7 +56,7 @@ record HostChecks(HostFiles files, Machine machine) {
       Host host = HostFiles.findHost(root, installed).orElse(files.host());
       boolean isSameCluster = installed.group().equals(files.spec().group());
       if (isSameCluster && host.number() == files.host().number()) {
-        requireNotOlder(installed);
+        requireSuccessorOf(installed, allowOutdated);
         return true;
       }
       other = isSameCluster ? "the data of the host " + host.name() + ", not of " + files.host().name() : "the data of another cluster";
@@ -71,14 +69,12 @@ record HostChecks(HostFiles files, Machine machine) {
     return false;
   }
 
-  /** Older files could make the host trust a retired CA again. A new CA can come from an older copy of the directory. */
-  private void requireNotOlder(ClusterSpec installed) throws CommandException {
-    Comparator<ClusterSpec> age = Comparator.<ClusterSpec, Instant>comparing(
-        spec -> spec.bundle().stream().map(ca -> ca.getNotBefore().toInstant()).min(Comparator.naturalOrder()).orElse(Instant.MIN))
-        .thenComparingInt(ClusterSpec::revision);
-    if (age.compare(files.spec(), installed) < 0)
-      throw new CommandException(ExitCode.CONFLICT, "these files are older than the installed ones; copy the host's directory "
-          + "from the newest copy of the administrator's directory.");
+  /** An outdated copy could bring back a retired CA or an old backup target, or list too few Keepers to unseal. */
+  private void requireSuccessorOf(ClusterSpec installed, boolean allowOutdated) throws CommandException {
+    boolean hasAllHosts = files.spec().hosts().size() >= installed.hosts().size();
+    if (!files.spec().revisions().containsAll(installed.revisions()) && !(allowOutdated && hasAllHosts))
+      throw new CommandException(ExitCode.CONFLICT, "these files lack a change that is already installed; use the newest copy of the administrator's directory.",
+          List.of("If that is lost, make yours match " + Server.CONFIG_ROOT + "/" + ClusterSpec.FILE + " with 'spike init', and add --allow-outdated."));
   }
 
   void requireFreePorts() throws IOException, InterruptedException, CommandException {

@@ -24,13 +24,13 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   private static final String RESTART_DUE = "restart-due";
 
   /** @param isBehindNat whether the host's address is known not to be a local one */
-  public void install(boolean isBehindNat) throws IOException, InterruptedException, CommandException {
+  public void install(boolean isBehindNat, boolean allowOutdated) throws IOException, InterruptedException, CommandException {
     machine.check(files);
     HostChecks checks = new HostChecks(files, machine);
     if (!isBehindNat)
       checks.requireOwnName();
     // A host that has since been shut down must not keep the others from getting new certificates.
-    if (!checks.requireNoOtherInstallation())
+    if (!checks.requireNoOtherInstallation(allowOutdated))
       checks.requireKnownNames();
     checks.requireFreePorts();
     Map<Server, Map<String, byte[]>> settings = new EnumMap<>(Server.class);

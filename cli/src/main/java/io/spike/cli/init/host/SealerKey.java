@@ -34,9 +34,9 @@ final class SealerKey {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !Files.exists(tpmFile(machine)))
       create(requested, machine, file);
     Sealer actual = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Sealer.KEY_FILE : Sealer.TPM;
-    if (!requested.equals(Sealer.AUTO) && !requested.equals(actual))
-      throw new CommandException(ExitCode.CONFLICT, "this host already has a sealer of the kind " + actual.value() + ", not "
-          + requested.value() + "; if no cluster needs its key, delete " + file.resolveSibling("sealer.*") + ".");
+    if (requested.equals(Sealer.TPM) && !requested.equals(actual))
+      throw new CommandException(ExitCode.CONFLICT, "this host already has a key file instead of a TPM key; if its Keeper has never "
+          + "had a shard, stop it and delete " + file + ". Otherwise, run 'spike init --sealer auto'.");
     // The link lets all hosts have the same setting.
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS))
       Files.createSymbolicLink(file, CREDENTIAL);

@@ -80,12 +80,15 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     Programs.require("systemctl", "enable", "--no-reload", server.service());
     boolean wasRunning = mayBeRunning(server);
     // Whoever installs one host after another must not take down the next before this one serves again.
-    boolean wasReady = wasRunning && healthStatus(server, "/ready") == 200;
+    Path readinessDue = Path.of("/run", server.service() + ".readiness-due");
+    if (hasNewSettings && wasRunning && healthStatus(server, "/ready") == 200)
+      PrivateFiles.write(readinessDue, "");
     if (hasNewSettings || !wasRunning) {
       Programs.run("systemctl", "reset-failed", server.service());
       Programs.require("systemctl", "restart", server.service());
     }
-    await(server, wasReady);
+    await(server, Files.exists(readinessDue));
+    Files.deleteIfExists(readinessDue);
     if (hasNewSettings || !wasRunning)
       console.out().println((wasRunning ? "Restarted " : "Started ") + server.service() + ".");
   }

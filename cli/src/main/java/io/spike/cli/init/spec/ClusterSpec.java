@@ -13,23 +13,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The description of a cluster, from which all its files are derived. It has no secrets.
  *
  * @param group the Raft group, which is new after a restore
- * @param revision increases with each change, so that a host can refuse older files
+ * @param revisions a random ID for each change, so that a host can refuse the files of an outdated copy
  * @param name the suffix of its contexts' names
  * @param authorities the trusted CAs, of which the first signs; empty with SPIRE
  */
-public record ClusterSpec(UUID group, int revision, String name, String trustDomain, List<Host> hosts,
+public record ClusterSpec(UUID group, List<String> revisions, String name, String trustDomain, List<Host> hosts,
     BackupLocation backup, Sealer sealer, String admin, List<Authority> authorities) {
 
   public static final String FILE = "cluster.json";
+  public static final String FIRST_REVISION = "first";
   private static final int FORMAT = 1;
   private static final int MAX_HOSTS = 7;
 
   public ClusterSpec {
+    revisions = List.copyOf(revisions);
     hosts = List.copyOf(hosts);
     authorities = List.copyOf(authorities);
     if (!SpiffeId.isTrustDomain(trustDomain))
@@ -78,19 +81,19 @@ public record ClusterSpec(UUID group, int revision, String name, String trustDom
   }
 
   public ClusterSpec withAuthorities(List<Authority> others) {
-    return new ClusterSpec(group, revision, name, trustDomain, hosts, backup, sealer, admin, others);
+    return new ClusterSpec(group, revisions, name, trustDomain, hosts, backup, sealer, admin, others);
   }
 
   public ClusterSpec withNewGroup() {
-    return new ClusterSpec(UUID.randomUUID(), 1, name, trustDomain, hosts, backup, sealer, admin, authorities);
+    return new ClusterSpec(UUID.randomUUID(), List.of(FIRST_REVISION), name, trustDomain, hosts, backup, sealer, admin, authorities);
   }
 
   public ClusterSpec nextRevision() {
-    return new ClusterSpec(group, revision + 1, name, trustDomain, hosts, backup, sealer, admin, authorities);
+    return new ClusterSpec(group, Stream.concat(revisions.stream(), Stream.of(UUID.randomUUID().toString())).toList(), name, trustDomain, hosts, backup, sealer, admin, authorities);
   }
 
   public String format() {
-    Fields fields = new Fields().add("format", FORMAT).add("group", group.toString()).add("revision", revision).add("name", name)
+    Fields fields = new Fields().add("format", FORMAT).add("group", group.toString()).add("revisions", revisions).add("name", name)
         .add("trustDomain", trustDomain).add("hosts", hosts.stream().map(Host::toFields).toList())
         .add("backup", backup.toFields()).add("sealer", sealer.value()).add("admin", admin);
     return JsonFiles.format(usesSpire() ? fields : fields.add("authorities", authorities.stream().map(Authority::toFields).toList()));
@@ -103,7 +106,8 @@ public record ClusterSpec(UUID group, int revision, String name, String trustDom
       if (JsonFiles.number(json.get("format"), "format") != FORMAT)
         throw CommandException.usage("'" + file + "' was written by a later release; upgrade this command.");
       UnaryOperator<String> text = field -> JsonFiles.string(json.get(field), field);
-      return new ClusterSpec(UUID.fromString(text.apply("group")), JsonFiles.number(json.get("revision"), "revision"),
+      return new ClusterSpec(UUID.fromString(text.apply("group")), 
+ JsonFiles.elements(json.get("revisions"), "revisions").stream().map(each -> JsonFiles.string(each, "revisions")).toList(),
           text.apply("name"), text.apply("trustDomain"),
           JsonFiles.elements(json.get("hosts"), "hosts").stream().map(Host::fromJson).toList(),
           BackupLocation.fromJson(json.get("backup")), new Sealer(text.apply("sealer")), text.apply("admin"),

@@ -33,6 +33,8 @@ public final class ServerSettings {
       settings.put(SvidConfig.BUNDLE_FILE, server.configDirectory() + "/" + ContextDirectory.BUNDLE);
     }
     return "# Written by 'spike init', which replaces this file. Put your own settings into " + server.overridesFile() + ".\n"
+        // The hosts must then be installed again, which checks the requirement.
+        + (server == Server.KEEPER && spec.sealer().equals(Sealer.TPM) ? "# The key file must come from the TPM.\n" : "")
         + settings.entrySet().stream().filter(setting -> !setting.getValue().isEmpty())
             .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n").collect(joining());
   }
