@@ -9,7 +9,7 @@ SPIRE_BIN=$(realpath -e "${SPIRE_BIN:?must name the directory with spire-server 
 server=(-socketPath /run/spire/server/api.sock)
 # The agent reads the /proc entries of other users' processes.
 boot a -v "$SPIRE_BIN:/usr/local/bin:ro" --cap-add SYS_PTRACE
-docker cp "$root/examples/spire" a:/etc/spire
+docker cp "$root/examples/spire" machine-a:/etc/spire
 on a mkdir -p /var/lib/spire/{server,agent} /run/spire/{server,agent/public}
 on a systemd-run -q --unit spire-server spire-server run -config /etc/spire/server.conf
 eventually on a sh -c "spire-server bundle show ${server[*]} > /etc/spire/bundle.pem"

@@ -15,7 +15,7 @@ install_on() {
   done
 }
 
-as_ann() { on -e SPIKE_CONFIG=ann.json laptop spike "$@"; }
+as_ann() { on laptop env SPIKE_CONFIG=ann.json spike "$@"; }
 finish() { expect 0 'Problems  none' on laptop spike init finish --dir $setup "$@"; }
 start_times() { for machine in a b c; do on $machine systemctl show -p ExecMainStartTimestampMonotonic spike-nexus spike-keeper; done; }
 serial() { on laptop sh -c "openssl s_client -connect $1.example.org:8200 < /dev/null 2> /dev/null | openssl x509 -noout -serial"; }
@@ -28,8 +28,8 @@ curl_as() {
 }
 
 power_cycle() {
-  docker kill "$@" > /dev/null
-  docker start "$@" > /dev/null
+  machines kill "$@"
+  machines start "$@"
   eventually on laptop spike status --check
 }
 
@@ -58,16 +58,16 @@ on a systemctl stop other.socket
 section 'The five commands of the manual'
 mapfile -t commands < <(sed -n '/^## One machine/,/^## Keep/s/^\$ \(sudo \)\?//p' "$root/docs/getting-started/production.md")
 [ ${#commands[@]} = 5 ] || fail "the manual has ${#commands[@]} commands"
-for command in "${commands[@]}"; do expect 0 '' on -e USER=kim a sh -c "$command"; done
+for command in "${commands[@]}"; do expect 0 '' on a env USER=kim sh -c "$command"; done
 on a spike status | grep -x 'Accepted  no-redundancy'
 expect 0 '<html' on a curl -fsS --cacert /etc/spike/ca.crt https://a.example.org:8200/ui/
-expect 0 'Size limit' on a spike audit storage
-expect 1 'Permission denied' on -u spike-keeper -w / a cat /etc/spike/nexus/tls.key
+on a spike audit storage | grep '^Size limit  [1-9]'
+expect 1 'Permission denied' on a runuser -u spike-keeper cat /etc/spike/nexus/tls.key
 
 section 'Running them again changes nothing'
 snapshot() { on a sh -c 'find spike-cluster /etc/spike -type f -printf "%p %T@\n" | sort; systemctl show -p MainPID spike-nexus spike-keeper'; }
 snapshot > before
-for command in "${commands[@]:0:3}"; do on -e USER=kim a sh -c "$command" > /dev/null; done
+for command in "${commands[@]:0:3}"; do on a env USER=kim sh -c "$command" > /dev/null; done
 snapshot | diff before -
 
 section 'The directory leaves the machine, and an application starts with it'
@@ -75,16 +75,22 @@ copy a spike-cluster laptop spike-cluster
 on a rm -r spike-cluster typo
 has_secret a
 on laptop spike context import spike-cluster/clients/kim
+on a sh -ec "$(sed -n '/^spike auth issuer create/,/secret-id create/p' "$root/docs/getting-started/applications.md")"
+docker cp "$root/examples/applications/shop.service" machine-a:/etc/systemd/system
+# shellcheck disable=SC2016 # the service expands it
+on a sh -ec 'install -D -m 600 secret-id /etc/shop/secret-id
+  printf "#!/bin/sh\necho \"has \$PASSWORD\"; exec sleep infinity\n" > /usr/local/bin/shop; chmod 755 /usr/local/bin/shop
+  sed -i s/spike.example.org/a.example.org/ /etc/systemd/system/shop.service; systemctl enable shop'
 power_cycle a
 has_secret laptop
-eventually on a sh -c 'systemctl is-active shop && grep -qaF first-password "/proc/$(systemctl show --value -p MainPID shop)/environ"'
+eventually on a sh -c 'journalctl -u shop | grep "has first-password"'
 
 section 'A person has a name'
 expect 0 spiffe://spike.ist/person/ann on laptop spike init certificate ann
 as_ann context import spike-cluster/clients/ann
 on laptop spike access grant person:ann load/ --as editor
 expect 3 '' as_ann secret get shop/db
-eventually sh -c "docker exec laptop spike audit query --outcome denied | grep person/ann"
+eventually on laptop sh -c "spike audit query --outcome denied | grep person/ann"
 
 section 'One machine grows to three under load'
 boot b -e SYSTEMD_TPM2_DEVICE=swtpm:path=/run/tpm
@@ -139,7 +145,7 @@ echo "all $(wc -l < written) writes succeeded"
 
 section 'Whoever has the CA gets back in'
 on laptop spike init certificate bob --role superuser
-on -e SPIKE_CONFIG=bob.json laptop sh -ec 'spike context import spike-cluster/clients/bob
+on laptop env SPIKE_CONFIG=bob.json sh -ec 'spike context import spike-cluster/clients/bob
   spike auth block spiffe://spike.ist/spike/pilot/role/superuser/kim; spike auth block person:ann'
 expect 3 '' on laptop spike secret get shop/db
 expect 3 --admin on laptop spike init finish
@@ -148,24 +154,25 @@ finish
 
 section 'Everything reboots, and the TPM unseals'
 power_cycle a b c
-docker kill a b c > /dev/null
-docker start b c > /dev/null
+machines kill a b c
+machines start b c
 eventually on laptop spike secret get shop/db
-eventually sh -c 'docker exec laptop spike status | grep "no later changes"'
+eventually on laptop sh -c 'spike status | grep "no later changes"'
 
 section 'All machines are lost'
-docker rm -f a b c > /dev/null
+machines rm a
+destroy b c
 for machine in a b c; do boot $machine; done
 install_on a b c
 expect 5 'it had data before' on laptop spike init finish
-docker rm -f a b c > /dev/null
+destroy a b c
 on laptop sh -ec 'mv spike-cluster/recovery-kit spike-cluster/ca-keys spike-cluster/shards .; rm -r spike-cluster old .config'
 boot d
 setup=mistake
 on laptop spike init --dir mistake --host d.example.org --backup /mnt/backups > /dev/null
 install_on d
 expect 5 'has backups of an earlier cluster' on laptop spike init finish --dir mistake
-docker rm -f d > /dev/null
+destroy d
 
 section 'The kit restores them'
 boot d

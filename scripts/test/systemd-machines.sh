@@ -16,14 +16,19 @@ docker run --name package --network none -v "$packages:/packages:ro" localhost/d
 docker commit package localhost/machine > /dev/null
 docker rm package > /dev/null
 
-on() { docker exec -w /root "$@"; }
+# Runs a command on machine $1. Only `copy` passes input.
+on() { docker exec ${with_input:+-i} -w /root "machine-$1" "${@:2}"; }
+
+# Runs the Docker command $1 for the machines $2...
+machines() { printf 'machine-%s\n' "${@:2}" | xargs docker "$1" > /dev/null; }
+destroy() { machines kill "$@" && machines rm "$@"; }
 
 # Boots machine $1; further arguments go to `docker run`. SYS_ADMIN lets systemd sandbox its services.
 boot() {
   local name names=()
   for name in "${!addresses[@]}"; do names+=(--add-host "$name.example.org:${addresses[$name]}"); done
   # shellcheck disable=SC2016 # the container expands it
-  docker run -d --name "$1" --hostname "$1" --network machines --ip "${addresses[$1]}" "${names[@]}" --cgroupns private --cap-add SYS_ADMIN \
+  docker run -d --name "machine-$1" --hostname "$1" --network machines --ip "${addresses[$1]}" "${names[@]}" --cgroupns private --cap-add SYS_ADMIN \
     --security-opt apparmor=unconfined --security-opt seccomp=unconfined --tmpfs /run -v "$work/backups:/mnt/backups" -e container=docker \
     "${@:2}" localhost/machine sh -ec '
       umount -R /sys/fs/cgroup
@@ -36,12 +41,12 @@ boot() {
 }
 
 # Copies directory $2 of machine $1 to directory $4 of machine $3.
-copy() { on "$1" tar -C "$2" -c . | on -i "$3" sh -ec "rm -rf $4; mkdir -p $4; tar -C $4 -x"; }
+copy() { on "$1" tar -C "$2" -c . | with_input=yes on "$3" sh -ec "rm -rf $4; mkdir -p $4; tar -C $4 -x"; }
 
 print_logs() {
   local machine
   for machine in $(docker ps --format '{{.Names}}'); do
     echo "-- the log of $machine"
-    on "$machine" journalctl -u 'spike-*' -u 'spire-*' -u shop -o cat | grep -v '^{' | tail -n 25
+    docker exec "$machine" journalctl -u 'spike-*' -u 'spire-*' -u shop -o cat | grep -v '^{' | tail -n 25
   done
 }

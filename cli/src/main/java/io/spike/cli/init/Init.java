@@ -20,7 +20,7 @@ import java.util.Map;
 /** The {@code spike init} command: writes or updates all files of a cluster, without a network. */
 final class Init extends InitVerb {
 
-  private static final String RESTORE = "--restore";
+  static final String RESTORE = "--restore";
   private static final String CA_KEYS = "--ca-keys";
   private static final String NEW_CA = "--new-ca";
 
@@ -59,7 +59,7 @@ final class Init extends InitVerb {
     }
     console.out().println((isNew ? "Wrote " : "Updated ") + setup.root() + ". It has private keys: copy its files only over a secure channel.");
     if (isNew)
-      console.out().println("Sealer: " + setup.spec().sealer().describe());
+      console.out().print("Sealer: " + setup.spec().sealer().describe() + "\n");
     new NextSteps(setup, console).printForSetup(changes);
     return ExitCode.OK;
   }

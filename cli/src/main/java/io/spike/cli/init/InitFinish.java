@@ -81,7 +81,7 @@ final class InitFinish extends InitVerb {
       if (spec.usesSpire() && spec.revisions().size() > 1)
         console.notice("with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
-      console.out().println("\nA restore needs the backups, the recovery kit and " + shards + ".");
+      console.out().print("\nA restore needs the backups, the recovery kit and " + shards + ".\n");
       printWhatToMove(directory, spec, console.out());
       if (spec.authorities().size() <= 1)
         return exitCode;
@@ -97,8 +97,8 @@ final class InitFinish extends InitVerb {
     if (!epochs.isEmpty())
       out.println("      Shards decrypt the backups of their epoch. Keep them apart from the backups"
           + (spec.hosts().size() == 1 ? "." : ", each with another person."));
-    out.println("  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.");
+    out.print("  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.\n");
     if (!spec.usesSpire())
-      out.println("  The rest of " + directory.root() + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.");
+      out.print("  The rest of " + directory.root() + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
   }
 }

@@ -56,7 +56,7 @@ record NextSteps(SetupDirectory setup, Console console) {
   private void print(String title, List<String> lines) {
     if (lines.isEmpty())
       return;
-    console.out().println("\n" + title);
+    console.out().print("\n" + title + "\n");
     lines.forEach(line -> console.out().println("  " + line));
   }
 

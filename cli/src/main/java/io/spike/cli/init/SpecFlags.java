@@ -83,6 +83,9 @@ record SpecFlags(ParsedArguments parsed, Console console) {
       throw CommandException.usage("the Keepers' shards are encrypted by the current sealer; to change it, set " + Sealer.VARIABLE
           + " and SPIKE_KEEPER_PREVIOUS_SEALER in " + Server.KEEPER.overridesFile() + " on each host.");
     requireMembersKept(saved.hosts().stream().limit(members).toList(), hosts);
+    if (members == 0 && hosts.size() != saved.hosts().size() && !parsed.has(Init.RESTORE))
+      console.notice("nodes that have already started keep the earlier hosts; if the cluster was never bootstrapped, stop them and delete "
+          + Server.NEXUS.dataDirectory());
     return new ClusterSpec(saved.group(), saved.revisions(), members == 0 ? name(hosts) : saved.name(), saved.trustDomain(), hosts,
         backup(saved.backup().target(), saved.backup().region()), sealer, parsed.value(ADMIN, saved.admin()), saved.authorities());
   }

@@ -51,10 +51,14 @@ public record ClusterAccess(SetupDirectory setup, ClusterSpec spec, Console cons
     }
   }
 
-  /** Leaves out hosts that have not joined, because they would describe an empty cluster. */
-  SpikeClient open(Role role) throws CommandException {
+  /** All hosts but those that have yet to join an existing cluster. */
+  List<Host> members() throws CommandException {
     int members = setup.state().members();
-    return open(role, spec.hosts().stream().filter(host -> members == 0 || host.number() <= members).toList());
+    return spec.hosts().stream().filter(host -> members == 0 || host.number() <= members).toList();
+  }
+
+  SpikeClient open(Role role) throws CommandException {
+    return open(role, members());
   }
 
   SpikeClient open(Role role, List<Host> hosts) throws CommandException {

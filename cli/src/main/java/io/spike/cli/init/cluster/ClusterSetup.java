@@ -40,7 +40,7 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
 
   /** Unsealing and the export of new shards are urgent, so they come before the wait for all servers. */
   public void awaitServers() throws IOException, InterruptedException, CommandException {
-    if (cluster.setup().state().members() > 1) {
+    if (cluster.spec().hosts().size() > 1) {
       try (SpikeClient admin = cluster.open(Role.SUPERUSER)) {
         ClusterAnswer status = admin.cluster();
         if (status.initialized() && status.leader() != null) {
@@ -75,6 +75,7 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
         PrivateFiles.write(keepersDue(), "");
       setup.save(new ClusterState(clusterId, hosts.size(), null));
     }
+    probe.awaitRunning();
   }
 
   /** Gives new Keepers their shards, and saves what a restore needs. Returns a phrase for the shards that it takes. */
@@ -99,7 +100,7 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
   /** Asks each node, because an empty one knows nothing of those that it cannot reach. */
   private boolean hasData() throws IOException, InterruptedException, CommandException {
     Set<String> found = new HashSet<>();
-    for (Host host : cluster.spec().hosts()) {
+    for (Host host : cluster.members()) {
       try (SpikeClient client = cluster.open(Role.SUPERUSER, List.of(host))) {
         cluster.waiter().require(host.name() + " reports no status:", () -> {
           found.add(client.cluster().clusterId());

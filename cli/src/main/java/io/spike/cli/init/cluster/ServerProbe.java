@@ -78,10 +78,12 @@ public record ServerProbe(ClusterAccess cluster) {
     return isFound ? Optional.of(problem) : Optional.empty();
   }
 
-  private List<String> checkAll(Identity identity, Rule rule) throws IOException {
+  /** Omits nodes that have not joined, because they open their port only then. */
+  private List<String> checkAll(Identity identity, Rule rule) throws IOException, CommandException {
+    List<Host> members = cluster.members();
     List<String> problems = new ArrayList<>();
     for (Host host : cluster.spec().hosts()) {
-      for (Server server : Server.values()) {
+      for (Server server : members.contains(host) ? List.of(Server.values()) : List.of(Server.KEEPER)) {
         check(identity, host, server, rule).ifPresent(
             problem -> problems.add(server.service() + " at " + host.name() + ":" + host.port(server.apiPort()) + " " + problem));
       }

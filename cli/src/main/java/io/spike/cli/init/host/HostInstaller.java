@@ -48,7 +48,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
       changed |= installServer(each.getKey(), each.getValue());
     }
     console.out().println(changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
-    console.out().println("Sealer: " + sealer.describe());
+    console.out().print("Sealer: " + sealer.describe() + "\n");
   }
 
   private void prepareDirectories() throws IOException, InterruptedException, CommandException {

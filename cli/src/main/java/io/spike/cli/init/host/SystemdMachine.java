@@ -28,6 +28,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   static final String RUNNING = "/run/systemd/system";
   private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/tmp", "/var/tmp", "/run/user");
   private static final int PROBE_MILLIS = 3000;
+  /** A node responds with 503 while its start can still fail, but also while it waits for other hosts or for admission. */
+  private static final int MAX_STARTING_RESPONSES = 20;
 
   @Override
   public String user(Server server) {
@@ -112,7 +114,12 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   private void await(Server server, boolean untilReady) throws IOException, InterruptedException, CommandException {
     long deadline = System.nanoTime() + timeout.toNanos();
     int restarts = Integer.parseInt(property(server, "NRestarts"));
-    while (healthStatus(server, untilReady ? "/ready" : "/health") != 200) {
+    int unavailableResponses = 0;
+    while (true) {
+      int status = healthStatus(server, untilReady ? "/ready" : "/health");
+      unavailableResponses = status == 503 ? unavailableResponses + 1 : 0;
+      if (untilReady ? status == 200 : (status != 0 && status != 503) || unavailableResponses > MAX_STARTING_RESPONSES)
+        return;
       // A node exits once on purpose when it finds that it must rejoin.
       boolean hasFailed = property(server, "ActiveState").equals("failed") || Integer.parseInt(property(server, "NRestarts")) > restarts + 1;
       if (hasFailed || System.nanoTime() - deadline > 0)
