@@ -35,7 +35,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -92,9 +91,11 @@ class ContinuousBackupIT {
     return LogPosition.parse(admin().put(path, "{'password':'value'}")).sequence();
   }
 
-  private ContinuousBackupStatus status() throws Exception {
-    return Objects.requireNonNull(
-        ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup());
+  /** A node omits this status while its store is slow to respond. */
+  private ContinuousBackupStatus status() {
+    return Awaitility.await().atMost(TestCluster.TIMEOUT).pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO)
+        .until(() -> Optional.ofNullable(ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup()),
+            Optional::isPresent).orElseThrow();
   }
 
   private long safe() throws Exception {

@@ -83,6 +83,8 @@ class RootKeyRotationIT {
       TestCluster.await("no Keeper holds an old shard",
           () -> !holdsShard(keepers, 1, 1) && !holdsShard(keepers, 2, 1) && !holdsShard(keepers, 3, 1));
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":2}");
+      TestCluster.await("all Keepers hold the new shard",
+          () -> holdsShard(keepers, 1, 2) && holdsShard(keepers, 2, 2) && holdsShard(keepers, 3, 2));
       loseNodesAndKeeper(cluster, 1);
       assertThat(get(cluster, "tenants/coke/db")).isEqualTo("{\"data\":{\"v\":\"2\"}}");
 

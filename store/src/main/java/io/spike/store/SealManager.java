@@ -13,6 +13,7 @@ import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.StoreClosedException;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.TenantHeldKeys;
@@ -238,7 +239,13 @@ public final class SealManager implements LogStore.ApplyListener {
     SecretBytes root = savedRootKey;
     savedRootKey = null;
     if (root != null) {
-      Thread.ofPlatform().name("store-rebuild").start(() -> unseal(root));
+      Thread.ofPlatform().name("store-rebuild").start(() -> {
+        try {
+          unseal(root);
+        } catch (StoreClosedException _) {
+          // The node is stopping, or its files are being replaced again.
+        }
+      });
     }
   }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ record DirectoryTarget(Path directory) implements BackupTarget {
     String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     Map<String, String> tags = new TreeMap<>();
     if (Files.notExists(directory.resolve(folder))) {
+      // The whole target may have disappeared since the first check.
+      requireExists();
       return tags;
     }
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve(folder))) {
@@ -74,15 +77,27 @@ record DirectoryTarget(Path directory) implements BackupTarget {
   public void putBytes(String name, byte[] content, Duration timeout) throws IOException {
     requireWritable();
     Path partial = directory.resolve(name + PARTIAL);
-    if (Files.notExists(folderOf(name))) {
-      Files.createDirectories(folderOf(name));
-      FileTrees.force(directory);
-    }
+    createFolder(folderOf(name));
     try {
       publish(Files.write(partial, content), name);
     } finally {
       Files.deleteIfExists(partial);
     }
+  }
+
+  /** Never creates the target itself, which would hide that it has just disappeared. */
+  private void createFolder(Path folder) throws IOException {
+    if (folder.equals(directory) || Files.exists(folder)) {
+      return;
+    }
+    Path parent = Objects.requireNonNull(folder.getParent());
+    createFolder(parent);
+    try {
+      Files.createDirectory(folder);
+    } catch (FileAlreadyExistsException _) {
+      // Another node has created it.
+    }
+    FileTrees.force(parent);
   }
 
   private Path folderOf(String name) {

@@ -213,7 +213,7 @@ public final class BackupTask implements AutoCloseable {
     differingPeers = peerBackups.findDiffering(expected, listing.verified(), System.nanoTime());
     claims = shipping.isActive() ? catalog.moveMarkers().claims() : List.of();
     markedRecovery = new CompromiseMarkers(catalog.target(), catalog.cluster())
-        .update(store.compromisedKeys().latestRecovery());
+        .update(store.sealManager().isUnsealed() ? store.compromisedKeys().latestRecovery() : Optional.empty());
     List<BackupName> missing = known.findMissing(catalog, listing.verified());
     missing.stream().filter(name -> !report.missing.contains(name))
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
