@@ -47,10 +47,13 @@ packages=$1
 cd "$work" || exit
 ip link set lo up
 mount -t tmpfs -o mode=755 sandbox /run
-truncate -s 2G backups.img
-mkfs.ext4 -q backups.img
-mkdir backups
-mount -o loop backups.img backups
+# The containers have their own disk too, because the nodes would report this machine's if it is rather full.
+for disk in backups docker; do
+  truncate -s 20G $disk.img
+  mkfs.ext4 -q $disk.img
+  mkdir $disk
+  mount -o loop,nobarrier $disk.img $disk
+done
 
 echo '{}' > daemon.json
 export DOCKER_HOST=unix://$work/docker.sock
