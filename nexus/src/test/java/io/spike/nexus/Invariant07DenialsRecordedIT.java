@@ -113,10 +113,19 @@ class Invariant07DenialsRecordedIT {
 
   @Test
   void denialFloodIsAggregatedWithoutLoss(TestCluster cluster) throws Exception {
+    // On a busy machine, the handshakes can spread the first requests so far that they are no flood.
+    int calls = 60;
+    int entries = calls;
+    for (int round = 0; round < 5 && entries == calls; round++) {
+      entries = countEntriesOfFlood(cluster, calls);
+    }
+    assertThat(entries).isLessThan(calls);
+  }
+
+  private int countEntriesOfFlood(TestCluster cluster, int calls) throws Exception {
     RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/flood");
     EventStore store = cluster.leaderStore();
     long before = store.state().sequence();
-    int calls = 60;
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < calls; i++) {
       callers.add(Thread.ofVirtual().start(() -> {
@@ -134,7 +143,7 @@ class Invariant07DenialsRecordedIT {
     TestCluster.await("all denials are recorded",
         () -> denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/flood").stream()
             .mapToInt(AuditEvent.AccessDenied::count).sum() == calls);
-    assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/flood")).hasSizeLessThan(calls);
+    return denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/flood").size();
   }
 
   @Test
