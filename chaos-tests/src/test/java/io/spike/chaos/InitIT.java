@@ -41,7 +41,8 @@ class InitIT {
     spike("init --dir ~/first --host " + HOST + " --backup ~/backups --trust-domain acme.test --admin kim").orFail();
     startEmptyMachine("first");
     Spike.Result finished = spike("init finish --dir ~/first");
-    assertThat(finished.out()).as(finished.err()).contains("Bootstrapped", "backup-on-data-disk", "Accepted  no-redundancy\n");
+    assertThat(finished.out()).as(finished.err()).contains("Bootstrapped", "backup-on-data-disk",
+        "Accepted  no-redundancy\n");
     assertThat(finished.status()).isEqualTo(10);
     spike("secret put shop/db password=first-password").orFail();
     Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> spike("status").out().contains("no later changes"));
@@ -53,7 +54,8 @@ class InitIT {
 
     spike("init --dir ~/second --restore ~/first/recovery-kit --ca-keys ~/first/ca-keys").orFail();
     startEmptyMachine("second");
-    Spike.Result restored = spike("init finish --dir ~/second --shard ~/first/shards/epoch-1/spike.recovery.1.txt -- --temp-dir ~/");
+    Spike.Result restored = spike(
+        "init finish --dir ~/second --shard ~/first/shards/epoch-1/spike.recovery.1.txt -- --temp-dir ~/");
     assertThat(spike("secret get shop/db password").out()).as(restored.err()).contains("first-password");
   }
 
@@ -69,8 +71,9 @@ class InitIT {
     Files.createDirectory(disk.resolve("spike-keeper"));
     Files.writeString(files.resolve("keeper/sealer.key"), Base64.getEncoder().encodeToString(new byte[32]));
     for (String server : List.of("keeper", "nexus")) {
-      Path settings = Files.writeString(disk.resolve(server + ".env"), Files.readString(files.resolve(server + "/settings.env"))
-          .replace("=/var/lib", "=" + disk).replace("/etc/spike", files.toString()));
+      Path settings = Files.writeString(disk.resolve(server + ".env"),
+          Files.readString(files.resolve(server + "/settings.env"))
+              .replace("=/var/lib", "=" + disk).replace("/etc/spike", files.toString()));
       servers.add(Spike.command(server, "--config", settings.toString()).redirectErrorStream(true)
           .redirectOutput(Path.of("target", "init-" + server + ".log").toFile()).start());
     }

@@ -93,9 +93,13 @@ class ContinuousBackupIT {
 
   /** A node omits this status while its store is slow to respond. */
   private ContinuousBackupStatus status() {
-    return Awaitility.await().atMost(TestCluster.TIMEOUT).pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO)
-        .until(() -> Optional.ofNullable(ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup()),
-            Optional::isPresent).orElseThrow();
+    return Awaitility.await().atMost(TestCluster.TIMEOUT).pollInSameThread().dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> Optional.ofNullable(
+                ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup()),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   private long safe() throws Exception {

@@ -41,7 +41,8 @@ public final class ContextDirectory {
    * @param name empty for the name in the directory
    * @param isVerified whether the servers are known to use its CA
    */
-  public static Context importFrom(Path directory, String name, boolean isVerified, Console console) throws CommandException {
+  public static Context importFrom(Path directory, String name, boolean isVerified, Console console)
+      throws CommandException {
     Context given = read(directory, name);
     ConfigFile.update(console, (config, _) -> {
       Context before = config.getOrNew(given.name());
@@ -58,9 +59,12 @@ public final class ContextDirectory {
         if (before.settings().isEmpty())
           config.use(given.name());
         else if (!isUpdate(before, after, directory))
-          throw new CommandException(ExitCode.CONFLICT, "the context '" + given.name() + "' exists for another cluster or "
-              + "login; delete it with 'spike context delete', or run 'spike context import --name NAME " + directory + "'.");
-        else if (!isVerified && !files.isEmpty() && Files.exists(copies.resolve(BUNDLE)) && oldestCa(directory).isBefore(oldestCa(copies)))
+          throw new CommandException(ExitCode.CONFLICT,
+              "the context '" + given.name() + "' exists for another cluster or "
+                  + "login; delete it with 'spike context delete', or run 'spike context import --name NAME "
+                  + directory + "'.");
+        else if (!isVerified && !files.isEmpty() && Files.exists(copies.resolve(BUNDLE))
+            && oldestCa(directory).isBefore(oldestCa(copies)))
           throw new CommandException(ExitCode.CONFLICT, "'" + directory + "' is older than the context '" + given.name()
               + "', and may trust a retired CA; import a current directory, or delete the context first.");
         for (String file : files.values()) {
@@ -90,8 +94,9 @@ public final class ContextDirectory {
   /** Throws unless the key, the certificate and the bundle in a directory belong together, and are valid now. */
   public static void requireUsable(Path directory) throws CommandException {
     try {
-      var _ = SvidConfig.from(Map.of(SvidConfig.CERT_FILE, directory.resolve(CERTIFICATE).toString(), SvidConfig.KEY_FILE,
-          directory.resolve(KEY).toString(), SvidConfig.BUNDLE_FILE, directory.resolve(BUNDLE).toString()))
+      var _ = SvidConfig
+          .from(Map.of(SvidConfig.CERT_FILE, directory.resolve(CERTIFICATE).toString(), SvidConfig.KEY_FILE,
+              directory.resolve(KEY).toString(), SvidConfig.BUNDLE_FILE, directory.resolve(BUNDLE).toString()))
           .fetch(Duration.ZERO, _ -> true);
     } catch (IdentityUnavailableException e) {
       throw CommandException.usage(e.getMessage() + "; check this machine's clock, and copy current files.");
@@ -108,8 +113,9 @@ public final class ContextDirectory {
     if (before.has(Setting.ISSUER) || !before.get(Setting.SVID_KEY).equals(after.get(Setting.SVID_KEY)))
       return false;
     return !Collections.disjoint(before.addresses(), after.addresses())
-        || (before.has(Setting.CA_BUNDLE) && !Collections.disjoint(PemFiles.completeCertificates(directory.resolve(BUNDLE)),
-            PemFiles.completeCertificates(Path.of(before.get(Setting.CA_BUNDLE)))));
+        || (before.has(Setting.CA_BUNDLE)
+            && !Collections.disjoint(PemFiles.completeCertificates(directory.resolve(BUNDLE)),
+                PemFiles.completeCertificates(Path.of(before.get(Setting.CA_BUNDLE)))));
   }
 
   /** Keeps the files if another context refers to them. */

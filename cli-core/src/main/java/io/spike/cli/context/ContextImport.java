@@ -16,7 +16,8 @@ final class ContextImport implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("import", "<directory>", "Add or update a context with a personal certificate from 'spike init'.",
+    return Command.named("import", "<directory>",
+        "Add or update a context with a personal certificate from 'spike init'.",
         "Copies the certificate and its key, so that you can delete the directory. A new context becomes the current one."
             + "\n\nExample:" + "\n  spike context import spike-cluster/clients/ann")
         .with(Flag.value("NAME", "name of the context (default: the one in the directory)", NAME));

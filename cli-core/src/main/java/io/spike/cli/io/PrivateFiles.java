@@ -31,7 +31,8 @@ public final class PrivateFiles {
   private PrivateFiles() {}
 
   public static void createDirectories(Path directory) throws IOException {
-    Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.createDirectories(directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   public static boolean hasContent(Path file, byte[] content) throws IOException {

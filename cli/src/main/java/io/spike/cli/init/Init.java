@@ -46,10 +46,12 @@ final class Init extends InitVerb {
     SpecFlags flags = new SpecFlags(parsed, console);
     boolean isNew = !setup.exists();
     if (isNew && !PrivateFiles.list(setup.root()).isEmpty())
-      throw CommandException.usage("'" + setup.root() + "' is not empty, and has no " + ClusterSpec.FILE + "; use another --dir.");
+      throw CommandException
+          .usage("'" + setup.root() + "' is not empty, and has no " + ClusterSpec.FILE + "; use another --dir.");
     SetupWriter.Changes changes;
     try {
-      changes = (!isNew ? update(setup, flags) : parsed.has(RESTORE) ? restore(setup, flags) : create(setup, flags)).write(/* renew= */ false);
+      changes = (!isNew ? update(setup, flags) : parsed.has(RESTORE) ? restore(setup, flags) : create(setup, flags))
+          .write(/* renew= */ false);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
@@ -57,7 +59,8 @@ final class Init extends InitVerb {
       console.out().println("The files in " + setup.root() + " are up to date.");
       return ExitCode.OK;
     }
-    console.out().println((isNew ? "Wrote " : "Updated ") + setup.root() + ". It has private keys: copy its files only over a secure channel.");
+    console.out().println((isNew ? "Wrote " : "Updated ") + setup.root()
+        + ". It has private keys: copy its files only over a secure channel.");
     if (isNew)
       console.out().print("Sealer: " + setup.spec().sealer().describe() + "\n");
     new NextSteps(setup, console).printForSetup(changes);
@@ -69,7 +72,8 @@ final class Init extends InitVerb {
     Map<String, byte[]> bucketFiles = flags.bucketFiles(spec.backup(), Map.of());
     setup.save(ClusterState.NEW);
     return new SetupWriter(setup,
-        flags.parsed().has(SpecFlags.SPIRE) ? spec : spec.withAuthorities(List.of(setup.caKeys().createNext(spec))), bucketFiles);
+        flags.parsed().has(SpecFlags.SPIRE) ? spec : spec.withAuthorities(List.of(setup.caKeys().createNext(spec))),
+        bucketFiles);
   }
 
   private static SetupWriter update(SetupDirectory setup, SpecFlags flags) throws IOException, CommandException {
@@ -80,12 +84,14 @@ final class Init extends InitVerb {
       boolean isSameRestore = state.restoreFrom() != null && kit.spec().equals(RecoveryKit.open(setup.kit()).spec())
           && (saved.usesSpire() || flags.parsed().has(NEW_CA) != hasKeysOf(saved, flags, kit));
       if (!isSameRestore)
-        throw CommandException.usage("'" + setup.root() + "' is in use; a restore needs a new directory, so use another --dir.");
+        throw CommandException
+            .usage("'" + setup.root() + "' is in use; a restore needs a new directory, so use another --dir.");
     }
     ClusterSpec spec = flags.applyTo(saved, state.members());
     Map<String, byte[]> bucketFiles = flags.bucketFiles(spec.backup(), setup.bucketFiles());
     if (state.members() > 0 && !spec.backup().equals(saved.backup()))
-      flags.console().notice("your recovery kit will restore outdated backups; replace its copies after 'spike init finish'");
+      flags.console()
+          .notice("your recovery kit will restore outdated backups; replace its copies after 'spike init finish'");
     boolean isSame = spec.equals(saved);
     for (Map.Entry<String, byte[]> file : bucketFiles.entrySet()) {
       isSame &= PrivateFiles.hasContent(setup.root().resolve(file.getKey()), file.getValue());
@@ -93,7 +99,8 @@ final class Init extends InitVerb {
     return new SetupWriter(setup, isSame ? spec : spec.nextRevision(), bucketFiles);
   }
 
-  private static boolean hasKeysOf(ClusterSpec saved, SpecFlags flags, SetupDirectory kit) throws IOException, CommandException {
+  private static boolean hasKeysOf(ClusterSpec saved, SpecFlags flags, SetupDirectory kit)
+      throws IOException, CommandException {
     return (flags.parsed().has(CA_KEYS) ? givenKeys(flags).all() : kit.spec().authorities()).contains(saved.signer());
   }
 
@@ -106,13 +113,15 @@ final class Init extends InitVerb {
     if (old.usesSpire() == (flags.parsed().has(CA_KEYS) || flags.parsed().has(NEW_CA)))
       throw CommandException.usage(old.usesSpire()
           ? "this cluster gets its certificates from SPIRE; omit " + CA_KEYS + " and " + NEW_CA + "."
-          : "a restore needs the CA's keys with " + CA_KEYS + "; if they are lost, pass " + NEW_CA + ", and give all clients new files.");
+          : "a restore needs the CA's keys with " + CA_KEYS + "; if they are lost, pass " + NEW_CA
+              + ", and give all clients new files.");
     if (flags.parsed().has(CA_KEYS))
       spec = spec.withAuthorities(List.of(setup.caKeys().copyNewest(givenKeys(flags), old.authorities())));
     else if (flags.parsed().has(NEW_CA))
       spec = spec.withAuthorities(List.of(setup.caKeys().createNext(old)));
     if (!spec.authorities().equals(old.authorities()))
-      flags.console().notice("the restored cluster trusts only CA " + spec.signer().number() + "; clients that lack its files need new ones");
+      flags.console().notice("the restored cluster trusts only CA " + spec.signer().number()
+          + "; clients that lack its files need new ones");
     RecoveryKit.copy(kit, setup);
     setup.save(state);
     return new SetupWriter(setup, spec, bucketFiles);

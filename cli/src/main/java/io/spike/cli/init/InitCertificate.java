@@ -33,7 +33,9 @@ final class InitCertificate extends InitVerb {
         "Writes a directory for 'spike context import'. A person or workload has no access until you grant it.",
         "To revoke a certificate, use 'spike auth block'." + "\n\nExamples:" + "\n  spike init certificate ann"
             + "\n  spike init certificate bob --role superuser --ttl 90d")
-        .with(Flag.value("ROLE", "person, workload, superuser, auditor, recover or restore (default: as before, or person)", ROLE)
+        .with(Flag
+            .value("ROLE", "person, workload, superuser, auditor, recover or restore (default: as before, or person)",
+                ROLE)
             .withChoices(Stream.of(ClientRole.values()).map(ClientRole::label).toArray(String[]::new)))
         .with(Flag.value("DURATION", "lifetime (default: as before, or 365d; 8h for recover and restore)", TTL))
         .with(directoryFlag());
@@ -47,16 +49,21 @@ final class InitCertificate extends InitVerb {
     ClientFiles clients = new ClientFiles(setup, spec);
     try {
       ClientRole.requireName(name);
-      ClientRole role = parsed.has(ROLE) ? role(parsed.value(ROLE, "")) : clients.findRole(name).orElse(ClientRole.PERSON);
+      ClientRole role = parsed.has(ROLE)
+          ? role(parsed.value(ROLE, ""))
+          : clients.findRole(name).orElse(ClientRole.PERSON);
       Duration ttl = parsed.has(TTL)
           ? Durations.parse(parsed.value(TTL, ""))
-          : clients.findLifetime(name).orElse(role.isTemporary() ? TEMPORARY_LIFETIME : SetupWriter.CERTIFICATE_LIFETIME);
+          : clients.findLifetime(name)
+              .orElse(role.isTemporary() ? TEMPORARY_LIFETIME : SetupWriter.CERTIFICATE_LIFETIME);
       X509Certificate issued = clients.issue(name, role, ttl);
       SpiffeId id = spec.id(role.path(name));
       console.out().println("Issued " + id + ", valid until " + issued.getNotAfter().toInstant() + ".");
-      console.out().println("Give " + setup.clients().resolve(name) + " to its owner, who runs 'spike context import DIRECTORY'.");
+      console.out().println(
+          "Give " + setup.clients().resolve(name) + " to its owner, who runs 'spike context import DIRECTORY'.");
       if (role == ClientRole.PERSON || role == ClientRole.WORKLOAD)
-        console.out().println("Grant access with 'spike access grant " + (role == ClientRole.PERSON ? "person:" + name : id) + " FOLDER/ --as reader'.");
+        console.out().println("Grant access with 'spike access grant "
+            + (role == ClientRole.PERSON ? "person:" + name : id) + " FOLDER/ --as reader'.");
       return ExitCode.OK;
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
@@ -64,7 +71,9 @@ final class InitCertificate extends InitVerb {
   }
 
   private static ClientRole role(String label) throws CommandException {
-    return Stream.of(ClientRole.values()).filter(role -> role.label().equals(label)).findFirst().orElseThrow(() -> CommandException
-        .usage(ROLE + " must be one of " + Stream.of(ClientRole.values()).map(ClientRole::label).collect(joining(", ")) + "."));
+    return Stream.of(ClientRole.values()).filter(role -> role.label().equals(label)).findFirst()
+        .orElseThrow(() -> CommandException
+            .usage(ROLE + " must be one of "
+                + Stream.of(ClientRole.values()).map(ClientRole::label).collect(joining(", ")) + "."));
   }
 }

@@ -43,9 +43,11 @@ final class InitFinish extends InitVerb {
         "Waits for the servers, and does what is due. Saves the recovery kit and new recovery shards, sets up your",
         "context, and exits like 'spike status --check'. You can run it again at any time. It never bootstraps a cluster",
         "that had data, or beside backups. Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
-            + "\n  spike init finish" + "\n  spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
+            + "\n  spike init finish"
+            + "\n  spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
         .with(Flag.value("FILE", "a recovery shard file or -, to restore or unseal; repeatable", SHARD).repeatable())
-        .with(Flag.toggle("only add new hosts' nodes, so that a single host can then restart without an outage", JOIN_ONLY))
+        .with(Flag.toggle("only add new hosts' nodes, so that a single host can then restart without an outage",
+            JOIN_ONLY))
         .with(directoryFlag()).with(timeoutFlag());
   }
 
@@ -53,7 +55,8 @@ final class InitFinish extends InitVerb {
   int execute(ParsedArguments parsed, Console console) throws IOException, InterruptedException, CommandException {
     SetupDirectory directory = directory(parsed, console);
     if (parsed.arguments().size() > parsed.argumentsAfterDashes())
-      throw CommandException.usage("'spike init finish' takes no arguments; name the directory with --dir, and each shard with its own --shard.");
+      throw CommandException.usage(
+          "'spike init finish' takes no arguments; name the directory with --dir, and each shard with its own --shard.");
     ClusterSpec spec = directory.spec();
     ClusterState state = directory.state();
     if (!parsed.arguments().isEmpty() && state.restoreFrom() == null)
@@ -69,23 +72,27 @@ final class InitFinish extends InitVerb {
       ClusterSetup setup = new ClusterSetup(cluster, restore);
       setup.awaitServers();
       // Before the other steps, so that 'spike status' works if one fails.
-      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "", /* isVerified= */ true, console);
+      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "",
+          /* isVerified= */ true, console);
       setup.formCluster();
       if (parsed.has(JOIN_ONLY)) {
-        console.out().println("All nodes have joined. Install the other hosts' files, and run '" + directory.command("finish") + "'.");
+        console.out().println(
+            "All nodes have joined. Install the other hosts' files, and run '" + directory.command("finish") + "'.");
         return ExitCode.OK;
       }
       String shards = setup.secureKeys();
       console.out().println("Your context is '" + context.name() + "'. 'spike ui' opens the console.");
       ActiveContext.warnIfUnused(context, console);
       if (spec.usesSpire() && spec.revisions().size() > 1)
-        console.notice("with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
+        console.notice(
+            "with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
       console.out().print("\nA restore needs the backups, the recovery kit and " + shards + ".\n");
       printWhatToMove(directory, spec, console.out());
       if (spec.authorities().size() <= 1)
         return exitCode;
-      console.notice("the old CA is still trusted; continue with '" + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
+      console.notice("the old CA is still trusted; continue with '"
+          + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
       return exitCode == ExitCode.OK ? ExitCode.CHANGES : exitCode;
     }
   }
@@ -97,8 +104,10 @@ final class InitFinish extends InitVerb {
     if (!epochs.isEmpty())
       out.println("      Shards decrypt the backups of their epoch. Keep them apart from the backups"
           + (spec.hosts().size() == 1 ? "." : ", each with another person."));
-    out.print("  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.\n");
+    out.print(
+        "  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.\n");
     if (!spec.usesSpire())
-      out.print("  The rest of " + directory.root() + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
+      out.print("  The rest of " + directory.root()
+          + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
   }
 }

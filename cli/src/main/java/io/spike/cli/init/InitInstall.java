@@ -25,11 +25,14 @@ final class InitInstall extends InitVerb {
 
   @Override
   public Command command() {
-    return Command.named("install", "<directory>", "Install a host's files on this machine, and start its servers. Requires root.",
+    return Command.named("install", "<directory>",
+        "Install a host's files on this machine, and start its servers. Requires root.",
         "Checks the host name and the ports, and creates the sealer's key. Restarts a server only if its settings have",
-        "changed, and waits until it is ready again." + "\n\nExample:" + "\n  spike init install spike-cluster/hosts/a.example.org")
+        "changed, and waits until it is ready again." + "\n\nExample:"
+            + "\n  spike init install spike-cluster/hosts/a.example.org")
         .with(Flag.toggle("accept a host name whose address is forwarded to this machine", BEHIND_NAT))
-        .with(Flag.toggle("prepare Docker volumes instead of systemd services; the host's compose.yaml passes this", COMPOSE))
+        .with(Flag.toggle("prepare Docker volumes instead of systemd services; the host's compose.yaml passes this",
+            COMPOSE))
         .with(Flag.toggle("accept files from an outdated copy of the administrator's directory", ALLOW_OUTDATED))
         .with(timeoutFlag());
   }

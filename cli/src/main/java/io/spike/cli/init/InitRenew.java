@@ -28,8 +28,10 @@ final class InitRenew extends InitVerb {
     ClusterSpec spec = specWithCa(setup).nextRevision();
     SetupWriter.Changes changes = new SetupWriter(setup, spec, setup.bucketFiles()).write(/* renew= */ true);
     console.out().println("The hosts' new certificates are valid until "
-        + setup.certificate(spec.hosts().getFirst(), Server.NEXUS).read().orElseThrow().getNotAfter().toInstant() + ".");
-    if (spec.signer().certificate().getNotAfter().toInstant().isBefore(Instant.now().plus(SetupWriter.CERTIFICATE_LIFETIME)))
+        + setup.certificate(spec.hosts().getFirst(), Server.NEXUS).read().orElseThrow().getNotAfter().toInstant()
+        + ".");
+    if (spec.signer().certificate().getNotAfter().toInstant()
+        .isBefore(Instant.now().plus(SetupWriter.CERTIFICATE_LIFETIME)))
       console.notice("the CA expires then; replace it with '" + setup.command("replace-ca start") + "'");
     NextSteps next = new NextSteps(setup, console);
     next.printSkipped(changes.clients());

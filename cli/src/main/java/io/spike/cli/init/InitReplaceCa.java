@@ -23,7 +23,8 @@ final class InitReplaceCa extends InitVerb {
 
   @Override
   public Command command() {
-    return Command.named("replace-ca", "<start|switch|retire|now>", "Replace the CA, and with it all certificates and their keys.",
+    return Command.named("replace-ca", "<start|switch|retire|now>",
+        "Replace the CA, and with it all certificates and their keys.",
         "Without downtime, this takes three steps. Install the hosts' files after each.",
         "\n  start   Create a new CA, and trust both." + "\n  switch  Issue all certificates from the new CA."
             + "\n  retire  Stop trusting the old CA.",
@@ -51,18 +52,23 @@ final class InitReplaceCa extends InitVerb {
     ClusterSpec spec = specWithCa(setup);
     boolean isRepeated = nextStep(spec).equals(following) && !(step.equals("retire") && spec.signer().number() == 1);
     if (step.equals("now") || step.equals(nextStep(spec)))
-      spec = spec.withAuthorities(advance(step, new ClusterAccess(setup, spec, console, new Waiter(console, timeout(parsed))))).nextRevision();
+      spec = spec
+          .withAuthorities(advance(step, new ClusterAccess(setup, spec, console, new Waiter(console, timeout(parsed)))))
+          .nextRevision();
     else if (isRepeated)
       console.out().println("This step was already done.");
     else
-      throw new CommandException(ExitCode.CONFLICT, "the next step is '" + setup.command("replace-ca " + nextStep(spec)) + "'.");
+      throw new CommandException(ExitCode.CONFLICT,
+          "the next step is '" + setup.command("replace-ca " + nextStep(spec)) + "'.");
     SetupWriter.Changes changes = new SetupWriter(setup, spec, setup.bucketFiles()).write(/* renew= */ false);
     printNextSteps(step, setup, changes, console);
-    new NextSteps(setup, console).printInstall(spec.hosts(), following.equals("start") ? "finish" : "replace-ca " + following);
+    new NextSteps(setup, console).printInstall(spec.hosts(),
+        following.equals("start") ? "finish" : "replace-ca " + following);
     return ExitCode.OK;
   }
 
-  private static List<Authority> advance(String step, ClusterAccess cluster) throws IOException, InterruptedException, CommandException {
+  private static List<Authority> advance(String step, ClusterAccess cluster)
+      throws IOException, InterruptedException, CommandException {
     ClusterSpec spec = cluster.spec();
     CaKeys keys = cluster.setup().caKeys();
     if (step.equals("now"))
@@ -85,7 +91,8 @@ final class InitReplaceCa extends InitVerb {
     Path bundle = setup.root().resolve(ContextDirectory.BUNDLE);
     console.out().println(switch (step) {
       case "start" -> "The hosts' files now trust the old and the new CA.";
-      case "switch" -> "All certificates are now from the new CA. Update the clients BEFORE the hosts, or they cannot connect.";
+      case "switch" ->
+        "All certificates are now from the new CA. Update the clients BEFORE the hosts, or they cannot connect.";
       default -> "The files now trust only the new CA. Servers and clients accept the old one until they have them.";
     });
     if (step.equals("start"))

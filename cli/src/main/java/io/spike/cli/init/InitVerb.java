@@ -20,7 +20,8 @@ abstract class InitVerb implements Verb {
 
   static final String DIRECTORY = "--dir";
 
-  abstract int execute(ParsedArguments parsed, Console console) throws IOException, InterruptedException, CommandException;
+  abstract int execute(ParsedArguments parsed, Console console)
+      throws IOException, InterruptedException, CommandException;
 
   @Override
   public final int run(ParsedArguments parsed, Console console) throws CommandException {
@@ -40,7 +41,8 @@ abstract class InitVerb implements Verb {
   }
 
   static Flag directoryFlag() {
-    return Flag.value("DIR", "the administrator's directory, with all files of the cluster", DIRECTORY).withDefault(SetupDirectory.DEFAULT);
+    return Flag.value("DIR", "the administrator's directory, with all files of the cluster", DIRECTORY)
+        .withDefault(SetupDirectory.DEFAULT);
   }
 
   static Flag timeoutFlag() {

@@ -24,7 +24,8 @@ record NextSteps(SetupDirectory setup, Console console) {
     ClusterState state = setup.state();
     if (spec.usesSpire())
       print("On the SPIRE server, whose agents must have the IDs " + spec.id("/node/HOST") + ", run:",
-          Stream.of(SpireEntries.FILE, SpireEntries.FINISH_FILE).map(file -> "sh " + quote(setup.root().resolve(file))).toList());
+          Stream.of(SpireEntries.FILE, SpireEntries.FINISH_FILE).map(file -> "sh " + quote(setup.root().resolve(file)))
+              .toList());
     String finish = "finish" + (state.restoreFrom() == null ? "" : " --shard FILE");
     if (state.members() == 1 && changes.hosts().size() == spec.hosts().size() && spec.hosts().size() > 1) {
       // The only node can restart without an outage once the others have joined.
@@ -45,12 +46,14 @@ record NextSteps(SetupDirectory setup, Console console) {
   }
 
   void printClients(List<Path> clients) {
-    print("Give these directories to their owners, who run 'spike context import DIRECTORY':", clients.stream().map(NextSteps::quote).toList());
+    print("Give these directories to their owners, who run 'spike context import DIRECTORY':",
+        clients.stream().map(NextSteps::quote).toList());
   }
 
   void printSkipped(List<Path> renewed) throws IOException {
-    print("These certificates have expired or are temporary, and were not renewed:", PrivateFiles.list(setup.clients()).stream()
-        .filter(client -> Files.isDirectory(client) && !renewed.contains(client)).map(NextSteps::quote).toList());
+    print("These certificates have expired or are temporary, and were not renewed:",
+        PrivateFiles.list(setup.clients()).stream()
+            .filter(client -> Files.isDirectory(client) && !renewed.contains(client)).map(NextSteps::quote).toList());
   }
 
   private void print(String title, List<String> lines) {

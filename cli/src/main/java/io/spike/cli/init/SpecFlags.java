@@ -45,14 +45,22 @@ record SpecFlags(ParsedArguments parsed, Console console) {
 
   static Command addTo(Command command) {
     return command
-        .with(Flag.value("NAME[=ZONE]", "a machine's DNS name or IPv4 address; repeatable. Several hosts need zones", HOST).repeatable())
-        .with(Flag.value("TARGET", "a directory on another disk that all hosts share, s3://BUCKET/FOLDER or https://HOST/BUCKET/FOLDER", BACKUP))
-        .with(Flag.value("FILE", "the bucket's access key and secret key, one per line (default: the hosts' IAM role)", CREDENTIALS))
+        .with(Flag
+            .value("NAME[=ZONE]", "a machine's DNS name or IPv4 address; repeatable. Several hosts need zones", HOST)
+            .repeatable())
+        .with(Flag.value("TARGET",
+            "a directory on another disk that all hosts share, s3://BUCKET/FOLDER or https://HOST/BUCKET/FOLDER",
+            BACKUP))
+        .with(Flag.value("FILE", "the bucket's access key and secret key, one per line (default: the hosts' IAM role)",
+            CREDENTIALS))
         .with(Flag.value("NAME", "the bucket's region", REGION))
         .with(Flag.value("FILE", "the CA of the bucket's endpoint, if the hosts do not trust it", BACKUP_CA))
-        .with(Flag.value("SEALER", "what encrypts the shards on disk: auto, tpm, key-file, aws-kms:KEY or pkcs11:ATTRIBUTES (default: auto)", SEALER))
+        .with(Flag.value("SEALER",
+            "what encrypts the shards on disk: auto, tpm, key-file, aws-kms:KEY or pkcs11:ATTRIBUTES (default: auto)",
+            SEALER))
         .with(Flag.value("NAME", "the administrator's name in the audit log (default: your user name)", ADMIN))
-        .with(Flag.value("NAME", "the domain of all SPIFFE IDs, which cannot be changed later (default: spike.ist)", TRUST_DOMAIN))
+        .with(Flag.value("NAME", "the domain of all SPIFFE IDs, which cannot be changed later (default: spike.ist)",
+            TRUST_DOMAIN))
         .with(Flag.value("N", "add this to the ports 8200, 8443, 8444 and 8553 to 8555", PORT_OFFSET))
         .with(Flag.toggle("write SPIRE registration entries instead of certificates", SPIRE));
   }
@@ -60,44 +68,54 @@ record SpecFlags(ParsedArguments parsed, Console console) {
   /** The description of a new cluster, which has no CA yet. */
   ClusterSpec toNewSpec() throws CommandException {
     if (!parsed.has(HOST) || !parsed.has(BACKUP))
-      throw CommandException.usage("a new cluster needs --host and --backup, as in 'spike init --host spike.example.org --backup "
-          + "/mnt/backups'. To change a cluster, name its directory with --dir.");
+      throw CommandException
+          .usage("a new cluster needs --host and --backup, as in 'spike init --host spike.example.org --backup "
+              + "/mnt/backups'. To change a cluster, name its directory with --dir.");
     if (parsed.has(SPIRE) && !parsed.has(TRUST_DOMAIN))
       throw CommandException.usage(SPIRE + " requires the " + TRUST_DOMAIN + " of your SPIRE server.");
     List<Host> hosts = hosts(List.of(), 0);
-    return new ClusterSpec(UUID.randomUUID(), List.of(ClusterSpec.FIRST_REVISION), name(hosts), parsed.value(TRUST_DOMAIN, Roles.DEFAULT_TRUST_ROOT), hosts,
-        backup("", ""), new Sealer(parsed.value(SEALER, Sealer.AUTO.value())), parsed.value(ADMIN, userName()), List.of());
+    return new ClusterSpec(UUID.randomUUID(), List.of(ClusterSpec.FIRST_REVISION), name(hosts),
+        parsed.value(TRUST_DOMAIN, Roles.DEFAULT_TRUST_ROOT), hosts,
+        backup("", ""), new Sealer(parsed.value(SEALER, Sealer.AUTO.value())), parsed.value(ADMIN, userName()),
+        List.of());
   }
 
   /** @param members how many hosts have the cluster's data */
   ClusterSpec applyTo(ClusterSpec saved, int members) throws CommandException {
-    if (!parsed.value(TRUST_DOMAIN, saved.trustDomain()).equals(saved.trustDomain()) || (parsed.has(SPIRE) && !saved.usesSpire()))
+    if (!parsed.value(TRUST_DOMAIN, saved.trustDomain()).equals(saved.trustDomain())
+        || (parsed.has(SPIRE) && !saved.usesSpire()))
       throw CommandException.usage("a cluster keeps its trust domain, " + saved.trustDomain()
           + ", and the source of its certificates; for a new cluster, use another --dir.");
     List<Host> hosts = hosts(saved.hosts(), members);
     Sealer sealer = new Sealer(parsed.value(SEALER, saved.sealer().value()));
     // Hosts keep their keys, so a change must promise no more than they have.
     boolean isCompatible = sealer.equals(saved.sealer())
- || (!sealer.equals(Sealer.TPM) && !sealer.isKeyService() && !saved.sealer().isKeyService());
+        || (!sealer.equals(Sealer.TPM) && !sealer.isKeyService() && !saved.sealer().isKeyService());
     if (members > 0 && !isCompatible)
-      throw CommandException.usage("the Keepers' shards are encrypted by the current sealer; to change it, set " + Sealer.VARIABLE
-          + " and SPIKE_KEEPER_PREVIOUS_SEALER in " + Server.KEEPER.overridesFile() + " on each host.");
+      throw CommandException
+          .usage("the Keepers' shards are encrypted by the current sealer; to change it, set " + Sealer.VARIABLE
+              + " and SPIKE_KEEPER_PREVIOUS_SEALER in " + Server.KEEPER.overridesFile() + " on each host.");
     requireMembersKept(saved.hosts().stream().limit(members).toList(), hosts);
     if (members == 0 && hosts.size() != saved.hosts().size() && !parsed.has(Init.RESTORE))
-      console.notice("nodes that have already started keep the earlier hosts; if the cluster was never bootstrapped, stop them and delete "
-          + Server.NEXUS.dataDirectory());
-    return new ClusterSpec(saved.group(), saved.revisions(), members == 0 ? name(hosts) : saved.name(), saved.trustDomain(), hosts,
-        backup(saved.backup().target(), saved.backup().region()), sealer, parsed.value(ADMIN, saved.admin()), saved.authorities());
+      console.notice(
+          "nodes that have already started keep the earlier hosts; if the cluster was never bootstrapped, stop them and delete "
+              + Server.NEXUS.dataDirectory());
+    return new ClusterSpec(saved.group(), saved.revisions(), members == 0 ? name(hosts) : saved.name(),
+        saved.trustDomain(), hosts,
+        backup(saved.backup().target(), saved.backup().region()), sealer, parsed.value(ADMIN, saved.admin()),
+        saved.authorities());
   }
 
   /** A position selects a Keeper's shard, and a majority must keep its data while another host is replaced. */
   private static void requireMembersKept(List<Host> members, List<Host> hosts) throws CommandException {
     List<String> names = hosts.stream().map(Host::name).toList();
-    List<Host> replaced = members.stream().filter(member -> names.indexOf(member.name()) != member.number() - 1).toList();
+    List<Host> replaced = members.stream().filter(member -> names.indexOf(member.name()) != member.number() - 1)
+        .toList();
     if (hosts.size() < members.size() || replaced.size() > (members.size() > 1 ? 1 : 0)
         || replaced.stream().anyMatch(member -> names.contains(member.name())))
-      throw CommandException.usage("this directory is for the cluster on " + members.stream().map(Host::name).collect(joining(", "))
-          + "; list these hosts first and in this order, or use another --dir for a new cluster.");
+      throw CommandException
+          .usage("this directory is for the cluster on " + members.stream().map(Host::name).collect(joining(", "))
+              + "; list these hosts first and in this order, or use another --dir for a new cluster.");
   }
 
   /** Members keep their ports, because their peers and clients use them. */
@@ -110,34 +128,41 @@ record SpecFlags(ParsedArguments parsed, Console console) {
       int offset = parsed.has(PORT_OFFSET) && before.filter(host -> host.number() <= members).isEmpty()
           ? parsed.number(PORT_OFFSET)
           : before.or(() -> saved.stream().findFirst()).map(Host::portOffset).orElse(0);
-      hosts.add(new Host(hosts.size() + 1, name, parts.length > 1 ? parts[1] : before.map(Host::zone).orElse(""), offset));
+      hosts.add(
+          new Host(hosts.size() + 1, name, parts.length > 1 ? parts[1] : before.map(Host::zone).orElse(""), offset));
     }
     if (hosts.isEmpty())
       throw CommandException.usage(HOST + " names no host.");
     int requested = parsed.has(PORT_OFFSET) ? parsed.number(PORT_OFFSET) : hosts.getFirst().portOffset();
     if (hosts.stream().noneMatch(host -> host.portOffset() == requested))
-      throw CommandException.usage("hosts that have joined keep their ports; " + PORT_OFFSET + " applies only to new ones.");
+      throw CommandException
+          .usage("hosts that have joined keep their ports; " + PORT_OFFSET + " applies only to new ones.");
     return hosts;
   }
 
   private BackupLocation backup(String target, String region) throws CommandException {
     BackupLocation backup = new BackupLocation(parsed.value(BACKUP, target), parsed.value(REGION, region));
     if (backup.isDirectory() && Stream.of(REGION, CREDENTIALS, BACKUP_CA).anyMatch(parsed::has))
-      throw CommandException.usage(CREDENTIALS + ", " + REGION + " and " + BACKUP_CA + " are for a bucket, not a directory.");
+      throw CommandException
+          .usage(CREDENTIALS + ", " + REGION + " and " + BACKUP_CA + " are for a bucket, not a directory.");
     return backup;
   }
 
   /** The bucket's files, by name. */
-  Map<String, byte[]> bucketFiles(BackupLocation backup, Map<String, byte[]> saved) throws IOException, CommandException {
+  Map<String, byte[]> bucketFiles(BackupLocation backup, Map<String, byte[]> saved)
+      throws IOException, CommandException {
     Map<String, byte[]> files = new HashMap<>(backup.isDirectory() ? Map.of() : saved);
     if (parsed.has(CREDENTIALS)) {
-      List<String> lines = TextFile.read(parsed.value(CREDENTIALS, ""), console).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+      List<String> lines = TextFile.read(parsed.value(CREDENTIALS, ""), console).lines().map(String::strip)
+          .filter(line -> !line.isEmpty()).toList();
       if (lines.size() != 2 || !lines.getFirst().matches("[^=\\s\\[,]+"))
-        throw CommandException.usage("the file of " + CREDENTIALS + " must have only the access key and the secret key, one per line.");
+        throw CommandException
+            .usage("the file of " + CREDENTIALS + " must have only the access key and the secret key, one per line.");
       files.put(BackupLocation.CREDENTIALS, (String.join("\n", lines) + "\n").getBytes(UTF_8));
     }
     if (parsed.has(BACKUP_CA))
-      files.put(BackupLocation.CA, Pem.of(PemFiles.completeCertificates(console.directory().resolve(parsed.value(BACKUP_CA, "")))).getBytes(UTF_8));
+      files.put(BackupLocation.CA, Pem
+          .of(PemFiles.completeCertificates(console.directory().resolve(parsed.value(BACKUP_CA, "")))).getBytes(UTF_8));
     return files;
   }
 

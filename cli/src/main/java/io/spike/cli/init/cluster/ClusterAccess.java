@@ -44,7 +44,8 @@ public record ClusterAccess(SetupDirectory setup, ClusterSpec spec, Console cons
       return WorkloadApi.fetch(socket.isEmpty() ? SpireEntries.SOCKET : socket, IDENTITY_TIMEOUT, id::equals);
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "SPIRE did not issue " + id + ": " + e.getMessage() + ".",
-          List.of("Run " + SpireEntries.FILE + " and " + SpireEntries.FINISH_FILE + " on the SPIRE server, and then this command as "
+          List.of("Run " + SpireEntries.FILE + " and " + SpireEntries.FINISH_FILE
+              + " on the SPIRE server, and then this command as "
               + spec.admin() + " on " + spec.hosts().getFirst().name() + "."));
     } catch (IOException e) {
       throw PrivateFiles.toError(e);
@@ -62,13 +63,15 @@ public record ClusterAccess(SetupDirectory setup, ClusterSpec spec, Console cons
   }
 
   SpikeClient open(Role role, List<Host> hosts) throws CommandException {
-    return SpikeClient.open(ClientSettings.of(hosts.stream().map(host -> URI.create(host.url(Port.API))).toList(), identity(role), roles()::isNexus));
+    return SpikeClient.open(ClientSettings.of(hosts.stream().map(host -> URI.create(host.url(Port.API))).toList(),
+        identity(role), roles()::isNexus));
   }
 
   /** Runs another command in a role, with the streams and variables of {@code base}. Returns its exit code. */
   int run(Role role, Verb verb, List<String> arguments, Console base) throws CommandException {
     return verb.run(Parser.parse(verb.command(), arguments.toArray(String[]::new)),
-        new Console(base.in(), base.out(), base.err(), base.environment(), base.directory(), base.terminal(), (_, _) -> open(role)));
+        new Console(base.in(), base.out(), base.err(), base.environment(), base.directory(), base.terminal(),
+            (_, _) -> open(role)));
   }
 
   /** The status as the leader sees it, if there is one. */

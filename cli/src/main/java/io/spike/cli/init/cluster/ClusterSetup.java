@@ -33,9 +33,12 @@ import java.util.Set;
 public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
 
   /** The problems that a sound cluster has for a moment after a start, a new member or a new root key. */
-  private static final Set<ProblemCode> TRANSIENT = Set.of(ProblemCode.STATUS_INCOMPLETE, ProblemCode.QUORUM_LOST, ProblemCode.NO_SERVING_NODE,
-      ProblemCode.NODE_UNREACHABLE, ProblemCode.NODE_NOT_SERVING, ProblemCode.STORAGE_STALLED, ProblemCode.BACKUP_OVERDUE, ProblemCode.BACKUP_BEHIND,
-      ProblemCode.BACKUP_FAILING, ProblemCode.TOO_FEW_KEEPERS, ProblemCode.KEEPER_WITHOUT_SHARD, ProblemCode.KEEPER_NOT_CHECKED,
+  private static final Set<ProblemCode> TRANSIENT = Set.of(ProblemCode.STATUS_INCOMPLETE, ProblemCode.QUORUM_LOST,
+      ProblemCode.NO_SERVING_NODE,
+      ProblemCode.NODE_UNREACHABLE, ProblemCode.NODE_NOT_SERVING, ProblemCode.STORAGE_STALLED,
+      ProblemCode.BACKUP_OVERDUE, ProblemCode.BACKUP_BEHIND,
+      ProblemCode.BACKUP_FAILING, ProblemCode.TOO_FEW_KEEPERS, ProblemCode.KEEPER_WITHOUT_SHARD,
+      ProblemCode.KEEPER_NOT_CHECKED,
       ProblemCode.SEALED_AFTER_RESTART, ProblemCode.ROOT_ROTATION_UNFINISHED, ProblemCode.CERTIFICATE_EXPIRING);
 
   /** Unsealing and the export of new shards are urgent, so they come before the wait for all servers. */
@@ -64,12 +67,15 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       String clusterId = awaitUnsealed(admin);
       List<Host> hosts = cluster.spec().hosts();
       for (MemberDetails member : admin.members().list()) {
-        if (!member.state().equals(MemberDetails.ASKING) && hosts.stream().noneMatch(host -> host.node().equals(member.name())))
-          throw new CommandException(ExitCode.CONFLICT, "the cluster has the node " + member.name() + " at " + member.raftAddress()
+        if (!member.state().equals(MemberDetails.ASKING)
+            && hosts.stream().noneMatch(host -> host.node().equals(member.name())))
+          throw new CommandException(ExitCode.CONFLICT, "the cluster has the node " + member.name() + " at "
+              + member.raftAddress()
               + ", which this directory lacks; add its --host with 'spike init', or run 'spike operator members remove'.");
       }
       for (Host host : hosts) {
-        cluster.waiter().require(host.name() + " has not joined the cluster; correct this, and run the command again:", () -> join(admin, host));
+        cluster.waiter().require(host.name() + " has not joined the cluster; correct this, and run the command again:",
+            () -> join(admin, host));
       }
       if (setup.state().members() != hosts.size())
         PrivateFiles.write(keepersDue(), "");
@@ -113,17 +119,21 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     return false;
   }
 
-  private void initialize(SpikeClient admin, ServerProbe probe) throws IOException, InterruptedException, CommandException {
+  private void initialize(SpikeClient admin, ServerProbe probe)
+      throws IOException, InterruptedException, CommandException {
     ClusterState state = cluster.setup().state();
     BackupLocation source = state.restoreFrom();
     if (source == null && !state.clusterId().isEmpty())
-      throw new CommandException(ExitCode.CONFLICT, "the cluster was not bootstrapped, because it had data before, and its nodes are empty now.",
-          List.of("Bring their disks back, or restore the backups as " + cluster.setup().kit().resolve("README.txt") + " describes."));
+      throw new CommandException(ExitCode.CONFLICT,
+          "the cluster was not bootstrapped, because it had data before, and its nodes are empty now.",
+          List.of("Bring their disks back, or restore the backups as " + cluster.setup().kit().resolve("README.txt")
+              + " describes."));
     probe.requireCurrentFiles();
     if (source != null)
       restore.upload(source);
     else if (restore.hasShards())
-      throw CommandException.usage("this directory is for a new cluster, which takes no --shard; start a restore with 'spike init --restore'.");
+      throw CommandException.usage(
+          "this directory is for a new cluster, which takes no --shard; start a restore with 'spike init --restore'.");
     else
       new FirstBootstrap(cluster).run(admin);
   }
@@ -137,12 +147,14 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       if (setup.state().clusterId().isEmpty())
         setup.save(new ClusterState(status.clusterId(), status.nodes().size(), null));
       if (!setup.state().clusterId().equals(status.clusterId()))
-        throw new CommandException(ExitCode.CONFLICT, "these hosts run the cluster " + status.clusterId() + ", but '" + setup.root()
-            + "' is for " + setup.state().clusterId() + "; use that cluster's directory.");
+        throw new CommandException(ExitCode.CONFLICT,
+            "these hosts run the cluster " + status.clusterId() + ", but '" + setup.root()
+                + "' is for " + setup.state().clusterId() + "; use that cluster's directory.");
       if (status.nodes().stream().anyMatch(node -> node.seal() == SealState.UNSEALED))
         return List.of();
       if (!restore.hasShards() && status.nodes().stream().anyMatch(node -> node.seal() == SealState.SEALED_BY_OPERATOR))
-        throw new CommandException(ExitCode.NOT_READY, "an operator has sealed the cluster; run 'spike operator unseal' first.");
+        throw new CommandException(ExitCode.NOT_READY,
+            "an operator has sealed the cluster; run 'spike operator unseal' first.");
       if (restore.hasShards())
         restore.unseal();
       return List.of("the cluster is sealed; if its Keepers have no shards, pass the recovery shards with --shard");
@@ -156,7 +168,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     if (state.equals(MemberDetails.VOTER))
       return List.of();
     if (state.isEmpty())
-      return List.of(host.node() + " has not requested to join; check that port " + host.port(Port.RAFT) + " is open between the hosts");
+      return List.of(host.node() + " has not requested to join; check that port " + host.port(Port.RAFT)
+          + " is open between the hosts");
     if (state.equals(MemberDetails.ASKING)) {
       admin.members().add(host.node());
       cluster.console().out().println("Added " + host.name() + " as " + host.node() + ".");
@@ -166,7 +179,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
 
   private void checkRetiredCas(ServerProbe probe) throws IOException, InterruptedException, CommandException {
     for (Authority authority : cluster.setup().caKeys().all()) {
-      if (!cluster.spec().authorities().contains(authority) && authority.certificate().getNotAfter().toInstant().isAfter(Instant.now())) {
+      if (!cluster.spec().authorities().contains(authority)
+          && authority.certificate().getNotAfter().toInstant().isAfter(Instant.now())) {
         probe.awaitTrust(authority, /* isExpected= */ false);
         cluster.console().out().println("All servers refuse certificates of CA " + authority.number() + ".");
       }
@@ -192,7 +206,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     if (backup != null && backup.safePosition() == null && !status.rehearsal())
       return List.of("no backup has been verified yet");
     return Objects.requireNonNullElse(status.problems(), List.<ClusterProblem>of()).stream()
-        .filter(problem -> !problem.accepted() && ProblemCode.fromWire(problem.code()).filter(TRANSIENT::contains).isPresent())
+        .filter(problem -> !problem.accepted()
+            && ProblemCode.fromWire(problem.code()).filter(TRANSIENT::contains).isPresent())
         .map(problem -> problem.code() + ": " + String.join("; ", problem.details())).toList();
   }
 }

@@ -27,21 +27,25 @@ import java.util.Objects;
 record FirstBootstrap(ClusterAccess cluster) {
 
   void run(SpikeClient admin) throws IOException, InterruptedException, CommandException {
-    cluster.waiter().require("the cluster was not bootstrapped, because its nodes are not ready:", () -> findObstacles(admin.cluster()));
+    cluster.waiter().require("the cluster was not bootstrapped, because its nodes are not ready:",
+        () -> findObstacles(admin.cluster()));
     // The shards of an interrupted run may be replaced. Keepers never give up those that a cluster has sent them.
     Path started = cluster.setup().root().resolve("bootstrap-started");
     boolean isRepeated = !PrivateFiles.write(started, "");
     ClusterSpec spec = cluster.spec();
     Bootstrap.Settings settings = new Bootstrap.Settings(ClientSettings.parse(spec.urls(Port.KEEPER)),
-        ClientSettings.parse(spec.urls(Port.API)), spec.hosts().size(), spec.threshold(), isRepeated, cluster.waiter().timeout());
+        ClientSettings.parse(spec.urls(Port.API)), spec.hosts().size(), spec.threshold(), isRepeated,
+        cluster.waiter().timeout());
     try {
       new Bootstrap(new FixedSource(cluster.identity(Role.BOOTSTRAP)), cluster.roles(), settings, _ -> {}).run();
     } catch (BootstrapException e) {
       if (e.kind() != BootstrapException.Kind.CONFLICT)
-        throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".", List.of("Run this command again; it needs no --force."));
+        throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".",
+            List.of("Run this command again; it needs no --force."));
       Files.delete(started);
-      throw new CommandException(ExitCode.CONFLICT, "the cluster was not bootstrapped, because a Keeper already has a shard; "
-          + "if the nodes have lost their disks, use 'spike init --restore'.");
+      throw new CommandException(ExitCode.CONFLICT,
+          "the cluster was not bootstrapped, because a Keeper already has a shard; "
+              + "if the nodes have lost their disks, use 'spike init --restore'.");
     }
     Files.delete(started);
     cluster.console().out().println("Bootstrapped the cluster.");
@@ -56,13 +60,15 @@ record FirstBootstrap(ClusterAccess cluster) {
       BackupTargetStatus found = node.backupTarget();
       if (found == null || found.state() == BackupTargetState.UNKNOWN)
         obstacles.add(node.role() == NodeRole.UNREACHABLE
-            ? node.name() + " cannot be reached by the other nodes; open port " + cluster.spec().hosts().getFirst().port(Port.RAFT)
+            ? node.name() + " cannot be reached by the other nodes; open port "
+                + cluster.spec().hosts().getFirst().port(Port.RAFT)
             : node.name() + " has not checked the backup target yet");
       else if (found.state() == BackupTargetState.HAS_BACKUPS)
         throw new CommandException(ExitCode.CONFLICT, "the cluster was not bootstrapped, because " + target
             + " has backups of an earlier cluster; restore it with 'spike init --restore', or choose another --backup.");
       else if (found.state() != BackupTargetState.EMPTY)
-        obstacles.add(node.name() + " cannot use the backup target: " + Objects.requireNonNullElse(found.detail(), "it has none"));
+        obstacles.add(node.name() + " cannot use the backup target: "
+            + Objects.requireNonNullElse(found.detail(), "it has none"));
     }
     if (status.nodes().size() != cluster.spec().hosts().size())
       obstacles.addFirst("the nodes are empty, but were first started with another number of hosts; stop them, delete "

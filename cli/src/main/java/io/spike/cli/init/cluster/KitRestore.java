@@ -58,7 +58,8 @@ public final class KitRestore implements AutoCloseable {
     if (!hasShards())
       throw CommandException.usage("a restore needs the recovery shards; pass each file with --shard.");
     if (hasFlag("--rehearsal"))
-      throw CommandException.usage("this command makes a production cluster; to test the backups, use 'spike operator backup restore --dry-run'.");
+      throw CommandException.usage(
+          "this command makes a production cluster; to test the backups, use 'spike operator backup restore --dry-run'.");
     if (hasFlag("--to") && !hasFlag("--dry-run") && !hasFlag("--yes"))
       throw CommandException.usage("--to undoes changes; add --dry-run to review them, and then --yes instead.");
     if (!source.target().equals(cluster.spec().backup().target()) && !hasFlag("--from"))
@@ -70,7 +71,8 @@ public final class KitRestore implements AutoCloseable {
     Path kit = cluster.setup().kit().toAbsolutePath();
     // The bucket's credentials may have been replaced since the kit was saved.
     BackupLocation own = cluster.spec().backup();
-    boolean isOwnTarget = source.target().equals(own.target()) || restoreFlags.stream().anyMatch(given -> given.endsWith(own.target()));
+    boolean isOwnTarget = source.target().equals(own.target())
+        || restoreFlags.stream().anyMatch(given -> given.endsWith(own.target()));
     Path bucketFiles = isOwnTarget ? cluster.setup().root().toAbsolutePath() : kit;
     List<String> arguments = new ArrayList<>(restoreFlags);
     arguments.addAll(List.of("--shard", "-"));
@@ -87,10 +89,13 @@ public final class KitRestore implements AutoCloseable {
     });
     byte[] input = formatShards();
     try {
-      int exitCode = cluster.run(Role.RESTORE, new BackupRestore(), arguments, new Console(new ByteArrayInputStream(input),
-          console.out(), console.err(), environment, console.directory(), /* terminal= */ false, console.connector()));
+      int exitCode = cluster.run(Role.RESTORE, new BackupRestore(), arguments,
+          new Console(new ByteArrayInputStream(input),
+              console.out(), console.err(), environment, console.directory(), /* terminal= */ false,
+              console.connector()));
       if (exitCode != ExitCode.OK || hasFlag("--dry-run"))
-        throw new CommandException(exitCode == ExitCode.OK ? ExitCode.NOT_READY : exitCode, "the restore is not complete; see above.");
+        throw new CommandException(exitCode == ExitCode.OK ? ExitCode.NOT_READY : exitCode,
+            "the restore is not complete; see above.");
     } finally {
       Arrays.fill(input, (byte) 0);
     }
@@ -108,7 +113,9 @@ public final class KitRestore implements AutoCloseable {
 
   private static byte[] format(RestoreRequest shard) {
     byte[] value = Objects.requireNonNull(shard.shard());
-    return shard.label().isEmpty() ? RecoveryText.print((int) shard.id(), value) : RecoveryText.printLine((int) shard.id(), value, shard.label());
+    return shard.label().isEmpty()
+        ? RecoveryText.print((int) shard.id(), value)
+        : RecoveryText.printLine((int) shard.id(), value, shard.label());
   }
 
   /** Shards of an earlier root key can be needed to read the backup, and are refused here. */
@@ -129,7 +136,8 @@ public final class KitRestore implements AutoCloseable {
         }
       }
     }
-    throw new CommandException(ExitCode.NOT_READY, "the cluster is still sealed; run this again with more of the newest recovery shards.", refusals);
+    throw new CommandException(ExitCode.NOT_READY,
+        "the cluster is still sealed; run this again with more of the newest recovery shards.", refusals);
   }
 
   @Override

@@ -28,7 +28,8 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
         // A restored cluster starts this rotation by itself, and then waits for the export.
         List<String> missing = saveShardsIfDue();
         if (missing.isEmpty())
-          admin.call(OperatorEndpoints.KEEPER_COUNT, new KeeperCountRequest(cluster.spec().hosts().size(), cluster.spec().threshold()));
+          admin.call(OperatorEndpoints.KEEPER_COUNT,
+              new KeeperCountRequest(cluster.spec().hosts().size(), cluster.spec().threshold()));
         return missing;
       });
     cluster.waiter().require(failure, this::saveShardsIfDue);
@@ -65,7 +66,8 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
     HoldersResponse holders = key.holders();
     if (holders != null && holders.ready())
       return "the shards of " + holders.threshold() + " holders";
-    return (cluster.spec().threshold() == 1 ? "the recovery shard" : cluster.spec().threshold() + " recovery shards") + " of root epoch " + key.epoch();
+    return (cluster.spec().threshold() == 1 ? "the recovery shard" : cluster.spec().threshold() + " recovery shards")
+        + " of root epoch " + key.epoch();
   }
 
   /** A follower's status can be from before the last change. */

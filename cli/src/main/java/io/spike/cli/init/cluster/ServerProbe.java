@@ -44,7 +44,8 @@ public record ServerProbe(ClusterAccess cluster) {
   public void awaitRunning() throws IOException, InterruptedException, CommandException {
     Identity identity = cluster.identity(Role.BOOTSTRAP);
     cluster.waiter().require("not all servers can be reached; correct this, and run the command again:",
-        () -> checkAll(identity, (_, _, handshake) -> problemIf(!handshake.isAccepted, "refuses this cluster's certificates; check its clock, and install its files")));
+        () -> checkAll(identity, (_, _, handshake) -> problemIf(!handshake.isAccepted,
+            "refuses this cluster's certificates; check its clock, and install its files")));
   }
 
   /** Every change of a host's files comes with new certificates, so this covers its settings and its CA bundle too. */
@@ -52,23 +53,28 @@ public record ServerProbe(ClusterAccess cluster) {
     if (cluster.spec().usesSpire())
       return;
     Identity identity = cluster.identity(Role.BOOTSTRAP);
-    new Waiter(cluster.console(), RELOAD_TIME).require("not all hosts have their current files; install them, and run the command again:",
+    new Waiter(cluster.console(), RELOAD_TIME).require(
+        "not all hosts have their current files; install them, and run the command again:",
         () -> checkAll(identity, this::findOtherCertificate));
   }
 
   private Optional<String> findOtherCertificate(Host host, Server server, Handshake handshake) throws IOException {
     for (Host owner : cluster.spec().hosts()) {
       if (cluster.setup().certificate(owner, server).read().filter(handshake.presented::equals).isPresent())
-        return problemIf(!owner.equals(host), "has the files of " + owner.name() + "; check that each name leads to its own machine");
+        return problemIf(!owner.equals(host),
+            "has the files of " + owner.name() + "; check that each name leads to its own machine");
     }
     return Optional.of(Files.exists(cluster.setup().host(host))
         ? "does not have the files in " + cluster.setup().host(host)
-        : "cannot be checked, because " + cluster.setup().host(host) + " is missing; run '" + cluster.setup().command("renew") + "'");
+        : "cannot be checked, because " + cluster.setup().host(host) + " is missing; run '"
+            + cluster.setup().command("renew") + "'");
   }
 
   /** Tries a certificate from {@code authority} at every server. */
-  public void awaitTrust(Authority authority, boolean isExpected) throws IOException, InterruptedException, CommandException {
-    Identity identity = cluster.setup().caKeys().issueInMemory(authority, cluster.spec().id(Role.BOOTSTRAP.path()), cluster.spec().bundle());
+  public void awaitTrust(Authority authority, boolean isExpected)
+      throws IOException, InterruptedException, CommandException {
+    Identity identity = cluster.setup().caKeys().issueInMemory(authority, cluster.spec().id(Role.BOOTSTRAP.path()),
+        cluster.spec().bundle());
     String problem = (isExpected ? "refuses" : "still accepts") + " certificates of CA " + authority.number();
     cluster.waiter().require("not all servers have loaded their CA bundle; read their logs, and run the command again:",
         () -> checkAll(identity, (_, _, handshake) -> problemIf(handshake.isAccepted != isExpected, problem)));
@@ -85,7 +91,8 @@ public record ServerProbe(ClusterAccess cluster) {
     for (Host host : cluster.spec().hosts()) {
       for (Server server : members.contains(host) ? List.of(Server.values()) : List.of(Server.KEEPER)) {
         check(identity, host, server, rule).ifPresent(
-            problem -> problems.add(server.service() + " at " + host.name() + ":" + host.port(server.apiPort()) + " " + problem));
+            problem -> problems
+                .add(server.service() + " at " + host.name() + ":" + host.port(server.apiPort()) + " " + problem));
       }
     }
     return problems;
@@ -97,9 +104,12 @@ public record ServerProbe(ClusterAccess cluster) {
       handshake = connect(identity, host, server);
     } catch (IOException e) {
       return Optional.of(switch (e) {
-        case UnknownHostException _ -> "has a host name that does not resolve; add it to DNS, or correct --host of 'spike init'";
-        case ConnectException _ -> "refuses connections; install " + cluster.setup().host(host) + " there, or read the server's log";
-        case SSLException _ -> "is another program, or does not have the files in " + cluster.setup().host(host) + " (" + e.getMessage() + ")";
+        case UnknownHostException _ ->
+          "has a host name that does not resolve; add it to DNS, or correct --host of 'spike init'";
+        case ConnectException _ ->
+          "refuses connections; install " + cluster.setup().host(host) + " there, or read the server's log";
+        case SSLException _ -> "is another program, or does not have the files in " + cluster.setup().host(host) + " ("
+            + e.getMessage() + ")";
         default -> "does not respond (" + e.getMessage() + "); check the machine and its firewall";
       });
     }
@@ -116,7 +126,9 @@ public record ServerProbe(ClusterAccess cluster) {
       Certificate presented = socket.getSession().getPeerCertificates()[0];
       // With TLS 1.3, a client learns that its certificate was refused only when it reads.
       try {
-        socket.getOutputStream().write(("GET " + Routes.HEALTH + " HTTP/1.1\r\nHost: " + host.name() + "\r\nConnection: close\r\n\r\n").getBytes(US_ASCII));
+        socket.getOutputStream()
+            .write(("GET " + Routes.HEALTH + " HTTP/1.1\r\nHost: " + host.name() + "\r\nConnection: close\r\n\r\n")
+                .getBytes(US_ASCII));
         if (socket.getInputStream().read() < 0)
           throw new EOFException("it closed the connection");
         return new Handshake(presented, true);

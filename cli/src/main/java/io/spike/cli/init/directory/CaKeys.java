@@ -35,9 +35,12 @@ public record CaKeys(Path directory) {
   }
 
   public Authority createNext(ClusterSpec spec) throws IOException {
-    int number = 1 + Stream.concat(all().stream(), spec.authorities().stream()).mapToInt(Authority::number).max().orElse(0);
-    KeyStore.PrivateKeyEntry ca = FileAuthority.generate(new X500Principal("CN=SPIKE CA " + number), spec.trustDomain(), LIFETIME);
-    PrivateFiles.write(file(number), Pem.of(List.of((X509Certificate) ca.getCertificate())) + Pem.of(ca.getPrivateKey()));
+    int number = 1
+        + Stream.concat(all().stream(), spec.authorities().stream()).mapToInt(Authority::number).max().orElse(0);
+    KeyStore.PrivateKeyEntry ca = FileAuthority.generate(new X500Principal("CN=SPIKE CA " + number), spec.trustDomain(),
+        LIFETIME);
+    PrivateFiles.write(file(number),
+        Pem.of(List.of((X509Certificate) ca.getCertificate())) + Pem.of(ca.getPrivateKey()));
     return read(number);
   }
 
@@ -46,7 +49,8 @@ public record CaKeys(Path directory) {
    * before the others were retired.
    */
   public Authority copyNewest(CaKeys source, List<Authority> ofKit) throws IOException, CommandException {
-    Authority newest = Stream.concat(ofKit.stream(), source.all().stream()).max(Comparator.comparingInt(Authority::number)).orElseThrow();
+    Authority newest = Stream.concat(ofKit.stream(), source.all().stream())
+        .max(Comparator.comparingInt(Authority::number)).orElseThrow();
     source.requireKeyOf(Collections.max(ofKit, Comparator.comparingInt(Authority::number)));
     PrivateFiles.write(file(newest.number()), Files.readAllBytes(source.file(newest.number())));
     return newest;
@@ -88,7 +92,8 @@ public record CaKeys(Path directory) {
   }
 
   /** An identity for one command, whose key exists only in memory. */
-  public Identity issueInMemory(Authority authority, SpiffeId id, List<X509Certificate> bundle) throws IOException, CommandException {
+  public Identity issueInMemory(Authority authority, SpiffeId id, List<X509Certificate> bundle)
+      throws IOException, CommandException {
     KeyPair keys = FileAuthority.newKeys();
     return new Identity(1, id, List.of(certify(authority, id, List.of(), keys.getPublic(), Duration.ofDays(1))),
         keys.getPrivate(), Map.of(id.trustDomain(), bundle));

@@ -44,7 +44,9 @@ public record CertificateFiles(Path directory) {
   private Optional<KeyPair> findKeys(Authority signer) throws IOException {
     Path file = directory.resolve(ContextDirectory.KEY);
     PublicKey key = read().filter(signer::hasIssued).map(X509Certificate::getPublicKey).orElse(null);
-    return key == null || !Files.exists(file) ? Optional.empty() : Optional.of(new KeyPair(key, PemFiles.privateKey(file, key)));
+    return key == null || !Files.exists(file)
+        ? Optional.empty()
+        : Optional.of(new KeyPair(key, PemFiles.privateKey(file, key)));
   }
 
   static Duration timeLeft(X509Certificate certificate) {
@@ -52,6 +54,7 @@ public record CertificateFiles(Path directory) {
   }
 
   static Duration lifetime(X509Certificate certificate) {
-    return Duration.between(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()).minus(FileAuthority.BACKDATING);
+    return Duration.between(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant())
+        .minus(FileAuthority.BACKDATING);
   }
 }

@@ -89,10 +89,13 @@ public record ClientFiles(SetupDirectory setup, ClusterSpec spec) {
 
   private boolean writeContext(String name) throws IOException, CommandException {
     Path directory = files(name).directory();
-    Context context = Context.named(name + "-" + spec.name()).with(Setting.ADDRESSES, String.join(",", spec.urls(Port.API)))
+    Context context = Context.named(name + "-" + spec.name())
+        .with(Setting.ADDRESSES, String.join(",", spec.urls(Port.API)))
         .with(Setting.TRUST_ROOT, spec.trustDomain()).with(Setting.SOCKET, spec.usesSpire() ? SpireEntries.SOCKET : "");
-    boolean hasNewBundle = !spec.usesSpire() && PrivateFiles.write(directory.resolve(ContextDirectory.BUNDLE), Pem.of(spec.bundle()));
-    return PrivateFiles.write(directory.resolve(ContextDirectory.CONTEXT), ContextDirectory.format(context)) || hasNewBundle;
+    boolean hasNewBundle = !spec.usesSpire()
+        && PrivateFiles.write(directory.resolve(ContextDirectory.BUNDLE), Pem.of(spec.bundle()));
+    return PrivateFiles.write(directory.resolve(ContextDirectory.CONTEXT), ContextDirectory.format(context))
+        || hasNewBundle;
   }
 
   private CertificateFiles files(String name) {

@@ -17,7 +17,8 @@ public final class RecoveryKit {
   private RecoveryKit() {}
 
   /** Returns whether the kit has changed, so that its copies are outdated. */
-  public static boolean save(SetupDirectory setup, ClusterSpec spec, String logKey) throws IOException, CommandException {
+  public static boolean save(SetupDirectory setup, ClusterSpec spec, String logKey)
+      throws IOException, CommandException {
     boolean changed = PrivateFiles.write(setup.kit().resolve(SetupDirectory.LOG_KEY), logKey + "\n");
     List<String> copies = new ArrayList<>(BackupLocation.FILES.values());
     copies.addAll(List.of(ClusterState.FILE, ClusterSpec.FILE));
@@ -59,6 +60,7 @@ public final class RecoveryKit {
           spike init finish --shard FILE
 
         Repeat --host NAME=ZONE for several machines, and --shard for each shard. 'spike init --help' has the other options.
-        """.formatted(state.clusterId(), spec.backup().target(),  spec.usesSpire() ? "" : " --ca-keys ca-keys");
+        """
+        .formatted(state.clusterId(), spec.backup().target(), spec.usesSpire() ? "" : " --ca-keys ca-keys");
   }
 }

@@ -28,7 +28,8 @@ public record SetupDirectory(Path root) {
 
   public ClusterSpec spec() throws CommandException {
     if (!exists() || Files.exists(root.resolve(HOST_FILE)))
-      throw CommandException.usage("'" + root + "' is not a readable directory of 'spike init'; name that directory with --dir.");
+      throw CommandException
+          .usage("'" + root + "' is not a readable directory of 'spike init'; name that directory with --dir.");
     return ClusterSpec.read(root);
   }
 

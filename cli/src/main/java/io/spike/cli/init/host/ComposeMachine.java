@@ -19,7 +19,8 @@ public final class ComposeMachine implements Machine {
   @Override
   public void check(HostFiles files) throws CommandException {
     if (Files.isDirectory(Path.of(SystemdMachine.RUNNING)))
-      throw CommandException.usage("--compose is for the container; run 'docker compose up -d' in '" + files.directory() + "'.");
+      throw CommandException
+          .usage("--compose is for the container; run 'docker compose up -d' in '" + files.directory() + "'.");
   }
 
   @Override
@@ -29,7 +30,8 @@ public final class ComposeMachine implements Machine {
 
   @Override
   public boolean canWrite(Server server, Path directory) throws IOException, InterruptedException {
-    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--clear-groups", "test", "-w", directory.toString()).succeeded();
+    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--clear-groups", "test", "-w",
+        directory.toString()).succeeded();
   }
 
   @Override

@@ -28,7 +28,8 @@ record HostChecks(HostFiles files, Machine machine) {
         return;
     }
     throw CommandException.usage("these files are for the host " + name + ", but its address "
-        + addresses.getFirst().getHostAddress() + " does not belong to this machine; install this machine's own directory. "
+        + addresses.getFirst().getHostAddress()
+        + " does not belong to this machine; install this machine's own directory. "
         + "If the address is forwarded to this machine, add --behind-nat.");
   }
 
@@ -59,7 +60,9 @@ record HostChecks(HostFiles files, Machine machine) {
         requireSuccessorOf(installed, allowOutdated);
         return true;
       }
-      other = isSameCluster ? "the data of the host " + host.name() + ", not of " + files.host().name() : "the data of another cluster";
+      other = isSameCluster
+          ? "the data of the host " + host.name() + ", not of " + files.host().name()
+          : "the data of another cluster";
     }
     for (Server server : Server.values()) {
       if (!PrivateFiles.list(machine.path(server.dataDirectory())).isEmpty())
@@ -73,8 +76,10 @@ record HostChecks(HostFiles files, Machine machine) {
   private void requireSuccessorOf(ClusterSpec installed, boolean allowOutdated) throws CommandException {
     boolean hasAllHosts = files.spec().hosts().size() >= installed.hosts().size();
     if (!files.spec().revisions().containsAll(installed.revisions()) && !(allowOutdated && hasAllHosts))
-      throw new CommandException(ExitCode.CONFLICT, "these files lack a change that is already installed; use the newest copy of the administrator's directory.",
-          List.of("If that is lost, make yours match " + Server.CONFIG_ROOT + "/" + ClusterSpec.FILE + " with 'spike init', and add --allow-outdated."));
+      throw new CommandException(ExitCode.CONFLICT,
+          "these files lack a change that is already installed; use the newest copy of the administrator's directory.",
+          List.of("If that is lost, make yours match " + Server.CONFIG_ROOT + "/" + ClusterSpec.FILE
+              + " with 'spike init', and add --allow-outdated."));
   }
 
   void requireFreePorts() throws IOException, InterruptedException, CommandException {
@@ -84,8 +89,10 @@ record HostChecks(HostFiles files, Machine machine) {
         try (ServerSocket socket = new ServerSocket()) {
           socket.bind(new InetSocketAddress(files.host().listenAddress(port), number));
         } catch (BindException _) {
-          throw new CommandException(ExitCode.CONFLICT, "port " + number + ", which " + server.service() + " needs, is in use; stop "
-              + "the program that 'ss -ltnp sport = " + number + "' shows, or run 'spike init' again with a --port-offset.");
+          throw new CommandException(ExitCode.CONFLICT,
+              "port " + number + ", which " + server.service() + " needs, is in use; stop "
+                  + "the program that 'ss -ltnp sport = " + number
+                  + "' shows, or run 'spike init' again with a --port-offset.");
         }
       }
     }

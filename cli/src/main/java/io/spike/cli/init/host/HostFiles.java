@@ -24,14 +24,16 @@ import java.util.Optional;
 public record HostFiles(Path directory, ClusterSpec spec, Host host) {
 
   static boolean exists(Path directory) {
-    return Files.exists(directory.resolve(SetupDirectory.HOST_FILE)) && Files.exists(directory.resolve(ClusterSpec.FILE));
+    return Files.exists(directory.resolve(SetupDirectory.HOST_FILE))
+        && Files.exists(directory.resolve(ClusterSpec.FILE));
   }
 
   /** Also checks the certificates, so that an incomplete copy replaces nothing. */
   public static HostFiles read(Path directory) throws IOException, CommandException {
     if (!exists(directory))
-      throw CommandException.usage("'" + directory + "' is not a host's directory; name one that 'spike init' wrote, such as "
-          + SetupDirectory.DEFAULT + "/hosts/NAME.");
+      throw CommandException
+          .usage("'" + directory + "' is not a host's directory; name one that 'spike init' wrote, such as "
+              + SetupDirectory.DEFAULT + "/hosts/NAME.");
     // The second 'scp -r' or 'cp -r' to the same name puts the new files inside the old ones.
     for (Path entry : PrivateFiles.list(directory)) {
       if (exists(entry))
@@ -40,7 +42,8 @@ public record HostFiles(Path directory, ClusterSpec spec, Host host) {
     }
     ClusterSpec spec = ClusterSpec.read(directory);
     HostFiles files = new HostFiles(directory, spec, findHost(directory, spec).orElseThrow(
-        () -> CommandException.usage("the files in '" + directory + "' do not belong together; copy the directory again.")));
+        () -> CommandException
+            .usage("the files in '" + directory + "' do not belong together; copy the directory again.")));
     for (Server server : spec.usesSpire() ? List.<Server>of() : List.of(Server.values())) {
       ContextDirectory.requireUsable(directory.resolve(server.command()));
     }
@@ -56,7 +59,8 @@ public record HostFiles(Path directory, ClusterSpec spec, Host host) {
   /** The files that a server reads only when it starts, by name. */
   Map<String, byte[]> settings(Server server) throws IOException, CommandException {
     Path source = directory.resolve(server.command());
-    String settings = TextFile.read(source.resolve(ServerSettings.FILE), source.resolve(ServerSettings.FILE).toString());
+    String settings = TextFile.read(source.resolve(ServerSettings.FILE),
+        source.resolve(ServerSettings.FILE).toString());
     Map<String, byte[]> files = new HashMap<>(Map.of(ServerSettings.FILE, settings.getBytes(UTF_8)));
     for (Map.Entry<String, String> file : BackupLocation.FILES.entrySet()) {
       if (settings.contains(file.getKey() + "="))

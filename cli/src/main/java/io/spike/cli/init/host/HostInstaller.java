@@ -24,7 +24,8 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   private static final String RESTART_DUE = "restart-due";
 
   /** @param isBehindNat whether the host's address is known not to be a local one */
-  public void install(boolean isBehindNat, boolean allowOutdated) throws IOException, InterruptedException, CommandException {
+  public void install(boolean isBehindNat, boolean allowOutdated)
+      throws IOException, InterruptedException, CommandException {
     machine.check(files);
     HostChecks checks = new HostChecks(files, machine);
     if (!isBehindNat)
@@ -47,7 +48,8 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     for (Map.Entry<Server, Map<String, byte[]>> each : settings.entrySet()) {
       changed |= installServer(each.getKey(), each.getValue());
     }
-    console.out().println(changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
+    console.out().println(
+        changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
     console.out().print("Sealer: " + sealer.describe() + "\n");
   }
 
@@ -63,22 +65,26 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   private void prepareBackupDirectory(Path directory) throws IOException, InterruptedException, CommandException {
     String user = machine.user(Server.NEXUS);
     if (!Files.isDirectory(Objects.requireNonNull(directory.getParent())))
-      throw CommandException.usage(directory.getParent() + " does not exist; mount the backup disk, or correct --backup of 'spike init'.");
+      throw CommandException.usage(
+          directory.getParent() + " does not exist; mount the backup disk, or correct --backup of 'spike init'.");
     Files.createDirectories(directory);
     if (machine.canWrite(Server.NEXUS, directory))
       return;
     if (Files.getAttribute(directory, "unix:uid").equals(0) && PrivateFiles.list(directory).isEmpty())
       Ownership.giveTo(directory, user);
     if (!machine.canWrite(Server.NEXUS, directory))
-      throw CommandException.usage("the user " + user + " cannot write to " + directory + "; if only this cluster uses it, run 'chown -R "
-          + user + " " + directory + "'. On a shared directory, that user needs the same ID on every host.");
+      throw CommandException
+          .usage("the user " + user + " cannot write to " + directory + "; if only this cluster uses it, run 'chown -R "
+              + user + " " + directory + "'. On a shared directory, that user needs the same ID on every host.");
   }
 
   private void publish(Path source) throws IOException {
-    PrivateFiles.write(machine.path(Server.CONFIG_ROOT).resolve(String.valueOf(source.getFileName())), Files.readAllBytes(source), Ownership::publish);
+    PrivateFiles.write(machine.path(Server.CONFIG_ROOT).resolve(String.valueOf(source.getFileName())),
+        Files.readAllBytes(source), Ownership::publish);
   }
 
-  private boolean installServer(Server server, Map<String, byte[]> settings) throws IOException, InterruptedException, CommandException {
+  private boolean installServer(Server server, Map<String, byte[]> settings)
+      throws IOException, InterruptedException, CommandException {
     Path target = machine.path(server.configDirectory());
     PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
     for (Map.Entry<String, byte[]> file : settings.entrySet()) {
@@ -93,7 +99,8 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     boolean changed = false;
     if (!files.spec().usesSpire()) {
       for (String name : List.of(ContextDirectory.BUNDLE, ContextDirectory.KEY, ContextDirectory.CERTIFICATE)) {
-        changed |= PrivateFiles.write(target.resolve(name), Files.readAllBytes(files.directory().resolve(server.command()).resolve(name)), access);
+        changed |= PrivateFiles.write(target.resolve(name),
+            Files.readAllBytes(files.directory().resolve(server.command()).resolve(name)), access);
       }
     }
     machine.start(server, files, Files.exists(target.resolve(RESTART_DUE)));

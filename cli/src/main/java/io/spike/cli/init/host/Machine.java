@@ -31,5 +31,6 @@ public interface Machine {
   String eraseCommand();
 
   /** Makes the server run with its installed files, now and after a reboot. */
-  void start(Server server, HostFiles files, boolean hasNewSettings) throws IOException, InterruptedException, CommandException;
+  void start(Server server, HostFiles files, boolean hasNewSettings)
+      throws IOException, InterruptedException, CommandException;
 }

@@ -16,11 +16,14 @@ final class Ownership {
   }
 
   static void letRead(Path path, String group) throws IOException {
-    Files.setAttribute(path, "posix:group", path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group));
-    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-x---" : "rw-r-----"));
+    Files.setAttribute(path, "posix:group",
+        path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group));
+    Files.setPosixFilePermissions(path,
+        PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-x---" : "rw-r-----"));
   }
 
   static void publish(Path path) throws IOException {
-    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--"));
+    Files.setPosixFilePermissions(path,
+        PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--"));
   }
 }

@@ -32,7 +32,8 @@ final class Programs {
   static String require(String... command) throws IOException, InterruptedException, CommandException {
     Result result = run(command);
     if (!result.succeeded)
-      throw new CommandException(ExitCode.UNAVAILABLE, "'" + String.join(" ", command) + "' failed:", result.output.lines().toList());
+      throw new CommandException(ExitCode.UNAVAILABLE, "'" + String.join(" ", command) + "' failed:",
+          result.output.lines().toList());
     return result.output;
   }
 }

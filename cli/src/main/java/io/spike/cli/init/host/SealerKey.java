@@ -27,7 +27,8 @@ final class SealerKey {
   }
 
   /** Returns the sealer that this host really has. */
-  static Sealer createIfMissing(Sealer requested, Machine machine) throws IOException, InterruptedException, CommandException {
+  static Sealer createIfMissing(Sealer requested, Machine machine)
+      throws IOException, InterruptedException, CommandException {
     if (requested.isKeyService())
       return requested;
     Path file = machine.path(Server.KEEPER.configDirectory()).resolve(Sealer.KEY);
@@ -35,22 +36,25 @@ final class SealerKey {
       create(requested, machine, file);
     Sealer actual = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Sealer.KEY_FILE : Sealer.TPM;
     if (requested.equals(Sealer.TPM) && !requested.equals(actual))
-      throw new CommandException(ExitCode.CONFLICT, "this host already has a key file instead of a TPM key; if its Keeper has never "
-          + "had a shard, stop it and delete " + file + ". Otherwise, run 'spike init --sealer auto'.");
+      throw new CommandException(ExitCode.CONFLICT,
+          "this host already has a key file instead of a TPM key; if its Keeper has never "
+              + "had a shard, stop it and delete " + file + ". Otherwise, run 'spike init --sealer auto'.");
     // The link lets all hosts have the same setting.
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS))
       Files.createSymbolicLink(file, CREDENTIAL);
     return actual;
   }
 
-  private static void create(Sealer requested, Machine machine, Path file) throws IOException, InterruptedException, CommandException {
+  private static void create(Sealer requested, Machine machine, Path file)
+      throws IOException, InterruptedException, CommandException {
     if (requested.equals(Sealer.TPM) && !machine.supportsTpm())
       throw CommandException.usage("the sealer tpm needs systemd; run 'spike init' again with another --sealer.");
     byte[] random = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(random);
     byte[] key = Base64.getEncoder().encode(random);
     try {
-      if (requested.equals(Sealer.KEY_FILE) || !machine.supportsTpm() || !encryptWithTpm(key, requested, tpmFile(machine)))
+      if (requested.equals(Sealer.KEY_FILE) || !machine.supportsTpm()
+          || !encryptWithTpm(key, requested, tpmFile(machine)))
         PrivateFiles.write(file, key, staged -> Ownership.letRead(staged, machine.user(Server.KEEPER)));
     } finally {
       Arrays.fill(random, (byte) 0);
@@ -59,11 +63,13 @@ final class SealerKey {
   }
 
   /** Returns false only if the host has no TPM, and none is required. */
-  private static boolean encryptWithTpm(byte[] key, Sealer requested, Path file) throws InterruptedException, CommandException {
+  private static boolean encryptWithTpm(byte[] key, Sealer requested, Path file)
+      throws InterruptedException, CommandException {
     String cause;
     try {
       // Without PCRs, because a firmware update would otherwise seal the cluster.
-      Programs.Result result = Programs.run(key, "systemd-creds", "encrypt", "--name=" + Sealer.KEY, "--with-key=host+tpm2",
+      Programs.Result result = Programs.run(key, "systemd-creds", "encrypt", "--name=" + Sealer.KEY,
+          "--with-key=host+tpm2",
           "--tpm2-pcrs=", "-", file.toString());
       if (result.succeeded())
         return true;
@@ -73,7 +79,9 @@ final class SealerKey {
     }
     if (requested.equals(Sealer.AUTO) && !Files.exists(Path.of("/dev/tpmrm0")))
       return false;
-    throw new CommandException(ExitCode.UNAVAILABLE, "this host's TPM cannot be used; it needs systemd 250 and the package tpm2-tools. "
-        + "To do without it, run 'spike init --sealer key-file'. The cause is:", cause.lines().toList());
+    throw new CommandException(ExitCode.UNAVAILABLE,
+        "this host's TPM cannot be used; it needs systemd 250 and the package tpm2-tools. "
+            + "To do without it, run 'spike init --sealer key-file'. The cause is:",
+        cause.lines().toList());
   }
 }

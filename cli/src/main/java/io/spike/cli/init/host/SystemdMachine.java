@@ -60,7 +60,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
 
   @Override
   public boolean canWrite(Server server, Path directory) throws IOException, InterruptedException {
-    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--init-groups", "test", "-w", directory.toString()).succeeded();
+    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--init-groups", "test", "-w",
+        directory.toString()).succeeded();
   }
 
   @Override
@@ -70,14 +71,17 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
 
   @Override
   public String eraseCommand() {
-    return "systemctl stop spike-nexus spike-keeper && rm -r " + Server.NEXUS.dataDirectory() + " " + Server.KEEPER.dataDirectory();
+    return "systemctl stop spike-nexus spike-keeper && rm -r " + Server.NEXUS.dataDirectory() + " "
+        + Server.KEEPER.dataDirectory();
   }
 
   @Override
-  public void start(Server server, HostFiles files, boolean hasNewSettings) throws IOException, InterruptedException, CommandException {
+  public void start(Server server, HostFiles files, boolean hasNewSettings)
+      throws IOException, InterruptedException, CommandException {
     Path dropIns = Files.createDirectories(Path.of("/etc/systemd/system/" + server.service() + ".service.d"));
     Ownership.publish(dropIns);
-    PrivateFiles.write(dropIns.resolve("20-init.conf"), dropIn(server, files.spec().backup()).getBytes(UTF_8), Ownership::publish);
+    PrivateFiles.write(dropIns.resolve("20-init.conf"), dropIn(server, files.spec().backup()).getBytes(UTF_8),
+        Ownership::publish);
     Programs.require("systemctl", "daemon-reload");
     Programs.require("systemctl", "enable", "--no-reload", server.service());
     boolean wasRunning = mayBeRunning(server);
@@ -99,7 +103,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     Path credential = SealerKey.tpmFile(this);
     String own = switch (server) {
       // A missing backup disk is reported by the node, and must not keep it from starting.
-      case NEXUS -> backup.isDirectory() ? "ReadWritePaths=-" + backup.target() + "\n\n[Unit]\nAfter=remote-fs.target\n" : "";
+      case NEXUS ->
+        backup.isDirectory() ? "ReadWritePaths=-" + backup.target() + "\n\n[Unit]\nAfter=remote-fs.target\n" : "";
       case KEEPER -> Files.exists(credential) ? "LoadCredentialEncrypted=" + Sealer.KEY + ":" + credential + "\n" : "";
     };
     return """
@@ -121,11 +126,14 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
       if (untilReady ? status == 200 : (status != 0 && status != 503) || unavailableResponses > MAX_STARTING_RESPONSES)
         return;
       // A node exits once on purpose when it finds that it must rejoin.
-      boolean hasFailed = property(server, "ActiveState").equals("failed") || Integer.parseInt(property(server, "NRestarts")) > restarts + 1;
+      boolean hasFailed = property(server, "ActiveState").equals("failed")
+          || Integer.parseInt(property(server, "NRestarts")) > restarts + 1;
       if (hasFailed || System.nanoTime() - deadline > 0)
-        throw new CommandException(ExitCode.NOT_READY, server.service() + (hasFailed ? " does not start" : " is not ready")
-            + "; correct the cause, and run this again before you continue with another host. Its log ends with:",
-            Programs.require("journalctl", "_SYSTEMD_UNIT=" + server.service() + ".service", "-n", "5", "-o", "cat").lines().toList());
+        throw new CommandException(ExitCode.NOT_READY,
+            server.service() + (hasFailed ? " does not start" : " is not ready")
+                + "; correct the cause, and run this again before you continue with another host. Its log ends with:",
+            Programs.require("journalctl", "_SYSTEMD_UNIT=" + server.service() + ".service", "-n", "5", "-o", "cat")
+                .lines().toList());
       Thread.sleep(500);
     }
   }
@@ -134,9 +142,11 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   private static int healthStatus(Server server, String route) throws CommandException {
     Map<String, String> settings = variables(server.configDirectory() + "/" + ServerSettings.FILE);
     settings.putAll(variables(server.overridesFile()));
-    String address = settings.getOrDefault(server.healthVariable(), "").replaceFirst("^((0\\.0\\.0\\.0)?:)?(?=[0-9]+$)", "127.0.0.1:");
+    String address = settings.getOrDefault(server.healthVariable(), "").replaceFirst("^((0\\.0\\.0\\.0)?:)?(?=[0-9]+$)",
+        "127.0.0.1:");
     try {
-      HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + address + route).toURL().openConnection(Proxy.NO_PROXY);
+      HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + address + route).toURL()
+          .openConnection(Proxy.NO_PROXY);
       connection.setConnectTimeout(PROBE_MILLIS);
       connection.setReadTimeout(PROBE_MILLIS);
       try {
@@ -157,7 +167,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     return variables;
   }
 
-  private static String property(Server server, String name) throws IOException, InterruptedException, CommandException {
+  private static String property(Server server, String name)
+      throws IOException, InterruptedException, CommandException {
     return Programs.require("systemctl", "show", "--value", "--property", name, server.service());
   }
 }

@@ -25,7 +25,8 @@ public record Authority(int number, X509Certificate certificate) {
 
   Fields toFields() {
     try {
-      return new Fields().add("number", number).add("certificate", Base64.getEncoder().encodeToString(certificate.getEncoded()));
+      return new Fields().add("number", number).add("certificate",
+          Base64.getEncoder().encodeToString(certificate.getEncoded()));
     } catch (CertificateException e) {
       throw new IllegalStateException("a parsed certificate cannot be encoded", e);
     }
@@ -36,7 +37,8 @@ public record Authority(int number, X509Certificate certificate) {
     byte[] encoded = Base64.getDecoder().decode(JsonFiles.string(fields.get("certificate"), "certificate"));
     try {
       return new Authority(JsonFiles.number(fields.get("number"), "number"),
-          (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded)));
+          (X509Certificate) CertificateFactory.getInstance("X.509")
+              .generateCertificate(new ByteArrayInputStream(encoded)));
     } catch (CertificateException e) {
       throw new IllegalArgumentException("a CA's certificate is damaged", e);
     }

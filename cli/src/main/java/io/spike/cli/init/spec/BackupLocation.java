@@ -17,7 +17,7 @@ public record BackupLocation(String target, String region) {
   public static final String CA = "backup-ca.crt";
   /** The optional files of a bucket, by the variable that names each. */
   public static final Map<String, String> FILES = Map.of("SPIKE_NEXUS_BACKUP_CREDENTIALS", CREDENTIALS,
- "SPIKE_NEXUS_BACKUP_CA", CA);
+      "SPIKE_NEXUS_BACKUP_CA", CA);
   public static final String REGION_VARIABLE = "SPIKE_NEXUS_BACKUP_REGION";
 
   public BackupLocation {
@@ -39,6 +39,7 @@ public record BackupLocation(String target, String region) {
 
   static BackupLocation fromJson(@Nullable RawJson json) {
     Map<String, RawJson> fields = JsonFiles.members(json, "a backup target");
-    return new BackupLocation(JsonFiles.string(fields.get("target"), "target"), JsonFiles.string(fields.get("region"), "region"));
+    return new BackupLocation(JsonFiles.string(fields.get("target"), "target"),
+        JsonFiles.string(fields.get("region"), "region"));
   }
 }

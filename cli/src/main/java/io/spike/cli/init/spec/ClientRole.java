@@ -5,8 +5,8 @@ import java.util.Locale;
 
 /** The kinds of client certificates. Each SPIFFE ID ends with its holder's name. */
 public enum ClientRole {
-  PERSON("/person"), WORKLOAD("/workload"), SUPERUSER(Role.SUPERUSER.path()), AUDITOR(Role.AUDITOR.path()),
-  RECOVER(Role.RECOVER.path()), RESTORE(Role.RESTORE.path());
+  PERSON("/person"), WORKLOAD("/workload"), SUPERUSER(Role.SUPERUSER.path()), AUDITOR(Role.AUDITOR.path()), RECOVER(
+      Role.RECOVER.path()), RESTORE(Role.RESTORE.path());
 
   private final String prefix;
 

@@ -36,20 +36,23 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
     hosts = List.copyOf(hosts);
     authorities = List.copyOf(authorities);
     if (!SpiffeId.isTrustDomain(trustDomain))
-      throw new IllegalArgumentException("the trust domain must be a lowercase name such as example.org, not '" + trustDomain + "'");
+      throw new IllegalArgumentException(
+          "the trust domain must be a lowercase name such as example.org, not '" + trustDomain + "'");
     ClientRole.requireName(admin);
     requireValid(hosts);
   }
 
   private static void requireValid(List<Host> hosts) {
     if (hosts.isEmpty() || hosts.size() == 2 || hosts.size() > MAX_HOSTS)
-      throw new IllegalArgumentException("list one host, or 3 to " + MAX_HOSTS + "; two hosts would stop when either fails");
+      throw new IllegalArgumentException(
+          "list one host, or 3 to " + MAX_HOSTS + "; two hosts would stop when either fails");
     Set<String> names = new HashSet<>();
     for (Host host : hosts) {
       if (!names.add(host.name()))
         throw new IllegalArgumentException("the host " + host.name() + " is listed twice");
       if (host.isLoopback() != hosts.getFirst().isLoopback())
-        throw new IllegalArgumentException("other hosts cannot reach a loopback address; use names that all hosts resolve");
+        throw new IllegalArgumentException(
+            "other hosts cannot reach a loopback address; use names that all hosts resolve");
       if (hosts.size() > 1 && host.zone().isEmpty())
         throw new IllegalArgumentException("the host " + host.name() + " has no zone; write --host " + host.name()
             + "=ZONE, with the same zone for hosts that can fail together, such as those of one rack");
@@ -85,18 +88,22 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
   }
 
   public ClusterSpec withNewGroup() {
-    return new ClusterSpec(UUID.randomUUID(), List.of(FIRST_REVISION), name, trustDomain, hosts, backup, sealer, admin, authorities);
+    return new ClusterSpec(UUID.randomUUID(), List.of(FIRST_REVISION), name, trustDomain, hosts, backup, sealer, admin,
+        authorities);
   }
 
   public ClusterSpec nextRevision() {
-    return new ClusterSpec(group, Stream.concat(revisions.stream(), Stream.of(UUID.randomUUID().toString())).toList(), name, trustDomain, hosts, backup, sealer, admin, authorities);
+    return new ClusterSpec(group, Stream.concat(revisions.stream(), Stream.of(UUID.randomUUID().toString())).toList(),
+        name, trustDomain, hosts, backup, sealer, admin, authorities);
   }
 
   public String format() {
-    Fields fields = new Fields().add("format", FORMAT).add("group", group.toString()).add("revisions", revisions).add("name", name)
+    Fields fields = new Fields().add("format", FORMAT).add("group", group.toString()).add("revisions", revisions)
+        .add("name", name)
         .add("trustDomain", trustDomain).add("hosts", hosts.stream().map(Host::toFields).toList())
         .add("backup", backup.toFields()).add("sealer", sealer.value()).add("admin", admin);
-    return JsonFiles.format(usesSpire() ? fields : fields.add("authorities", authorities.stream().map(Authority::toFields).toList()));
+    return JsonFiles.format(
+        usesSpire() ? fields : fields.add("authorities", authorities.stream().map(Authority::toFields).toList()));
   }
 
   public static ClusterSpec read(Path directory) throws CommandException {
@@ -106,8 +113,9 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
       if (JsonFiles.number(json.get("format"), "format") != FORMAT)
         throw CommandException.usage("'" + file + "' was written by a later release; upgrade this command.");
       UnaryOperator<String> text = field -> JsonFiles.string(json.get(field), field);
-      return new ClusterSpec(UUID.fromString(text.apply("group")), 
- JsonFiles.elements(json.get("revisions"), "revisions").stream().map(each -> JsonFiles.string(each, "revisions")).toList(),
+      return new ClusterSpec(UUID.fromString(text.apply("group")),
+          JsonFiles.elements(json.get("revisions"), "revisions").stream()
+              .map(each -> JsonFiles.string(each, "revisions")).toList(),
           text.apply("name"), text.apply("trustDomain"),
           JsonFiles.elements(json.get("hosts"), "hosts").stream().map(Host::fromJson).toList(),
           BackupLocation.fromJson(json.get("backup")), new Sealer(text.apply("sealer")), text.apply("admin"),
@@ -115,7 +123,8 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
               ? JsonFiles.elements(json.get("authorities"), "authorities").stream().map(Authority::fromJson).toList()
               : List.of());
     } catch (IllegalArgumentException e) {
-      throw CommandException.usage("cannot use '" + file + "': " + e.getMessage() + "; replace it with an unchanged copy.");
+      throw CommandException
+          .usage("cannot use '" + file + "': " + e.getMessage() + "; replace it with an unchanged copy.");
     }
   }
 }

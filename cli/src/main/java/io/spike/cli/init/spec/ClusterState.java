@@ -30,7 +30,8 @@ public record ClusterState(String clusterId, int members, @Nullable BackupLocati
     Path file = directory.resolve(FILE);
     try {
       Map<String, RawJson> json = JsonFiles.read(file);
-      return new ClusterState(JsonFiles.string(json.get("clusterId"), "clusterId"), JsonFiles.number(json.get("members"), "members"),
+      return new ClusterState(JsonFiles.string(json.get("clusterId"), "clusterId"),
+          JsonFiles.number(json.get("members"), "members"),
           json.containsKey("restoreFrom") ? BackupLocation.fromJson(json.get("restoreFrom")) : null);
     } catch (IllegalArgumentException _) {
       throw CommandException.usage("'" + file + "' is missing or damaged; copy it from the recovery kit.");

@@ -25,7 +25,8 @@ public record Host(int number, String name, String zone, int portOffset) {
     if (!DNS_NAME.matcher(name).matches() && !ADDRESS.matcher(name).matches())
       throw new IllegalArgumentException("'" + name + "' is not a host name or IPv4 address; omit any scheme and port");
     if (!zone.matches("[A-Za-z0-9._-]{0,63}"))
-      throw new IllegalArgumentException("the zone '" + zone + "' must have up to 63 letters, digits, '.', '-' and '_'");
+      throw new IllegalArgumentException(
+          "the zone '" + zone + "' must have up to 63 letters, digits, '.', '-' and '_'");
     if (portOffset < 0 || portOffset > MAX_PORT_OFFSET)
       throw new IllegalArgumentException("the port offset must be from 0 to " + MAX_PORT_OFFSET);
   }

@@ -12,7 +12,8 @@ public record Sealer(String value) {
 
   public Sealer {
     if (!value.matches("auto|tpm|key-file|(aws-kms|pkcs11):[A-Za-z0-9._:/?&;=%+-]+"))
-      throw new IllegalArgumentException("the sealer must be auto, tpm, key-file, aws-kms:KEY or pkcs11:ATTRIBUTES, without spaces or quotes");
+      throw new IllegalArgumentException(
+          "the sealer must be auto, tpm, key-file, aws-kms:KEY or pkcs11:ATTRIBUTES, without spaces or quotes");
   }
 
   public boolean isKeyService() {

@@ -54,6 +54,8 @@ public enum Server {
   }
 
   public List<Port> ports() {
-    return this == KEEPER ? List.of(Port.KEEPER, Port.KEEPER_HEALTH) : List.of(Port.TOKEN, Port.API, Port.NEXUS_HEALTH, Port.RAFT);
+    return this == KEEPER
+        ? List.of(Port.KEEPER, Port.KEEPER_HEALTH)
+        : List.of(Port.TOKEN, Port.API, Port.NEXUS_HEALTH, Port.RAFT);
   }
 }

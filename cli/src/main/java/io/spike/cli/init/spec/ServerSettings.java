@@ -18,23 +18,28 @@ public final class ServerSettings {
 
   public static final String FILE = "settings.env";
   /** The checks of {@code spike init}, and its recovery kit, would be wrong if a host overrode these. */
-  public static final List<String> GENERATED_ONLY = List.of("SPIKE_NEXUS_NODE", "SPIKE_NEXUS_CLUSTER", "SPIKE_NEXUS_MEMBERS",
+  public static final List<String> GENERATED_ONLY = List.of("SPIKE_NEXUS_NODE", "SPIKE_NEXUS_CLUSTER",
+      "SPIKE_NEXUS_MEMBERS",
       "SPIKE_NEXUS_KEEPER_PEERS", "SPIKE_NEXUS_DATA_DIR", "SPIKE_NEXUS_BACKUP_TARGET");
 
   private ServerSettings() {}
 
   /** @param bucketFiles those of {@link BackupLocation#FILES} that the cluster has */
   public static String format(ClusterSpec spec, Host host, Server server, Set<String> bucketFiles) {
-    SortedMap<String, String> settings = new TreeMap<>(server == Server.KEEPER ? keeper(spec, host) : nexus(spec, host, bucketFiles));
+    SortedMap<String, String> settings = new TreeMap<>(
+        server == Server.KEEPER ? keeper(spec, host) : nexus(spec, host, bucketFiles));
     settings.put(Roles.TRUST_DOMAIN, spec.trustDomain());
     if (!spec.usesSpire()) {
       settings.put(SvidConfig.CERT_FILE, server.configDirectory() + "/" + ContextDirectory.CERTIFICATE);
       settings.put(SvidConfig.KEY_FILE, server.configDirectory() + "/" + ContextDirectory.KEY);
       settings.put(SvidConfig.BUNDLE_FILE, server.configDirectory() + "/" + ContextDirectory.BUNDLE);
     }
-    return "# Written by 'spike init', which replaces this file. Put your own settings into " + server.overridesFile() + ".\n"
+    return "# Written by 'spike init', which replaces this file. Put your own settings into " + server.overridesFile()
+        + ".\n"
         // The hosts must then be installed again, which checks the requirement.
-        + (server == Server.KEEPER && spec.sealer().equals(Sealer.TPM) ? "# The key file must come from the TPM.\n" : "")
+        + (server == Server.KEEPER && spec.sealer().equals(Sealer.TPM)
+            ? "# The key file must come from the TPM.\n"
+            : "")
         + settings.entrySet().stream().filter(setting -> !setting.getValue().isEmpty())
             .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n").collect(joining());
   }
@@ -45,7 +50,9 @@ public final class ServerSettings {
         Server.KEEPER.healthVariable(), listener(host, Port.KEEPER_HEALTH),
         "SPIKE_KEEPER_SEALED_FILE", Server.KEEPER.dataDirectory() + "/shards.sealed",
         Sealer.VARIABLE,
-        spec.sealer().isKeyService() ? spec.sealer().value() : "key-file:" + Server.KEEPER.configDirectory() + "/" + Sealer.KEY);
+        spec.sealer().isKeyService()
+            ? spec.sealer().value()
+            : "key-file:" + Server.KEEPER.configDirectory() + "/" + Sealer.KEY);
   }
 
   private static Map<String, String> nexus(ClusterSpec spec, Host host, Set<String> bucketFiles) {
@@ -53,7 +60,8 @@ public final class ServerSettings {
     settings.put("SPIKE_NEXUS_NODE", host.node());
     settings.put("SPIKE_NEXUS_CLUSTER", spec.group().toString());
     settings.put("SPIKE_NEXUS_MEMBERS", spec.hosts().stream()
-        .map(each -> each.node() + "@" + each.name() + ":" + each.port(Port.RAFT) + "=" + each.url(Port.API)).collect(joining(",")));
+        .map(each -> each.node() + "@" + each.name() + ":" + each.port(Port.RAFT) + "=" + each.url(Port.API))
+        .collect(joining(",")));
     settings.put("SPIKE_NEXUS_KEEPER_PEERS", String.join(",", spec.urls(Port.KEEPER)));
     settings.put("SPIKE_NEXUS_DATA_DIR", Server.NEXUS.dataDirectory());
     settings.put("SPIKE_NEXUS_TLS_PORT", listener(host, Port.API));

@@ -17,14 +17,17 @@ public final class SpireEntries {
     StringBuilder script = start("Registers the servers and the administrator.");
     for (Host host : spec.hosts()) {
       script.append(entry(spec, host, Role.KEEPER.path(), Server.KEEPER.service(), ""));
-      script.append(entry(spec, host, Role.NEXUS.path(), Server.NEXUS.service(), host.isAddress() ? "" : " -dns " + host.name()));
+      script.append(
+          entry(spec, host, Role.NEXUS.path(), Server.NEXUS.service(), host.isAddress() ? "" : " -dns " + host.name()));
     }
     return script + entry(spec, spec.hosts().getFirst(), ClientRole.SUPERUSER.path(spec.admin()), spec.admin(), "");
   }
 
   public static String forFinish(ClusterSpec spec) {
-    StringBuilder script = start("Lets the administrator handle the root key for one hour, as 'spike init finish' requires.");
-    for (String path : List.of(Role.BOOTSTRAP.path(), ClientRole.RECOVER.path(spec.admin()), ClientRole.RESTORE.path(spec.admin()))) {
+    StringBuilder script = start(
+        "Lets the administrator handle the root key for one hour, as 'spike init finish' requires.");
+    for (String path : List.of(Role.BOOTSTRAP.path(), ClientRole.RECOVER.path(spec.admin()),
+        ClientRole.RESTORE.path(spec.admin()))) {
       script.append(entry(spec, spec.hosts().getFirst(), path, spec.admin(), " -entryExpiry $(($(date +%s) + 3600))"));
     }
     return script.toString();
@@ -46,6 +49,7 @@ public final class SpireEntries {
   }
 
   private static String entry(ClusterSpec spec, Host host, String path, String user, String flags) {
-    return "create -spiffeID " + spec.id(path) + " -parentID " + spec.id("/node/" + host.name()) + " -selector unix:user:" + user + flags + " \"$@\"\n";
+    return "create -spiffeID " + spec.id(path) + " -parentID " + spec.id("/node/" + host.name())
+        + " -selector unix:user:" + user + flags + " \"$@\"\n";
   }
 }
