@@ -254,6 +254,18 @@ class CliContextsTest {
   }
 
   @Test
+  void trustDomainVariableDoesNotReplaceTrustRootOfContext() {
+    shell.environment.put("SPIKE_TRUST_DOMAIN", "other.example");
+    assertThat(login(nexus, " --trust-root spike.ist").exitCode()).isZero();
+    assertThat(shell.run("whoami").exitCode()).isZero();
+
+    shell.run("context set default --trust-root spike.ist/other");
+    shell.environment.put("SPIKE_TRUST_DOMAIN", "spike.ist");
+    shell.environment.put("SPIKE_TOKEN", "from-env");
+    assertThat(shell.run("whoami").err()).contains("is not an expected peer identity");
+  }
+
+  @Test
   void expiredTokenSuggestsLogin() {
     login(nexus, "");
     nexus.respond("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired");

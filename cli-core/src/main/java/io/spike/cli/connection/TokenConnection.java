@@ -65,10 +65,9 @@ public record TokenConnection(List<String> addresses, ClientSettings anonymous) 
     Map<String, String> environment = new HashMap<>(console.environment());
     String root = console.variable(Roles.TRUST_ROOT);
     try {
-      ActiveContext.setDefaultTrustRoots(environment,
-          root.isEmpty() && console.variable(Roles.TRUST_DOMAIN).isEmpty()
-              ? TrustBundle.trustDomainOf(bundleFile(console)).orElse("")
-              : root);
+      if (console.variable(Roles.TRUST_DOMAIN).isEmpty())
+        ActiveContext.setDefaultTrustRoots(environment,
+            root.isEmpty() ? TrustBundle.trustDomainOf(bundleFile(console)).orElse("") : root);
       return Roles.from(environment);
     } catch (IOException | IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");

@@ -106,10 +106,8 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
     return new ActiveContext(context, console.withEnvironment(environment), overriddenBy);
   }
 
-  /** Sets each trust root variable that is not set yet, unless {@code SPIKE_TRUST_DOMAIN} is their default. */
+  /** Sets each trust root variable that is not set yet. */
   public static void setDefaultTrustRoots(Map<String, String> environment, String root) {
-    if (!environment.getOrDefault(Roles.TRUST_DOMAIN, "").isBlank())
-      return;
     putIfUnset(environment, Roles.TRUST_ROOT, root);
     for (Role role : Role.values()) {
       putIfUnset(environment, role.variable(), root);
