@@ -104,6 +104,8 @@ final class Rotator {
       credentials.forgetRevoked();
       Pending pending = findOrCreatePending();
       if (!adoptPublished(pending)) {
+        // A later attempt must not adopt the earlier reset if the repeated one is incomplete.
+        pending = recordReset(pending);
         applyAndPublish(pending.next());
         pending = recordReset(pending);
       }
