@@ -146,7 +146,7 @@ echo "all $(wc -l < written) writes succeeded"
 section 'Whoever has the CA gets back in'
 on laptop spike init certificate bob --role superuser
 on laptop env SPIKE_CONFIG=bob.json sh -ec 'spike context import spike-cluster/clients/bob
-  spike auth block spiffe://spike.ist/spike/pilot/role/superuser/kim; spike auth block person:ann'
+  spike auth block spiffe://spike.ist/spike/pilot/role/superuser/kim; spike auth block person:ann' > /dev/null
 expect 3 '' on laptop spike secret get shop/db
 expect 3 --admin on laptop spike init finish
 on laptop spike init --admin lee

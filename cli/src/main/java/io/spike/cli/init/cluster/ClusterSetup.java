@@ -76,6 +76,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       for (Host host : hosts) {
         cluster.waiter().require(host.name() + " has not joined the cluster; correct this, and run the command again:",
             () -> join(admin, host));
+        if (!cluster.members().contains(host))
+          cluster.console().out().println("Added " + host.name() + " as " + host.node() + ".");
       }
       if (setup.state().members() != hosts.size())
         PrivateFiles.write(keepersDue(), "");
@@ -162,7 +164,7 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     return setup.state().clusterId();
   }
 
-  private List<String> join(SpikeClient admin, Host host) {
+  private static List<String> join(SpikeClient admin, Host host) {
     String state = admin.members().list().stream().filter(member -> member.name().equals(host.node()))
         .map(MemberDetails::state).findFirst().orElse("");
     if (state.equals(MemberDetails.VOTER))
@@ -170,10 +172,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     if (state.isEmpty())
       return List.of(host.node() + " has not requested to join; check that port " + host.port(Port.RAFT)
           + " is open between the hosts");
-    if (state.equals(MemberDetails.ASKING)) {
+    if (state.equals(MemberDetails.ASKING))
       admin.members().add(host.node());
-      cluster.console().out().println("Added " + host.name() + " as " + host.node() + ".");
-    }
     return List.of(host.node() + " is copying the data");
   }
 
