@@ -92,6 +92,7 @@ class AccessCommandsIT {
     assertThat(access.run(0, "auth unblock " + id)).contains("is unblocked", "exposed again in incident");
     assertThat(access.run(0, "why alice-blocked")).contains("would now be allowed");
     assertThat(access.run(0, "auth blocked-ids -f json")).doesNotContain(id);
+    assertThat(access.run(0, "incident open " + id + " --block")).contains("its certificates still work");
     assertThat(access.run(0, "incident open person:alice --block")).contains("blocked " + id);
     assertThat(access.run(0, "access revoke person:alice tenants/personal/")).contains("has no access");
   }

@@ -31,7 +31,6 @@ final class IncidentOpen extends ClusterVerb {
   private static final String TENANT = "--tenant";
   private static final String BLOCK = "--block";
   private static final String DRY_RUN = "--dry-run";
-  private static final Set<String> BLOCKABLE_KINDS = Set.of("login", "svid");
 
   IncidentOpen() {
     super(/* write= */ true);
@@ -43,14 +42,14 @@ final class IncidentOpen extends ClusterVerb {
         "Open an incident, and list everything that an identity took or left behind.",
         """
             WHO is one identity as in 'spike access grant', such as an address, a login or a SPIFFE ID, or the path
-            of a secret or folder that has leaked. On a terminal, it offers to block its logins and SPIFFE ID.
+            of a secret or folder that has leaked. On a terminal, it offers to block the logins that it finds.
             For a leaked value, store it in a new secret and name that path: the incident lists its copies.
 
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'
               spike incident open tenants/shop/db --since 2d"""), "when its access ends; for a path, now")
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
-        .with(Flag.toggle("block its logins and SPIFFE ID without a prompt", BLOCK))
+        .with(Flag.toggle("block its logins, or the certificate of person:NAME, without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
         .with(Flag.toggle("list the items without storing or blocking anything", DRY_RUN)));
   }
@@ -93,10 +92,16 @@ final class IncidentOpen extends ClusterVerb {
 
   private static List<String> loginsToBlock(ParsedArguments parsed, Console console, IncidentCalls.Scan scan)
       throws CommandException {
+    // For other subjects, scripts rely on --block leaving a workload's certificates alone.
+    Set<String> kinds = parsed.arguments().getFirst().startsWith("person:") ? Set.of("login", "svid") : Set.of("login");
+    if (parsed.has(BLOCK) && !kinds.contains("svid"))
+      scan.items().stream().filter(item -> item.kind().equals("svid") && item.state() == IncidentItem.State.EXPOSED)
+          .forEach(item -> console
+              .notice("its certificates still work; a superuser can run 'spike auth block " + item.name() + "'"));
     List<String> logins = scan.items().stream()
-        .filter(item -> BLOCKABLE_KINDS.contains(item.kind()) && item.state() == IncidentItem.State.EXPOSED)
+        .filter(item -> kinds.contains(item.kind()) && item.state() == IncidentItem.State.EXPOSED)
         .map(IncidentItem::name).toList();
-    if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> BLOCKABLE_KINDS.contains(item.kind())))
+    if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> kinds.contains(item.kind())))
       console.notice("nothing was blocked, because the subject has no login");
     return parsed.has(BLOCK) || (!logins.isEmpty() && console.isInteractive()
         && Confirmation.offer(console.withOutputOnStderr(), "Block " + String.join(", ", logins) + "?"))
