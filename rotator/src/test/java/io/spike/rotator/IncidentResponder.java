@@ -20,12 +20,10 @@ final class IncidentResponder {
   private final RotatorFixture spike;
   private final Team team;
   private final String id;
-  private final Runnable deleteSpireEntry;
 
-  IncidentResponder(RotatorFixture spike, Team team, String subject, Runnable deleteSpireEntry) {
+  IncidentResponder(RotatorFixture spike, Team team, String subject) {
     this.spike = spike;
     this.team = team;
-    this.deleteSpireEntry = deleteSpireEntry;
     this.id = spike.cli("incident", "open", subject).orFail().out().split(" ", 3)[1];
   }
 
@@ -83,10 +81,6 @@ final class IncidentResponder {
             words.stream().skip(2).toArray(String[]::new)));
       case "vault" ->
         team.pilot.require("/v1/" + words.getLast().substring(team.name.length() + 1), "").isObject() ? "ok" : "";
-      case "spire-server" -> {
-        deleteSpireEntry.run();
-        yield "ok";
-      }
       default -> throw new AssertionError("unknown command: " + command);
     };
     history.add("$ " + command + ": " + outcome);

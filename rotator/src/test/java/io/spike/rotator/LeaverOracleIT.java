@@ -13,10 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +69,6 @@ class LeaverOracleIT extends DatabaseFixture {
       ApiSession admin = new ApiSession(superuser, address, name, "");
       Team team = new Team(name, this, anonymous, admin, random);
       Leaver ann = new Leaver(team, spike, anonymous, random);
-      AtomicBoolean hasSvid = new AtomicBoolean(true);
       Role role = Role.values()[seed % Role.values().length];
       team.pilot.require(Routes.POLICIES, team.policy("people", "people/.*", role == Role.READER
           ? team.path("open/.*")
@@ -80,10 +77,8 @@ class LeaverOracleIT extends DatabaseFixture {
       switch (role) {
         case READER, DEVELOPER, PILOT -> ann.keepLogin(
             () -> anonymous.logIn(name, "sso", role == Role.PILOT ? "pilot" : "staff", team.provider.sign("ann")));
-        case WORKLOAD -> ann.keepLogin(() -> hasSvid.get()
-            ? new ApiSession(job, address, name, "").obtainToken("/v1/auth/cert/login", "")
-                .map(session -> anonymous.withToken(session.token()))
-            : Optional.empty());
+        case WORKLOAD -> ann.keepLogin(() -> new ApiSession(job, address, name, "").obtainToken("/v1/auth/cert/login", "")
+                .map(session -> anonymous.withToken(session.token())));
         case SUPERUSER -> {
           admin.require(Routes.ISSUERS,
               team.provider.issuer("", name, "{'name':'default','boundClaims':{'sub':['root" + seed
@@ -98,7 +93,7 @@ class LeaverOracleIT extends DatabaseFixture {
       };
 
       work(team, ann, random, seed % 2 == 1);
-      IncidentResponder responder = new IncidentResponder(spike, team, subject, () -> hasSvid.set(false));
+      IncidentResponder responder = new IncidentResponder(spike, team, subject);
       for (int round = 1; !responder.work(); round++) {
         assertThat(round).as("%s", String.join("\n", responder.history)).isLessThan(MAX_ROUNDS);
         for (int i = 0; i < 3; i++) {
