@@ -73,7 +73,8 @@ class CommandLineTest {
 
   private void assertInvocable(Command command) {
     String path = command.relativePath();
-    assertThat(CommandTree.findVerb(path) != null).as(path).isEqualTo(command.subcommands().isEmpty());
+    assertThat(CommandTree.findVerb(path) != null).as(path)
+        .isEqualTo(command.subcommands().isEmpty() || path.equals("init"));
     assertThat(shell.run(path + " --help")).isEqualTo(new Result(ExitCode.OK, Usage.of(command), ""));
     assertThat(shell.run("help " + path).out()).isEqualTo(Usage.of(command));
     for (String alias : command.aliases()) {

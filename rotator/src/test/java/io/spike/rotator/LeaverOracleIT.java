@@ -77,8 +77,9 @@ class LeaverOracleIT extends DatabaseFixture {
       switch (role) {
         case READER, DEVELOPER, PILOT -> ann.keepLogin(
             () -> anonymous.logIn(name, "sso", role == Role.PILOT ? "pilot" : "staff", team.provider.sign("ann")));
-        case WORKLOAD -> ann.keepLogin(() -> new ApiSession(job, address, name, "").obtainToken("/v1/auth/cert/login", "")
-                .map(session -> anonymous.withToken(session.token())));
+        case WORKLOAD ->
+          ann.keepLogin(() -> new ApiSession(job, address, name, "").obtainToken("/v1/auth/cert/login", "")
+              .map(session -> anonymous.withToken(session.token())));
         case SUPERUSER -> {
           admin.require(Routes.ISSUERS,
               team.provider.issuer("", name, "{'name':'default','boundClaims':{'sub':['root" + seed

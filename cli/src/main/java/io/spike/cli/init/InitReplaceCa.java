@@ -23,7 +23,7 @@ final class InitReplaceCa extends InitVerb {
 
   @Override
   public Command command() {
-    return Command.named("replace-ca", "<start|switch|retire|now>",
+    return Command.named("replace-ca", "start|switch|retire|now",
         "Replace the CA, and with it all certificates and their keys.",
         "Without downtime, this takes three steps. Install the hosts' files after each.",
         "\n  start   Create a new CA, and trust both." + "\n  switch  Issue all certificates from the new CA."

@@ -19,6 +19,8 @@ import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidConfig;
+import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadApi;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +31,7 @@ import java.util.Map;
 /** Reaches a cluster in any role, with identities from its CA or from SPIRE. The user's context and addresses play no part. */
 public record ClusterAccess(SetupDirectory setup, ClusterSpec spec, Console console, Waiter waiter) {
 
-  private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(20);
 
   Roles roles() {
     return Roles.from(Map.of(Roles.TRUST_DOMAIN, spec.trustDomain()));
@@ -41,7 +43,11 @@ public record ClusterAccess(SetupDirectory setup, ClusterSpec spec, Console cons
       if (!spec.usesSpire())
         return setup.caKeys().issueInMemory(spec.signer(), id, spec.bundle());
       String socket = console.variable(WorkloadApi.ENDPOINT_VARIABLE);
-      return WorkloadApi.fetch(socket.isEmpty() ? SpireEntries.SOCKET : socket, IDENTITY_TIMEOUT, id::equals);
+      // Unlike a single fetch, a source waits for a new entry to reach the agent.
+      try (SvidSource source = SvidConfig.workloadApi(socket.isEmpty() ? SpireEntries.SOCKET : socket)
+          .open(IDENTITY_TIMEOUT, id::equals)) {
+        return source.current();
+      }
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "SPIRE did not issue " + id + ": " + e.getMessage() + ".",
           List.of("Run " + SpireEntries.FILE + " and " + SpireEntries.FINISH_FILE
