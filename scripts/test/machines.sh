@@ -152,6 +152,13 @@ expect 3 --admin on laptop spike init finish
 on laptop spike init --admin lee
 finish
 
+section 'A stolen CA is replaced at once, also if servers must restart'
+on laptop sh -ec 'spike init replace-ca now; spike init --host a.example.org,b.example.org,c.example.org=rack-4' > /dev/null
+on a sh -c 'echo "# edited" >> /etc/spike/keeper/settings.env'
+install_on a b c
+finish
+as_ann context import spike-cluster/clients/ann
+
 section 'Everything reboots, and the TPM unseals'
 power_cycle a b c
 machines kill a b c

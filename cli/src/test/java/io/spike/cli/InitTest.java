@@ -210,4 +210,12 @@ class InitTest {
     Files.writeString(home.resolve("shard"), "spike:1:" + "01".repeat(32));
     assertRefused("init finish --dir new --shard shard -- " + flags, cause);
   }
+
+  @Test
+  void importReportsChangeOfCurrentContext() {
+    run(ONE_HOST);
+    run("context import spike-cluster/clients/kim");
+    run("init certificate once --role recover");
+    assertThat(shell.run("context import spike-cluster/clients/once").err()).contains("spike context use kim-a.test");
+  }
 }

@@ -26,8 +26,11 @@ final class ContextImport implements Verb {
   @Override
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     Path directory = console.directory().resolve(parsed.arguments(1, 1).getFirst());
+    String previous = ConfigFile.read(console).current();
     Context context = ContextDirectory.importFrom(directory, parsed.value(NAME, ""), /* isVerified= */ false, console);
     console.out().println("Context '" + context.name() + "' imported.");
+    if (!previous.isEmpty() && !previous.equals(ConfigFile.read(console).current()))
+      console.notice("it is now the current context; to go back, run 'spike context use " + previous + "'");
     ActiveContext.warnIfUnused(context, console);
     return ExitCode.OK;
   }

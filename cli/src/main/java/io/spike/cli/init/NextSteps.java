@@ -26,7 +26,8 @@ record NextSteps(SetupDirectory setup, Console console) {
       print("On the SPIRE server, whose agents must have the IDs " + spec.id("/node/HOST") + ", run:",
           Stream.of(SpireEntries.FILE, SpireEntries.FINISH_FILE).map(file -> "sh " + quote(setup.root().resolve(file)))
               .toList());
-    String finish = "finish" + (state.restoreFrom() == null ? "" : " --shard FILE");
+    String finish = "finish"
+        + (state.restoreFrom() == null ? "" : " --shard FILE".repeat(ClusterSpec.read(setup.kit()).threshold()));
     if (state.members() == 1 && changes.hosts().size() == spec.hosts().size() && spec.hosts().size() > 1) {
       // The only node can restart without an outage once the others have joined.
       printInstall(spec.hosts().subList(1, spec.hosts().size()), "finish --join-only");

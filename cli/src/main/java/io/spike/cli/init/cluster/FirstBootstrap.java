@@ -68,7 +68,8 @@ record FirstBootstrap(ClusterAccess cluster) {
             + " has backups of an earlier cluster; restore it with 'spike init --restore', or choose another --backup.");
       else if (found.state() != BackupTargetState.EMPTY)
         obstacles.add(node.name() + " cannot use the backup target: "
-            + Objects.requireNonNullElse(found.detail(), "it has none"));
+            + Objects.requireNonNullElse(found.detail(), "it has none")
+            + "; correct the target, or the --backup flags of 'spike init'");
     }
     if (status.nodes().size() != cluster.spec().hosts().size())
       obstacles.addFirst("the nodes are empty, but were first started with another number of hosts; stop them, delete "

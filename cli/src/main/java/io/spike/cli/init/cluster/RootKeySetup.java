@@ -42,9 +42,13 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
     if (key.hasReadyHolders() || (key.recovery() == key.epoch() && !Files.exists(started)))
       return key.rotation() == null ? List.of() : List.of("the root key is being rotated: " + key.rotation());
     HoldersResponse holders = key.holders();
-    if (holders != null && !holders.holders().isEmpty() && !Files.exists(started))
-      throw new CommandException(ExitCode.NOT_READY, "the holders cannot receive the new root key (" + holders.summary()
-          + "); correct that with 'spike operator holders', and run this again.");
+    if (holders != null && countConfirmed(holders) > 0 && !Files.exists(started))
+      throw new CommandException(ExitCode.NOT_READY,
+          "nobody can restore new changes, because the holders cannot receive the new root key (" + holders.summary()
+              + ").",
+          List.of("Correct that with 'spike operator holders' and the recover role, and run this again.",
+              "Without SPIRE, that role comes from '" + cluster.setup().command("certificate NAME --role recover")
+                  + "'."));
     PrivateFiles.write(started, "");
     Path directory = cluster.setup().shards().resolve("epoch-" + key.epoch());
     try (SpikeClient recover = cluster.open(Role.RECOVER); RecoverAnswer response = recover.recover()) {
@@ -64,10 +68,14 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
   String describeShards() throws CommandException {
     RootKeyStatus key = currentKey();
     HoldersResponse holders = key.holders();
-    if (holders != null && holders.ready())
+    if (holders != null && countConfirmed(holders) >= holders.threshold())
       return "the shards of " + holders.threshold() + " holders";
     return (cluster.spec().threshold() == 1 ? "the recovery shard" : cluster.spec().threshold() + " recovery shards")
         + " of root epoch " + key.epoch();
+  }
+
+  private static long countConfirmed(HoldersResponse holders) {
+    return holders.holders().stream().filter(holder -> holder.lastProof() != null).count();
   }
 
   /** A follower's status can be from before the last change. */

@@ -45,7 +45,7 @@ public final class ComposeMachine implements Machine {
   }
 
   @Override
-  public void start(Server server, HostFiles files, boolean hasNewSettings) throws IOException {
+  public void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected) throws IOException {
     Ownership.giveTo(path(server.dataDirectory()), user(server));
   }
 }

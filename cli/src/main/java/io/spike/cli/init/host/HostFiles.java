@@ -60,7 +60,7 @@ public record HostFiles(Path directory, ClusterSpec spec, Host host) {
   Map<String, byte[]> settings(Server server) throws IOException, CommandException {
     Path source = directory.resolve(server.command());
     String settings = TextFile.read(source.resolve(ServerSettings.FILE),
-        source.resolve(ServerSettings.FILE).toString());
+        source.resolve(ServerSettings.FILE).toString()).replace("\r\n", "\n");
     Map<String, byte[]> files = new HashMap<>(Map.of(ServerSettings.FILE, settings.getBytes(UTF_8)));
     for (Map.Entry<String, String> file : BackupLocation.FILES.entrySet()) {
       if (settings.contains(file.getKey() + "="))

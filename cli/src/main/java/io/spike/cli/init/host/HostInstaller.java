@@ -12,6 +12,7 @@ import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     for (Server server : Server.values()) {
       settings.put(server, files.settings(server));
     }
+    boolean staysConnected = sharesCaWithInstalledFiles();
     prepareDirectories();
     Sealer sealer = SealerKey.createIfMissing(files.spec().sealer(), machine);
     publish(files.directory().resolve(ClusterSpec.FILE));
@@ -46,11 +48,24 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
       publish(files.directory().resolve(Server.NEXUS.command()).resolve(ContextDirectory.BUNDLE));
     boolean changed = false;
     for (Map.Entry<Server, Map<String, byte[]>> each : settings.entrySet()) {
-      changed |= installServer(each.getKey(), each.getValue());
+      changed |= copyFiles(each.getKey(), each.getValue());
+    }
+    // Only now, because a server is not ready while the other has the files of another CA.
+    for (Server server : Server.values()) {
+      Path restartDue = machine.path(server.configDirectory()).resolve(RESTART_DUE);
+      machine.start(server, files, Files.exists(restartDue), staysConnected);
+      console.out().flush();
+      changed |= Files.deleteIfExists(restartDue);
     }
     console.out().println(
         changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
     console.out().print("Sealer: " + sealer.describe() + "\n");
+  }
+
+  private boolean sharesCaWithInstalledFiles() throws CommandException {
+    Path root = machine.path(Server.CONFIG_ROOT);
+    return HostFiles.exists(root)
+        && (files.spec().usesSpire() || !Collections.disjoint(ClusterSpec.read(root).bundle(), files.spec().bundle()));
   }
 
   private void prepareDirectories() throws IOException, InterruptedException, CommandException {
@@ -83,8 +98,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
         Files.readAllBytes(source), Ownership::publish);
   }
 
-  private boolean installServer(Server server, Map<String, byte[]> settings)
-      throws IOException, InterruptedException, CommandException {
+  private boolean copyFiles(Server server, Map<String, byte[]> settings) throws IOException {
     Path target = machine.path(server.configDirectory());
     PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
     for (Map.Entry<String, byte[]> file : settings.entrySet()) {
@@ -103,8 +117,6 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
             Files.readAllBytes(files.directory().resolve(server.command()).resolve(name)), access);
       }
     }
-    machine.start(server, files, Files.exists(target.resolve(RESTART_DUE)));
-    console.out().flush();
-    return Files.deleteIfExists(target.resolve(RESTART_DUE)) || changed;
+    return changed;
   }
 }

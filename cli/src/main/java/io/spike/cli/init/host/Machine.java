@@ -30,7 +30,11 @@ public interface Machine {
   /** How to stop the servers and delete their data. */
   String eraseCommand();
 
-  /** Makes the server run with its installed files, now and after a reboot. */
-  void start(Server server, HostFiles files, boolean hasNewSettings)
+  /**
+   * Makes the server run with its installed files, now and after a reboot.
+   *
+   * @param staysConnected whether it can reach hosts that have not got their new files, and so become ready again
+   */
+  void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected)
       throws IOException, InterruptedException, CommandException;
 }

@@ -76,7 +76,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   }
 
   @Override
-  public void start(Server server, HostFiles files, boolean hasNewSettings)
+  public void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected)
       throws IOException, InterruptedException, CommandException {
     Path dropIns = Files.createDirectories(Path.of("/etc/systemd/system/" + server.service() + ".service.d"));
     Ownership.publish(dropIns);
@@ -87,7 +87,9 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     boolean wasRunning = mayBeRunning(server);
     // Whoever installs one host after another must not take down the next before this one serves again.
     Path readinessDue = Path.of("/run", server.service() + ".readiness-due");
-    if (hasNewSettings && wasRunning && healthStatus(server, "/ready") == 200)
+    if (!staysConnected)
+      Files.deleteIfExists(readinessDue);
+    else if (hasNewSettings && wasRunning && healthStatus(server, "/ready") == 200)
       PrivateFiles.write(readinessDue, "");
     if (hasNewSettings || !wasRunning) {
       Programs.run("systemctl", "reset-failed", server.service());
