@@ -72,7 +72,8 @@ class AccessCommandsIT {
         .contains("person:alice is now reader");
     AccessFixture.expect(0, alice.run("secret get " + path));
     assertThat(access.run(0, "access list " + path)).containsPattern("person:alice +reader");
-    assertThat(access.run(0, "audit query --actor person:alice")).contains(path);
+    InProcessCluster.await("the read is recorded",
+        () -> access.run(0, "audit query --actor person:alice").contains(path));
     assertThat(access.run(0, "audit who-can " + path)).contains(id);
     assertThat(access.nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
     assertThat(access.run(0, "incident open person:alice")).contains("spike auth block " + id);
@@ -80,6 +81,8 @@ class AccessCommandsIT {
     assertThat(access.run(0, "auth block person:alice")).contains("'" + id + "' is blocked", path,
         "role/superuser/alice, block that too");
     assertThat(alice.run("secret get " + path + " --request-id alice-blocked").err()).contains("ID is blocked");
+    InProcessCluster.await("the denial is recorded",
+        () -> access.nexus.shell().run("why alice-blocked").exitCode() == 0);
     assertThat(access.run(0, "why alice-blocked")).contains("ID is blocked").doesNotContain("now be", "To allow");
     assertThat(access.run(0, "auth blocked-ids")).containsPattern(id + " +20.*superuser");
     assertThat(access.run(0, "audit who-can " + path)).doesNotContain(id);

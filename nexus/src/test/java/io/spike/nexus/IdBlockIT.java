@@ -121,6 +121,7 @@ class IdBlockIT {
         .containsOnly(200);
 
     admin.ok(UNBLOCK, body(id));
+    TestCluster.await("the end of the block", () -> !cluster.node(node).store().idBlocks().isKnownToBeBlocked(id));
     assertThat(clients).map(client -> client.get(Routes.WHOAMI).status()).containsExactly(200, 401, 200);
     call(cluster.tokenClient(node, ""), 200, "POST", "auth/jwt/login", jwtLogin);
     call(cluster.tokenClient(node, logIn(id)), 200, "GET", "acme/secret/data/db", "");
