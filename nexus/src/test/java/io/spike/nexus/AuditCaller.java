@@ -38,12 +38,21 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
   }
 
   SecretUsesAnswer uses(String body) throws Exception {
-    SecretUsesAnswer page;
-    // On a busy machine, the first page stays empty until the node has read the values.
+    return AuditUseCodecs.USES_ANSWER.decode(usesResponse(body).bytes());
+  }
+
+  Response usesResponse(String body) throws Exception {
+    return usesResponse(client, body.replace('\'', '"'));
+  }
+
+  /** On a busy machine, the first page stays empty until the node has read the values. */
+  static Response usesResponse(RawHttps client, String json, String... headers) throws Exception {
+    Response response;
     do {
-      page = call("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
-    } while (page.next().endsWith("\0"));
-    return page;
+      response = client.post("/v1/audit/uses", json, headers);
+      assertThat(response.status()).as(response.toString()).isEqualTo(200);
+    } while (AuditUseCodecs.USES_ANSWER.decode(response.bytes()).next().endsWith("\0"));
+    return response;
   }
 
   /** Returns the position of the write. */

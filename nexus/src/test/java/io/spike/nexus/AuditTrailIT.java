@@ -124,7 +124,7 @@ class AuditTrailIT {
   }
 
   private List<SecretUse> uses(String body) throws Exception {
-    return call(node, "/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER).uses();
+    return AuditUseCodecs.USES_ANSWER.decode(AuditCaller.usesResponse(node, body).bytes()).uses();
   }
 
   @Test

@@ -47,7 +47,7 @@ class CopiedValueExposureIT {
     assertThat(tenant.pilot().uses("{}").gaps()).isEmpty();
     assertThat(tenant.auditor().uses("{}").gaps()).extracting(AuditGap::reason)
         .containsExactly(AuditGap.TEXT_NOT_SEARCHED);
-    assertThat(tenant.auditor().ok("/v1/audit/uses", "{}").body()).doesNotContain("password");
+    assertThat(tenant.auditor().usesResponse("{}").body()).doesNotContain("password");
     assertThat(tenant.pilot().uses("{'copies':false}").uses()).isEmpty();
 
     tenant.put("new", "{'password':'rotated'}");

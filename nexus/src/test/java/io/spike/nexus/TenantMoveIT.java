@@ -366,7 +366,7 @@ class TenantMoveIT {
   }
 
   private static List<SecretUse> uses(RawHttps client, String body) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(post(client, "/v1/audit/uses", body).body().getBytes(UTF_8)).uses();
+    return AuditUseCodecs.USES_ANSWER.decode(AuditCaller.usesResponse(client, body).bytes()).uses();
   }
 
   /** Whoever has the export file may know every secret in it. */
