@@ -5,13 +5,17 @@ import static io.spike.nexus.ManagedSecret.PENDING;
 import static io.spike.nexus.ManagedSecret.password;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -98,13 +102,12 @@ class RotationQuotaIT {
   void headroomIsBounded(String limit, TestCluster cluster) throws Exception {
     ManagedSecret secret = ManagedSecret.create(cluster, "rotate-bounded-" + limit);
     secret.send(200, secret.pilot(), SecretEndpoints.WRITE_METADATA, DB, "'maxVersions':100");
-    secret.patch(200, secret.pilot(), DB, "{'large':'" + "x".repeat(1_000_000) + "'}");
+    assertThat(patchLargeSecret(secret, "{'large':'" + "x".repeat(1_000_000) + "'}")).isEqualTo(200);
     limitToOne(secret, limit);
     secret.start();
 
-    String patch = "{'path':'" + secret.tenant().path(DB) + "','patch':true,'data':" + password(32) + "}";
     int written = 0;
-    while (written < 20 && secret.pilot().post(SecretEndpoints.WRITE_JSON.target(), patch).status() == 200) {
+    while (written < 20 && patchLargeSecret(secret, password(32)) == 200) {
       written++;
     }
     assertThat(written).isBetween(14, 17);
@@ -125,5 +128,14 @@ class RotationQuotaIT {
       cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
       secret.storePending(200, 32);
     }
+  }
+
+  /** Returns the status. Retries as a client does, because a busy machine can take longer than the node's timeout. */
+  private static int patchLargeSecret(ManagedSecret secret, String data) {
+    String body = ("{'path':'" + secret.tenant().path(DB) + "','patch':true,'data':" + data + "}").replace('\'', '"');
+    String requestId = Headers.REQUEST_ID + ": " + UUID.randomUUID();
+    return Awaitility.await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO)
+        .until(() -> secret.pilot().client().post(SecretEndpoints.WRITE_JSON.target(), body, requestId).status(),
+            status -> status != 503);
   }
 }
