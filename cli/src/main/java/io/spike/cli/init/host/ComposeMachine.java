@@ -25,13 +25,12 @@ public final class ComposeMachine implements Machine {
 
   @Override
   public boolean mayBeRunning(Server server) {
-    return Files.exists(path(server.configDirectory()).resolve(ServerSettings.FILE));
+    return Files.exists(Path.of(server.configDirectory()).resolve(ServerSettings.FILE));
   }
 
   @Override
   public boolean canWrite(Server server, Path directory) throws IOException, InterruptedException {
-    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--clear-groups", "test", "-w",
-        directory.toString()).succeeded();
+    return Ownership.canWrite(directory, user(server), "--clear-groups");
   }
 
   @Override
@@ -46,6 +45,6 @@ public final class ComposeMachine implements Machine {
 
   @Override
   public void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected) throws IOException {
-    Ownership.giveTo(path(server.dataDirectory()), user(server));
+    Ownership.giveTo(Path.of(server.dataDirectory()), user(server));
   }
 }

@@ -50,7 +50,7 @@ record HostChecks(HostFiles files, Machine machine) {
 
   /** Returns whether this host's files were installed before. */
   boolean requireNoOtherInstallation(boolean allowOutdated) throws IOException, CommandException {
-    Path root = machine.path(Server.CONFIG_ROOT);
+    Path root = Path.of(Server.CONFIG_ROOT);
     String other = "the data of a cluster that 'spike init' did not set up";
     if (HostFiles.exists(root)) {
       ClusterSpec installed = ClusterSpec.read(root);
@@ -65,7 +65,7 @@ record HostChecks(HostFiles files, Machine machine) {
           : "the data of another cluster";
     }
     for (Server server : Server.values()) {
-      if (!PrivateFiles.list(machine.path(server.dataDirectory())).isEmpty())
+      if (!PrivateFiles.list(Path.of(server.dataDirectory())).isEmpty())
         throw new CommandException(ExitCode.CONFLICT, "this machine has " + other + "; nothing was changed.",
             List.of("If you no longer need that data, delete it with: " + machine.eraseCommand()));
     }

@@ -52,7 +52,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     }
     // Only now, because a server is not ready while the other has the files of another CA.
     for (Server server : Server.values()) {
-      Path restartDue = machine.path(server.configDirectory()).resolve(RESTART_DUE);
+      Path restartDue = Path.of(server.configDirectory()).resolve(RESTART_DUE);
       machine.start(server, files, Files.exists(restartDue), staysConnected);
       console.out().flush();
       changed |= Files.deleteIfExists(restartDue);
@@ -63,16 +63,16 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   }
 
   private boolean sharesCaWithInstalledFiles() throws CommandException {
-    Path root = machine.path(Server.CONFIG_ROOT);
+    Path root = Path.of(Server.CONFIG_ROOT);
     return HostFiles.exists(root)
         && (files.spec().usesSpire() || !Collections.disjoint(ClusterSpec.read(root).bundle(), files.spec().bundle()));
   }
 
   private void prepareDirectories() throws IOException, InterruptedException, CommandException {
     if (files.spec().backup().isDirectory())
-      prepareBackupDirectory(machine.path(files.spec().backup().target()));
+      prepareBackupDirectory(Path.of(files.spec().backup().target()));
     for (Server server : Server.values()) {
-      Ownership.letRead(Files.createDirectories(machine.path(server.configDirectory())), machine.user(server));
+      Ownership.letRead(Files.createDirectories(Path.of(server.configDirectory())), machine.user(server));
     }
   }
 
@@ -94,12 +94,12 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   }
 
   private void publish(Path source) throws IOException {
-    PrivateFiles.write(machine.path(Server.CONFIG_ROOT).resolve(String.valueOf(source.getFileName())),
+    PrivateFiles.write(Path.of(Server.CONFIG_ROOT).resolve(String.valueOf(source.getFileName())),
         Files.readAllBytes(source), Ownership::publish);
   }
 
   private boolean copyFiles(Server server, Map<String, byte[]> settings) throws IOException {
-    Path target = machine.path(server.configDirectory());
+    Path target = Path.of(server.configDirectory());
     PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
     for (Map.Entry<String, byte[]> file : settings.entrySet()) {
       if (!PrivateFiles.hasContent(target.resolve(file.getKey()), file.getValue()))

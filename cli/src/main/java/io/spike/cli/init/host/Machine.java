@@ -8,11 +8,6 @@ import java.nio.file.Path;
 /** What runs a host's servers: systemd or Docker Compose. */
 public interface Machine {
 
-  /** Where this process finds a path of the servers' settings. */
-  default Path path(String absolute) {
-    return Path.of(absolute);
-  }
-
   /** The name or number of the server's user and group. */
   String user(Server server);
 

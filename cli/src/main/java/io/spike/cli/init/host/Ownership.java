@@ -26,4 +26,10 @@ final class Ownership {
     Files.setPosixFilePermissions(path,
         PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--"));
   }
+
+  /** @param groupsFlag how {@code setpriv} sets the supplementary groups */
+  static boolean canWrite(Path directory, String user, String groupsFlag) throws IOException, InterruptedException {
+    return Programs.run("setpriv", "--reuid=" + user, "--regid=" + user, groupsFlag, "test", "-w", directory.toString())
+        .succeeded();
+  }
 }

@@ -22,8 +22,8 @@ final class SealerKey {
 
   private SealerKey() {}
 
-  static Path tpmFile(Machine machine) {
-    return machine.path(Server.KEEPER.configDirectory()).resolve("sealer.cred");
+  static Path tpmFile() {
+    return Path.of(Server.KEEPER.configDirectory()).resolve("sealer.cred");
   }
 
   /** Returns the sealer that this host really has. */
@@ -31,8 +31,8 @@ final class SealerKey {
       throws IOException, InterruptedException, CommandException {
     if (requested.isKeyService())
       return requested;
-    Path file = machine.path(Server.KEEPER.configDirectory()).resolve(Sealer.KEY);
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !Files.exists(tpmFile(machine)))
+    Path file = Path.of(Server.KEEPER.configDirectory()).resolve(Sealer.KEY);
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !Files.exists(tpmFile()))
       create(requested, machine, file);
     Sealer actual = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Sealer.KEY_FILE : Sealer.TPM;
     if (requested.equals(Sealer.TPM) && !requested.equals(actual))
@@ -54,7 +54,7 @@ final class SealerKey {
     byte[] key = Base64.getEncoder().encode(random);
     try {
       if (requested.equals(Sealer.KEY_FILE) || !machine.supportsTpm()
-          || !encryptWithTpm(key, requested, tpmFile(machine)))
+          || !encryptWithTpm(key, requested, tpmFile()))
         PrivateFiles.write(file, key, staged -> Ownership.letRead(staged, machine.user(Server.KEEPER)));
     } finally {
       Arrays.fill(random, (byte) 0);

@@ -60,8 +60,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
 
   @Override
   public boolean canWrite(Server server, Path directory) throws IOException, InterruptedException {
-    return Programs.run("setpriv", "--reuid=" + user(server), "--regid=" + user(server), "--init-groups", "test", "-w",
-        directory.toString()).succeeded();
+    return Ownership.canWrite(directory, user(server), "--init-groups");
   }
 
   @Override
@@ -102,7 +101,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   }
 
   private String dropIn(Server server, BackupLocation backup) {
-    Path credential = SealerKey.tpmFile(this);
+    Path credential = SealerKey.tpmFile();
     String own = switch (server) {
       // A missing backup disk is reported by the node, and must not keep it from starting.
       case NEXUS ->
