@@ -4,6 +4,7 @@ import io.spike.api.GoDuration;
 import io.spike.api.RotationRule;
 import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -36,7 +37,8 @@ final class TargetsFile {
 
   /** The targets by name. */
   static Map<String, TargetConfig> read(Path file) throws ConfigException {
-    try (InputStream in = Files.newInputStream(file)) {
+    // One read, because a slow parser could join the start of the old file to the end of one that is being saved.
+    try (InputStream in = new ByteArrayInputStream(Files.readAllBytes(file))) {
       Map<String, Object> root = map(new Load(LoadSettings.builder().build()).loadFromInputStream(in), "the file");
       requireOnly(root, "the file", "targets");
       Map<String, TargetConfig> targets = new TreeMap<>();

@@ -88,6 +88,7 @@ final class IncidentResponder {
 
   private static String describe(Spike.Result result) {
     assertThat(result.status()).as("a command that cannot be parsed: %s", result.err()).isNotEqualTo(1);
+    assertThat(result.err()).as("the rotation controller must be running").doesNotContain("no result within");
     return result.status() == 0 ? "ok" : result.err().strip();
   }
 }

@@ -220,7 +220,7 @@ class RotationOracleIT {
     spike.close();
 
     spike = new RotatorFixture(Files.createDirectory(home.resolve("restored")), "--empty");
-    Files.writeString(spike.targets, targets);
+    spike.writeTargets(targets);
     spike.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", backup).orFail();
     spike.submitShard(shards).orFail();
     reader = spike.clientOf(READER);

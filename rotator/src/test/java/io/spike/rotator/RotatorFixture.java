@@ -24,6 +24,7 @@ import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -170,7 +171,12 @@ final class RotatorFixture implements AutoCloseable {
 
   void defineTarget(String name, String yaml) throws IOException {
     definitions.put(name, name + ": " + yaml);
-    Files.writeString(targets, "targets: {" + String.join(", ", definitions.values()) + "}");
+    writeTargets("targets: {" + String.join(", ", definitions.values()) + "}");
+  }
+
+  /** A controller that is starting exits if it reads a half-written file. */
+  void writeTargets(String yaml) throws IOException {
+    Files.move(Files.writeString(targets.resolveSibling("targets.new"), yaml), targets, StandardCopyOption.ATOMIC_MOVE);
   }
 
   void put(String path, Map<String, String> values) {
