@@ -16,14 +16,23 @@ import org.jspecify.annotations.Nullable;
  * @param exposed the number of items that the subject can still use
  * @param replaced the number of those that were changed, but whose revocation nobody has confirmed
  * @param unknown the number of gaps that nobody has acknowledged
- * @param resolved the number of all other items
+ * @param resolved the number of all other items, including the accepted ones
+ * @param accepted the number of resolved items that are accepted risks
+ * @param tasks the same counts for the to-do list, which has credentials in place of the items that they cover; null from older nodes
  */
 @Json
 public record Incident(String id, String subject,
     @JsonField(oneOf = {
         "login", "address", "spiffe-id", "path"}) String subjectType,
     @OmitEmpty @Nullable Instant since, @OmitEmpty @Nullable Instant until, @OmitEmpty @Nullable IncidentEvent opened,
-    @OmitEmpty @Nullable IncidentEvent closed, long exposed, long replaced, long unknown, long resolved) {
+    @OmitEmpty @Nullable IncidentEvent closed, long exposed, long replaced, long unknown, long resolved,
+    @OmitEmpty long accepted, @OmitEmpty @Nullable IncidentCounts tasks) {
+
+  public Incident(String id, String subject, String subjectType, @Nullable Instant since, @Nullable Instant until,
+      @Nullable IncidentEvent opened, @Nullable IncidentEvent closed, long exposed, long replaced, long unknown,
+      long resolved) {
+    this(id, subject, subjectType, since, until, opened, closed, exposed, replaced, unknown, resolved, 0, null);
+  }
 
   public boolean isOpen() {
     return closed == null;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id identifies it within its incident
  * @param kind {@code login}, {@code svid}, {@code secret-ids}, {@code tokens}, {@code issuer}, {@code role}, {@code policy},
  *     {@code root-key}, {@code tenant-shards}, {@code backup}, {@code export}, {@code secret}, {@code copy}, {@code transit-key},
- *     {@code cipher} or {@code gap}; later versions may add others
+ *     {@code cipher}, {@code credential} or {@code gap}; later versions may add others
  * @param name such as a secret's path, a login, or the reason of a gap
  * @param state what is known about it now
  * @param detail what happened, and what to do
@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys of that version that are exposed; empty if all are, or the caller may not read the secret
  * @param basis why it is resolved: {@code evidence}, {@code confirmed} by a person, or {@code accepted} while it was still exposed
  * @param resolution who resolved it, when and why; null unless it is resolved
+ * @param places of a credential, where it is served now; of a secret without a recognized credential, the values to review
+ * @param covered whether the response's credentials stand for this item, so that a to-do list omits it
  */
 @Json
 public record IncidentItem(String id, String kind, String name, @JsonField(absent = "UNKNOWN") State state,
@@ -35,7 +37,8 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
     @OmitEmpty long version, @OmitEmpty List<String> keys,
     @OmitEmpty @JsonField(oneOf = {
         "evidence", "confirmed", "accepted"}) String basis,
-    @OmitEmpty @Nullable IncidentEvent resolution) {
+    @OmitEmpty @Nullable IncidentEvent resolution, @OmitEmpty List<CredentialPlace> places,
+    @OmitEmpty boolean covered) {
 
   public static final String EVIDENCE = "evidence";
   public static final String CONFIRMED = "confirmed";
@@ -44,6 +47,30 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
   public IncidentItem {
     commands = List.copyOf(commands);
     keys = List.copyOf(keys);
+    places = List.copyOf(places);
+  }
+
+  public IncidentItem(String id, String kind, String name, State state, String detail, List<String> commands,
+      String via,
+      boolean needsForce, String actor, long count, @Nullable Instant first, @Nullable Instant last, long version,
+      List<String> keys, String basis, @Nullable IncidentEvent resolution) {
+    this(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last, version, keys, basis,
+        resolution, List.of(), false);
+  }
+
+  public IncidentItem with(List<CredentialPlace> newPlaces, boolean isCovered) {
+    return new IncidentItem(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last,
+        version,
+        keys, basis, resolution, newPlaces, isCovered);
+  }
+
+  public boolean isCredential() {
+    return kind.equals("credential");
+  }
+
+  /** Whether it is resolved only in that a person has accepted the risk. */
+  public boolean isAccepted() {
+    return basis.equals(ACCEPTED);
   }
 
   /** Whether its name is the path of a secret. */

@@ -13,15 +13,22 @@ import org.jspecify.annotations.Nullable;
  * @param next while the scan is running, the {@code after} with which to repeat the request; otherwise empty
  * @param err null on success
  * @param progress while the scan is reading the stored values
+ * @param credentials one for each value in the items' secrets; only for an administrator who may read them, from feature level 7
  */
 @Json
 public record IncidentResponse(@OmitEmpty @Nullable Incident incident, List<IncidentItem> items,
     @OmitEmpty List<String> notes, @OmitEmpty @Nullable Position scanned, @OmitEmpty String next,
-    @Nullable ErrorCode err, @OmitEmpty @Nullable ScanProgress progress) {
+    @Nullable ErrorCode err, @OmitEmpty @Nullable ScanProgress progress, @OmitEmpty List<IncidentItem> credentials) {
 
   public IncidentResponse {
     items = List.copyOf(items);
     notes = List.copyOf(notes);
+    credentials = List.copyOf(credentials);
+  }
+
+  public IncidentResponse(@Nullable Incident incident, List<IncidentItem> items, List<String> notes,
+      @Nullable Position scanned, String next, @Nullable ErrorCode err, @Nullable ScanProgress progress) {
+    this(incident, items, notes, scanned, next, err, progress, List.of());
   }
 
   public static IncidentResponse pending(String next) {

@@ -317,7 +317,8 @@ public final class Incidents {
       return plan(true, call, id, head, new IncidentChange.Closing(), "closed", request.reason());
     });
     return new Result<>(describe(outcome, new Incident(open.id(), open.subject(), open.subjectType(), open.since(),
-        open.until(), open.opened(), names.step(closed.position().sequence()), 0, 0, 0, open.resolved())),
+        open.until(), open.opened(), names.step(closed.position().sequence()), 0, 0, 0, open.resolved(),
+        open.accepted(), open.tasks())),
         closed.position());
   }
 

@@ -106,6 +106,9 @@ public final class FeatureLevel {
   /** From this level on, a root key rotation can introduce a token key, or change the number of Keepers. */
   public static final int COMPROMISE_RECOVERY = 7;
 
+  /** From this level on, an incident stores references to credentials, and decisions on them. */
+  public static final int INCIDENT_CREDENTIALS = 7;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */
