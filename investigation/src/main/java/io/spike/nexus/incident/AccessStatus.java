@@ -43,7 +43,7 @@ record AccessStatus(ScanContext scan) {
     if (!hasKeys(login)) {
       return unavailable(name);
     }
-    String detail = "its login";
+    String detail = "a login of " + scan.subjectName();
     Issuer issuer = issuerOf(login).orElse(null);
     if (issuer == null) {
       return Status.resolved(name, detail, scan.evidence("the login's issuer or role is deleted", 0));
@@ -58,24 +58,25 @@ record AccessStatus(ScanContext scan) {
       return Status.resolved(name, detail,
           scan.evidence("a block revoked the role's secret IDs and tokens", unblockedAt(block)));
     }
-    return Status.exposed(name, block == null ? "it can log in" : "it was unblocked, and can log in",
+    return Status.exposed(name, scan.subjectName() + (block == null ? " can log in" : " was unblocked, and can log in"),
         "spike auth block " + ShellWord.of(name));
   }
 
   Status ofSvid(Item item) {
     String id = item.finding.name();
+    String detail = "a certificate of " + scan.subjectName();
     if (blockOf(id).filter(IdBlockChange::isBlocked).isPresent()) {
-      return Status.resolved(id, "its certificate", scan.evidence("the SPIFFE ID is blocked", 0));
+      return Status.resolved(id, detail, scan.evidence("the SPIFFE ID is blocked", 0));
     }
     String block = "spike auth block " + ShellWord.of(id);
     String withSpire = ", or delete its entry in SPIRE and confirm once its last SVID has expired";
     if (!IdBlocks.canBlock(scan.services().authorizer().principal(SpiffeId.parse(id)))) {
-      return Status.exposed(id, "its certificate; no block stops this role, so replace the CA and confirm" + withSpire,
+      return Status.exposed(id, detail + "; no block stops this role, so replace the CA and confirm" + withSpire,
           IdBlocks.REPLACE_CA_COMMAND, scan.resolveCommand(item));
     }
     return scan.viewer().scope().isEmpty()
-        ? Status.exposed(id, "its certificate; block the ID" + withSpire, block)
-        : Status.exposed(id, "its certificate; have a superuser run '" + block + "'" + withSpire,
+        ? Status.exposed(id, detail + "; block the ID" + withSpire, block)
+        : Status.exposed(id, detail + "; have a superuser run '" + block + "'" + withSpire,
             "spire-server entry show -spiffeID " + ShellWord.of(id), "spire-server entry delete -entryID ENTRY",
             scan.resolveCommand(item));
   }
@@ -83,14 +84,16 @@ record AccessStatus(ScanContext scan) {
   Status ofSecretIds(Item item) {
     SecretIdRole then = SecretIdRole.of(item.finding, scan.issuers());
     String name = then.login().toString();
-    String detail = "it " + (creations(item).isEmpty() ? "read" : "created") + " secret IDs of this role";
+    String detail = scan.subjectName() + " " + (creations(item).isEmpty() ? "read" : "created")
+        + " secret IDs of this role";
     Issuer issuer = scan.issuers().current(then.issuer().tenant(), then.issuer().name()).filter(then::isIn)
         .orElse(null);
     List<String> accessors = issuer == null
         ? List.of()
         : scan.issuers().validAccessors(issuer, then.role().id(), each -> isKnown(item, each));
     if (accessors.isEmpty() && canCreateUnseen(item)) {
-      return Status.exposed(name, detail + "; none is valid, but it can create more until its own access has ended",
+      return Status.exposed(name,
+          detail + "; none is valid, but more can be created until the access of " + scan.subjectName() + " has ended",
           "spike incident get " + scan.idInCommands());
     }
     if (accessors.isEmpty()) {
@@ -149,7 +152,7 @@ record AccessStatus(ScanContext scan) {
   Status ofTokens(Item item) {
     String name = item.finding.name();
     long issuedUntil = item.finding.last();
-    String detail = "it may hold tokens of this identity";
+    String detail = scan.subjectName() + " may hold tokens of this identity";
     IssuerScopedName login = name.startsWith("spiffe://") ? null : IssuerScopedName.parse(name).orElseThrow();
     if (login != null && !hasKeys(login)) {
       return unavailable(name);

@@ -71,8 +71,9 @@ final class GapSearch {
     AuditFilter period = AuditFilter.SUCCESSFUL.inTenant(scan.recordScope()).since(scan.opening().since());
     scan.services().trail().gapsInUses(period, scan.indexReader()).forEach(this::add);
     if (activity.dependsOnSegments() && scan.store().log().storage().trimmedUpTo() > 0) {
-      add(AuditGap.RECORDS_TRIMMED, "", "the audit size limit may have removed its uses of transit keys, the cipher and"
-          + " backups from before feature level " + FeatureLevel.INCIDENTS);
+      add(AuditGap.RECORDS_TRIMMED, "",
+          "the audit size limit may have removed the subject's uses of transit keys, the cipher and"
+              + " backups from before feature level " + FeatureLevel.INCIDENTS);
     }
     unreachableNodes.forEach(node -> add(unflushed(node, scan.services().nodeName())));
   }
@@ -166,7 +167,7 @@ final class GapSearch {
     String name = item.finding.name() + (tenant == 0 ? "" : " " + scan.names().tenantName(tenant));
     if (item.finding.name().equals(CREDENTIAL_UNKNOWN)) {
       return Status.of(State.UNKNOWN, name,
-          "it knows a token or secret ID that is outside this incident's tenant, or no"
+          scan.subjectName() + " knows a token or secret ID that is outside this incident's tenant, or no"
               + " longer stored; revoke the tokens of its identity, and check what that has read",
           List.of());
     }

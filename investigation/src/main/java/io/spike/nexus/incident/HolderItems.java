@@ -57,8 +57,8 @@ record HolderItems(ScanContext scan) {
     String name = item.finding.name();
     String label = "shard holder " + name;
     String detail = item.finding.operations().isEmpty()
-        ? "this holder has its name or address"
-        : "it registered this holder's key, or lowered the threshold";
+        ? "this holder has the name or address of " + scan.subjectName()
+        : scan.subjectName() + " registered this holder's key, or lowered the threshold";
     HolderRegistration current = registrationAt(Long.MAX_VALUE);
     Optional<ShardHolder> registered = current.holders().stream().filter(holder -> item.finding.entries().stream()
         .anyMatch(entry -> registrationAt(entry).find(name).orElseThrow().key().isSameAs(holder.key()))).findFirst();
@@ -72,7 +72,8 @@ record HolderItems(ScanContext scan) {
             ? Status.exposed(label, detail + "; the holder is removed, but the root key is not replaced yet",
                 "spike status")
             : Status.of(State.UNKNOWN, label, detail + "; the holder is removed, but keeps the shards of earlier root"
-                + " keys; confirm that it cannot reach their threshold, or else treat the root key as compromised",
+                + " keys; confirm that " + scan.subjectName()
+                + " cannot reach their threshold, or else treat the root key as compromised",
                 List.of(scan.resolveCommand(item)));
   }
 

@@ -21,13 +21,13 @@ record KeyStatus(ScanContext scan) {
       + " tokens until 'spike operator rotate all' has run";
 
   Status ofRootKey(Item item) {
-    String detail = "it held the root key or a recovery shard";
+    String detail = scan.subjectName() + " held the root key or a recovery shard";
     Cluster cluster = scan.store().state().requireCluster();
     CompromisedKeys compromised = scan.store().compromisedKeys();
     if (compromised.latestRecovery().filter(recovery -> scan.names().timeOf(recovery.sequence()) > item.finding.last())
         .isPresent() && !compromised.isRootKeyBeingReplaced(cluster) && compromised.tenants().isEmpty()) {
       return Status.of(State.UNKNOWN, "root key",
-          detail + "; 'spike operator rotate all' has run since; confirm that it never got "
+          detail + "; 'spike operator rotate all' has run since; confirm that " + scan.subjectName() + " never got "
               + "an earlier backup or disk, or that the secrets of that time are replaced",
           List.of(scan.resolveCommand(item)));
     }
@@ -35,21 +35,23 @@ record KeyStatus(ScanContext scan) {
         .allMatch(epoch -> scan.names().timeOf(epoch.startSequence()) > item.finding.last());
     return isRotated
         ? Status.of(State.UNKNOWN, "root key",
-            detail + ", which is rotated; confirm that it never got an earlier backup or disk" + FORGERY,
+            detail + ", which is rotated; confirm that " + scan.subjectName() + " never got an earlier backup or disk"
+                + FORGERY,
             List.of(scan.resolveCommand(item)))
         : Status.exposed("root key", detail + FORGERY, "spike operator rotate all --isolated-at TIME --old-ca FILE");
   }
 
   Status ofBackup(Item item) {
     return Status.exposed("backup",
-        "it had a backup; confirm that it cannot get enough recovery shards of that time" + FORGERY,
+        scan.subjectName() + " had a backup; confirm that " + scan.subjectName()
+            + " cannot get enough recovery shards of that time" + FORGERY,
         scan.resolveCommand(item));
   }
 
   Status ofTenantShards(Item item) {
     String tenant = scan.names().tenantName(item.finding.tenant());
     Tenant record = Objects.requireNonNull(scan.store().state().tenants().get(item.finding.tenant()));
-    String detail = "it held shards of this tenant's key";
+    String detail = scan.subjectName() + " held shards of this tenant's key";
     return record.hasTenantHeldKey()
         && scan.names().timeOf(record.lifecycle().heldKeyShares().switchSequence()) <= item.finding.last()
             ? Status.exposed(tenant, detail + "; have the tenant's pilot create new ones",
@@ -60,7 +62,7 @@ record KeyStatus(ScanContext scan) {
   /** Resolved with the last of the items that it led to. */
   Status ofExport(Item item) {
     String name = "tenants/" + scan.names().tenantName(item.finding.tenant()) + "/";
-    String detail = "it exported this tenant, with its secrets and transit keys";
+    String detail = scan.subjectName() + " exported this tenant, with its secrets and transit keys";
     return scan.incident().items(Kind.SECRET, Kind.TRANSIT_KEY).stream()
         .allMatch(each -> each.isResolved() || !each.finding.origins().contains(item.finding.id()))
             ? Status.resolved(name, detail, scan.evidence("all that the export contained is resolved", 0))
@@ -78,10 +80,13 @@ record KeyStatus(ScanContext scan) {
     boolean isFromVault = operations.contains(Operation.TRANSIT_KEY_IMPORT.auditName());
     if (!isFromVault && !operations.contains(Operation.TENANT_EXPORT.auditName())
         && !operations.contains(Operation.TENANT_IMPORT.auditName())) {
-      return Status.exposed(name, "it used this key (" + uses(item) + "); replace the credentials and data keys that it"
-          + " may have seen in plaintext, then confirm", scan.resolveCommand(item));
+      return Status.exposed(name,
+          scan.subjectName() + " used this key (" + uses(item) + "); replace the credentials and data keys that "
+              + scan.subjectName()
+              + " may have seen in plaintext, then confirm",
+          scan.resolveCommand(item));
     }
-    String detail = "it has this key from " + (isFromVault ? "Vault" : "a tenant export");
+    String detail = scan.subjectName() + " has this key from " + (isFromVault ? "Vault" : "a tenant export");
     TransitKeyCatalog.Summary current = scan.store().transitKeys().find(tenant, key).orElse(null);
     return current != null && (current.latestCreated() <= item.finding.last()
         || (isFromVault && current.isLatestImported()))
@@ -92,8 +97,10 @@ record KeyStatus(ScanContext scan) {
   }
 
   Status ofCipher(Item item) {
-    return Status.exposed("cipher of " + scan.names().describeTenant(item.finding.tenant()), "it used the cipher ("
-        + uses(item) + "); replace the credentials that it may have seen in plaintext, then confirm",
+    return Status.exposed("cipher of " + scan.names().describeTenant(item.finding.tenant()),
+        scan.subjectName() + " used the cipher ("
+            + uses(item) + "); replace the credentials that " + scan.subjectName()
+            + " may have seen in plaintext, then confirm",
         scan.resolveCommand(item));
   }
 

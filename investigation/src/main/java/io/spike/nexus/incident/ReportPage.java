@@ -69,7 +69,7 @@ final class ReportPage {
     writeField("Period", "From " + (since == null ? "the beginning" : time(since)) + " to "
         + (until != null
             ? time(until)
-            : incident.subjectType().equals("path") ? "the opening" : "the end of its access"));
+            : incident.subjectType().equals("path") ? "the opening" : "the end of access"));
     writeField("Opened", describe(incident.opened()));
     if (!incident.isOpen()) {
       writeField("Closed", describe(incident.closed()));

@@ -53,6 +53,11 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
     return incident.opening;
   }
 
+  /** What an item's detail calls the subject. Evidence must not contain it, because evidence is stored. */
+  String subjectName() {
+    return SubjectNames.of(opening());
+  }
+
   long openedAt() {
     return incident.steps().isEmpty() ? now : names().timeOf(incident.steps().getFirst());
   }
