@@ -12,10 +12,11 @@ package io.spike.api;
  * @param offset where it starts in that string, in UTF-8 bytes
  * @param length its length there, with any escapes; 0 if only the key is known
  * @param nested whether that range is an encoded or escaped text that has more than the credential
+ * @param localMark whether the mark belongs on this secret and not on its tenant, because other secrets may have credentials of that name
  */
 @Json
 public record CredentialPlace(String path, long version, String key, @OmitEmpty String field, @OmitEmpty String mark,
-    @OmitEmpty long member, @OmitEmpty long offset, @OmitEmpty long length, @OmitEmpty boolean nested) {
+    @OmitEmpty long member, @OmitEmpty long offset, @OmitEmpty long length, @OmitEmpty boolean nested, @OmitEmpty boolean localMark) {
 
   /** Such as {@code tenants/shop/web#.env:STRIPE_SECRET_KEY}. */
   public String label() {

@@ -38,11 +38,13 @@ final class IncidentResolve extends ClusterVerb {
   protected Command declareCommand() {
     return Confirmation
         .addTo(Command.named("resolve", "<id> [item]...", "Resolve items of an incident on your word.", """
-            Name items by their ID or name, or select them with flags. Your identity and reason are recorded in the log.
+            Name items or credentials by their ID or name, or select them with flags. A decision on a credential covers
+            that value in every secret. Your identity and reason are recorded in the log.
             The subject cannot resolve its own incident.
 
             Examples:
               spike incident resolve 3 --replaced --reason 'old keys revoked at Stripe and Mailgun'
+              spike incident resolve 3 POSTGRES_PASSWORD --force --reason 'only on laptops'
               spike incident resolve 3 --kind policy --reason 'reviewed with the team'""")
             .with(Flag.value("TEXT", "what you have checked; required", IncidentOpen.REASON))
             .with(Flag.toggle("all replaced items: you confirm that their old values are revoked at their providers",
@@ -87,8 +89,7 @@ final class IncidentResolve extends ClusterVerb {
             .forEach((isForced, part) -> part.stream().map(IncidentItem::id)
                 .gather(Gatherers.windowFixed(ResolveIncidentRequest.MAX_ITEMS)).forEach(ids -> client.call(
                     IncidentEndpoints.RESOLVE_INCIDENT, new ResolveIncidentRequest(id, ids, reason, seen, isForced))));
-        items.forEach(
-            item -> console.out().println("resolved " + item.kind() + " " + EscapedIds.toReadable(item.name())));
+        shown(items).forEach(item -> console.out().println((item.needsForce() ? "accepted " : "resolved ") + item.kind() + " " + EscapedIds.toReadable(item.name())));
         scan = calls.get(id);
       } else {
         return ExitCode.CONFLICT;
@@ -98,12 +99,17 @@ final class IncidentResolve extends ClusterVerb {
     };
   }
 
+  /** Credentials stand for their secrets. */
+  private static List<IncidentItem> shown(List<IncidentItem> items) {
+    return items.stream().anyMatch(IncidentItem::isCredential) ? items.stream().filter(item -> !item.covered()).toList() : items;
+  }
+
   private static boolean confirm(ParsedArguments parsed, Console console, List<IncidentItem> items)
       throws CommandException {
     if (!Confirmation.canPrompt(parsed, console))
       return true;
-    new IncidentPrinter(console, Format.HUMAN).printTable(items);
-    return Confirmation.confirm(parsed, console, "Resolve " + (items.size() == 1 ? "this item?" : "these items?"));
+    new IncidentPrinter(console, Format.HUMAN).printTable(shown(items));
+    return Confirmation.confirm(parsed, console, "Resolve " + (shown(items).size() == 1 ? "this item?" : "these items?"));
   }
 
   private static List<IncidentItem> select(IncidentCalls.Scan scan, ParsedArguments parsed, List<String> named)
@@ -111,31 +117,16 @@ final class IncidentResolve extends ClusterVerb {
     if (!named.isEmpty()) {
       Set<IncidentItem> items = new LinkedHashSet<>();
       for (String name : named)
-        items.add(find(scan, name));
+        items.add(IncidentRows.find(scan, name));
       return List.copyOf(items);
     }
     String kind = parsed.value(KIND, "");
-    if (parsed.has(KIND) && scan.items().stream().noneMatch(item -> item.kind().equals(kind)))
+    if (parsed.has(KIND) && IncidentRows.all(scan).stream().noneMatch(item -> item.kind().equals(kind)))
       throw new CommandException(ExitCode.NOT_FOUND, "The incident has no item of this kind. It has: "
-          + scan.items().stream().map(IncidentItem::kind).distinct().collect(Collectors.joining(", ")) + ".");
-    String via = parsed.has(VIA) ? find(scan, parsed.value(VIA, "")).id() : "";
-    return scan.items().stream().filter(item -> !parsed.has(REPLACED) || item.state() == State.REPLACED)
+          + IncidentRows.all(scan).stream().map(IncidentItem::kind).distinct().collect(Collectors.joining(", ")) + ".");
+    String via = parsed.has(VIA) ? IncidentRows.find(scan, parsed.value(VIA, "")).id() : "";
+    return IncidentRows.all(scan).stream().filter(item -> !parsed.has(REPLACED) || item.state() == State.REPLACED)
         .filter(item -> kind.isEmpty() || item.kind().equals(kind))
         .filter(item -> via.isEmpty() || item.id().equals(via) || item.via().equals(via)).toList();
-  }
-
-  /** A name may also be that of resolved items. */
-  private static IncidentItem find(IncidentCalls.Scan scan, String name) throws CommandException {
-    List<IncidentItem> matches = scan.items().stream().filter(item -> item.id().equals(name) || item.name().equals(name)
-        || EscapedIds.toReadable(item.name()).equals(name)).toList();
-    List<IncidentItem> unresolved = matches.stream().filter(item -> item.state() != State.RESOLVED).toList();
-    if (matches.isEmpty())
-      throw new CommandException(ExitCode.NOT_FOUND,
-          "The incident has no item '" + name + "'; see 'spike incident get " + scan.incident().id() + "'.");
-    if (unresolved.size() > 1)
-      throw CommandException.usage("several items have the name '" + name + "'; use one of their IDs: "
-          + unresolved.stream().map(item -> item.id() + " (" + item.kind() + ")").collect(Collectors.joining(", "))
-          + ".");
-    return (unresolved.isEmpty() ? matches : unresolved).getFirst();
   }
 }

@@ -200,12 +200,13 @@ final class Discovery {
 
   /** A value that a person has accepted as known is not followed further. */
   void findCopies() {
+ RemovedVersions removed = new RemovedVersions(scan);
     for (Item source : incident.items(Kind.SECRET)) {
-      if (!names.hasKeys(source.finding.tenant()) || source.decision().filter(Item.Decision::isAccepted).isPresent()) {
+      if (!names.hasKeys(source.finding.tenant()) || source.isAccepted()) {
         continue;
       }
-      for (long entry : source.finding.entries()) {
-        scan.values().copiesOf(entry).stream().filter(copy -> !isKnownDirectly(copy.entry())).forEach(copy -> {
+      for (long entry : Stream.concat(source.finding.entries().stream(), removed.standInsFor(source).stream()).toList()) {
+        scan.values().copiesOf(entry).stream().filter(copy -> !scan.isKnown(copy.entry())).forEach(copy -> {
           Finding finding = Item.newFinding(Kind.COPY, names.header(copy.entry()))
               .addCopy(new Finding.Copy(entry, copy.entry(), scan.viewer().isAdministrator()))
               .addUses(source.finding.first(), source.finding.last(), source.finding.count(), source.finding.actor());
@@ -216,8 +217,5 @@ final class Discovery {
     }
   }
 
-  private boolean isKnownDirectly(long version) {
-    return incident.item(Item.newFinding(Kind.SECRET, names.header(version)).id())
-        .filter(item -> item.finding.entries().contains(version)).isPresent();
-  }
+  
 }

@@ -8,6 +8,8 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.incident.Finding;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -25,6 +27,16 @@ record EntryNames(EventStore store) {
 
   long timeOf(long entry) {
     return header(entry).logTime();
+  }
+
+  /** Identifies the secret that an entry is about, also without its tenant's keys. */
+  long secretOf(long entry) {
+    return Item.newFinding(Finding.Kind.SECRET, header(entry)).id();
+  }
+
+  /** Whether the version that an entry wrote can still be decrypted. */
+  boolean hasValue(long entry) {
+    return hasKeys(header(entry).tenant()) && store.log().hasPayload(entry, PayloadType.VALUE);
   }
 
   boolean hasKeys(int tenant) {

@@ -1,17 +1,15 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.Incident;
+import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentItem;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
-import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.index.IndexReader;
 import io.spike.store.projection.DecryptedDescriptor;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /** Brings one incident up to date in memory, and describes it for one viewer. {@link FindingsWriter} stores the result. */
 final class IncidentScan {
@@ -39,10 +36,18 @@ final class IncidentScan {
   /**
    * @param incident with what the scan added
    * @param items those that the viewer may see, by ID
+   * @param credentials the same
    * @param sequence the last entry that the result reflects
    */
-  record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items, List<String> notes,
+  record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentials, List<String> notes,
       boolean isAuthoritative, long sequence) {
+
+    /** Everything on which a person can decide, by ID. */
+    Map<Long, IncidentItem> itemsAndCredentials() {
+      Map<Long, IncidentItem> all = new LinkedHashMap<>(items);
+      all.putAll(credentials);
+      return all;
+    }
 
     List<IncidentItem> sortedItems() {
       return List.copyOf(items.values());
@@ -67,7 +72,7 @@ final class IncidentScan {
     AtomicReference<Predicate<DecryptedDescriptor>> authors = new AtomicReference<>(suspects.authors());
     SecretEvidence evidence = new SecretEvidence(services.store(), entry -> authors.get().test(entry));
     Supplier<ScanContext> contexts = () -> new ScanContext(services, incident, viewer, indexReader,
-        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence::hasSuspectMarks),
+        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence.suspectMarks()),
         Clocks.nanos(services.clock()));
 
     ScanContext scan = contexts.get();
@@ -90,44 +95,29 @@ final class IncidentScan {
     if (depth == Depth.COMPLETE) {
       gaps.search(activity, request.unreachableNodes);
     }
-    Map<Long, IncidentItem> items = describe(incident.items().stream().filter(request.selection).toList(), assessor);
-    return new Result(incident, summarize(scan, items.values()), items, notes(scan), scan.isAuthoritative(),
+    ScanRows rows = ScanRows.of(scan, assessor, request);
+    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows), scan.isAuthoritative(),
         Math.max(view.state().sequence(), incident.head()));
   }
 
-  /** Sources are assessed before their copies, and an export after its contents. */
-  private static Map<Long, IncidentItem> describe(List<Item> items, ItemAssessor assessor) {
-    record Described(Item item, IncidentItem description) {}
-    List<Described> all = new ArrayList<>();
-    for (Item item : items.stream().filter(assessor::isVisible)
-        .sorted(Comparator.comparing((Item each) -> each.kind() == Kind.EXPORT).thenComparing(Item::kind)).toList()) {
-      all.add(new Described(item, assessor.describe(item, assessor.assess(item))));
-    }
-    all.sort(Comparator.comparing((Described each) -> each.item.kind()).thenComparing(each -> each.description.name()));
-    Map<Long, IncidentItem> byId = new LinkedHashMap<>();
-    all.forEach(each -> byId.put(each.item.finding.id(), each.description));
-    return byId;
-  }
-
-  private static Incident summarize(ScanContext scan, Collection<IncidentItem> items) {
+  private static Incident summarize(ScanContext scan, ScanRows rows) {
     StoredIncident incident = scan.incident();
     Opening opening = incident.opening;
     EntryNames names = scan.names();
-    ToLongFunction<IncidentItem.State> count = state -> items.stream().filter(item -> item.state() == state).count();
-    long resolved = count.applyAsLong(IncidentItem.State.RESOLVED);
+    IncidentCounts counts = IncidentCounts.of(rows.items().values());
+ long resolved = counts.resolved() + counts.accepted();
     return new Incident(incident.head() == 0 ? "" : incident.id.toString(),
         new Subjects(scan.store(), names).describe(opening),
         opening.type().name().toLowerCase(Locale.ROOT).replace('_', '-'),
         opening.since() == 0 ? null : Clocks.instant(opening.since()),
         opening.until() == 0 ? null : Clocks.instant(opening.until()),
         incident.head() == 0 ? null : names.step(incident.steps().getFirst()),
-        incident.isClosed() && resolved == items.size() ? names.step(incident.closingEntry()) : null,
-        count.applyAsLong(IncidentItem.State.EXPOSED), count.applyAsLong(IncidentItem.State.REPLACED),
-        count.applyAsLong(IncidentItem.State.UNKNOWN), resolved);
+        incident.isClosed() && resolved == rows.items().size() ? names.step(incident.closingEntry()) : null,
+        counts.exposed(), counts.replaced(), counts.unknown(), resolved, counts.accepted(), rows.countTasks());
   }
 
-  private static List<String> notes(ScanContext scan) {
-    List<String> notes = new ArrayList<>();
+  private static List<String> notes(ScanContext scan, ScanRows rows) {
+ List<String> notes = new ArrayList<>(rows.notes());
     if (!scan.isAuthoritative()) {
       notes.add("the search for copies that needs the permission to read both secrets was not made for you, and what an"
           + " administrator's search found is not shown");

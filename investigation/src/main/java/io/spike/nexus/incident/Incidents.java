@@ -228,8 +228,7 @@ public final class Incidents {
     IncidentScan.Result scan = outcome.scan();
     return new IncidentResponse(summary, scan.sortedItems(),
         Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
-        new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "",
-        null, null);
+        new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "", null, null, List.copyOf(scan.credentials().values()));
   }
 
   public Result<ListIncidentsResponse> list(Call call, ListIncidentsRequest request) throws Exception {
@@ -258,7 +257,7 @@ public final class Incidents {
       requireImpartial(call, id);
       Set<String> selected = Set.copyOf(request.items());
       IncidentScan.Result scan = scanner.assess(id, call.principal(), selected);
-      if (scan.items().size() < selected.size()) {
+      if (scan.itemsAndCredentials().size() < selected.size()) {
         throw Failure
             .notFound("the incident has no stored item with one of these IDs; see 'spike incident get " + id + "'");
       }
@@ -273,7 +272,7 @@ public final class Incidents {
   private static IncidentChange.Decision decide(IncidentScan.Result scan, long seen, boolean isForced) throws Failure {
     List<Long> confirmed = new ArrayList<>();
     List<Long> accepted = new ArrayList<>();
-    for (Map.Entry<Long, IncidentItem> each : scan.items().entrySet()) {
+    for (Map.Entry<Long, IncidentItem> each : scan.itemsAndCredentials().entrySet()) {
       IncidentItem item = each.getValue();
       Item stored = scan.incident().item(each.getKey()).orElseThrow();
       if (stored.changedAt() > seen || stored.isReopened()) {

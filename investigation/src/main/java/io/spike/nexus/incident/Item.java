@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class Item {
   private @Nullable Finding stored;
   private @Nullable Evidence evidence;
   private @Nullable Decision decision;
+  private @Nullable Item resolvedThrough;
   private @Nullable Evidence storedEvidence;
   private boolean hasStoredResolution;
   private boolean isReopened;
@@ -70,9 +72,9 @@ final class Item {
     return finding.kind();
   }
 
-  /** A new exposure ends the resolution, which was about less. */
+  /** A new exposure ends the resolution, which was about less. An accepted credential is accepted wherever it is. */
   void add(Finding found) {
-    if (found.exposesMoreThan(finding)) {
+    if (found.exposesMoreThan(finding) && !(kind() == Kind.CREDENTIAL && isAccepted())) {
       reopen();
     }
     finding.addAll(found);
@@ -100,7 +102,7 @@ final class Item {
   void markStored() {
     stored = copyOf(finding);
     storedEvidence = evidence;
-    hasStoredResolution = isResolved();
+    hasStoredResolution = evidence != null || decision != null;
     isReopened = false;
   }
 
@@ -137,7 +139,26 @@ final class Item {
   }
 
   boolean isResolved() {
-    return evidence != null || decision != null;
+    return evidence != null || decision != null || resolvedThrough != null;
+  }
+
+  boolean isAccepted() {
+    return decision != null && decision.isAccepted;
+  }
+
+  /** A secret can be resolved through its credentials, and the reverse. Each scan derives that again. */
+  void resolveThrough(Item other) {
+    resolvedThrough = other;
+  }
+
+  /** The item whose decision or evidence counts for this one. */
+  Item resolution() {
+    return Objects.requireNonNullElse(resolvedThrough, this);
+  }
+
+  /** Of a secret or a copy, the entry of one of its versions. */
+  long secretEntry() {
+    return kind() == Kind.SECRET ? finding.entries().last() : finding.copies().iterator().next().holder();
   }
 
   /** When the subject's use of this credential ended, or stopped to matter; empty if it may go on. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ItemAssessor {
 
   private final ScanContext scan;
-  private final SecretStatus secrets;
+  final SecretStatus secrets;
   private final GapSearch gaps;
 
   private final Predicate<Item.Decision> isSubjectsDecision;
@@ -31,7 +31,7 @@ final class ItemAssessor {
   /** Whether the cluster itself can see that such an item is exposed, and what ends that. */
   static boolean isObservable(Kind kind) {
     return switch (kind) {
-      case LOGIN, SECRET_IDS, TOKENS, EXPORT, SECRET, COPY -> true;
+      case LOGIN, SECRET_IDS, TOKENS, EXPORT, CREDENTIAL, SECRET, COPY -> true;
       case SVID, ISSUER, ROLE, POLICY, ROOT_KEY, TENANT_SHARDS, BACKUP, TRANSIT_KEY, CIPHER, GAP -> false;
     };
   }
@@ -42,7 +42,10 @@ final class ItemAssessor {
 
   /** Updates the resolution of a visible item, and returns what the state says. */
   Status assess(Item item) {
-    Status status = statusOf(item);
+    return assess(item, statusOf(item));
+  }
+
+  Status assess(Item item, Status status) {
     if (item.isResolved() && !resolutionHolds(item, status)) {
       item.reopen();
     }
@@ -53,7 +56,7 @@ final class ItemAssessor {
     if (!scan.isAuthoritative() && (item.kind() == Kind.SECRET || item.kind() == Kind.COPY)) {
       // A value may still be inside a longer text, which this viewer's scan does not search.
       return Status
-          .of(State.REPLACED, status.name(), status.detail() + "; revoked, but not yet seen by an administrator",
+          .of(State.REPLACED, status.name(), status.detail() + "; resolved, but not yet seen by an administrator",
               List.of())
           .withVersion(status.version(), List.of());
     }
@@ -74,7 +77,7 @@ final class ItemAssessor {
       return false;
     }
     return decision.isAccepted() || switch (item.kind()) {
-      case LOGIN, SECRET_IDS, TOKENS, EXPORT, SECRET, COPY -> status.state() != State.EXPOSED;
+      case LOGIN, SECRET_IDS, TOKENS, EXPORT, CREDENTIAL, SECRET, COPY -> status.state() != State.EXPOSED;
       case SVID, ROOT_KEY, TENANT_SHARDS, BACKUP, TRANSIT_KEY, CIPHER -> item.finding.last() <= decision.time();
       case ISSUER, ROLE, POLICY, GAP -> true;
     };
@@ -100,7 +103,8 @@ final class ItemAssessor {
       case TENANT_SHARDS -> new KeyStatus(scan).ofTenantShards(item);
       case BACKUP -> new KeyStatus(scan).ofBackup(item);
       case EXPORT -> new KeyStatus(scan).ofExport(item);
-      case SECRET -> secrets.ofSecret(item);
+      case CREDENTIAL -> throw new IllegalArgumentException("CredentialReview assesses credentials");
+ case SECRET -> secrets.ofSecret(item);
       case COPY -> secrets.ofCopy(item);
       case TRANSIT_KEY -> new KeyStatus(scan).ofTransitKey(item);
       case CIPHER -> new KeyStatus(scan).ofCipher(item);
@@ -111,10 +115,10 @@ final class ItemAssessor {
   /** The form for clients. */
   IncidentItem describe(Item item, Status status) {
     Finding finding = item.finding;
-    Item.Decision decision = item.decision().orElse(null);
+ Item.Decision decision = item.resolution().decision().orElse(null);
     IncidentEvent resolution = decision != null
         ? scan.names().step(decision.entry())
-        : item.evidence().map(this::describe).orElse(null);
+        : item.resolution().evidence().map(this::describe).orElse(null);
     String basis = resolution == null
         ? ""
         : decision == null

@@ -11,6 +11,8 @@ import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
+import io.spike.store.entry.Header;
+import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
@@ -19,6 +21,7 @@ import io.spike.store.tenant.TenantPath;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,5 +97,21 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
 
   String idInCommands() {
     return incident.head() == 0 ? "ID" : incident.id.toString();
+  }
+
+  /** The items about the secret that an entry is about. */
+  Stream<Item> itemsOfSecret(long entry) {
+    Header header = names().header(entry);
+    return Stream.of(Kind.SECRET, Kind.COPY).flatMap(kind -> incident.item(Item.newFinding(kind, header).id()).stream());
+  }
+
+  /** Whether the subject has had the version that an entry wrote. */
+  boolean isKnown(long entry) {
+    return incident.item(names().secretOf(entry)).filter(item -> item.finding.entries().contains(entry)).isPresent();
+  }
+
+  /** Whether the viewer may see the credentials in the version that an entry wrote. */
+  boolean maySeeCredentials(long entry) {
+    return isAuthoritative() && names().hasKeys(names().header(entry).tenant()) && values.mayRead(names().fullPath(entry));
   }
 }

@@ -10,9 +10,13 @@ import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.TenantPath;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,28 +94,28 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
     return entry == 0 ? MetadataFields.NONE : RecordKind.SECRET_METADATA.decode(store.metadata().readContent(entry));
   }
 
-  /** Whether the subject may have marked a key of a secret, or of all secrets under a tenant's root, as not secret. */
-  boolean hasSuspectMarks(String path) {
-    boolean isRoot = path.equals(DerivedKey.tenantRoot(path));
-    Integer tenant = store.tenants().number(TenantPath.tenantOfPrefix(path)).orElse(null);
-    String record = isRoot
+  /** Tests whether the subject may have marked a name as not secret, in a secret or under a tenant's root. Not thread-safe. */
+  BiPredicate<String, String> suspectMarks() {
+    Map<String, Set<String>> byPath = new HashMap<>();
+    return (path, name) -> byPath.computeIfAbsent(path, this::findSuspectMarks).contains(name);
+  }
+
+  /** The last author counts, so that a colleague can remove a mark and set it again. */
+  private Set<String> findSuspectMarks(String path) {
+    int tenant = store.tenants().number(TenantPath.tenantOfPrefix(path)).orElseThrow();
+    String record = path.equals(DerivedKey.tenantRoot(path))
         ? RecordKind.TENANT_DEFAULTS.name()
         : RecordKind.SECRET_METADATA.name(TenantPath.parse(path).path());
-    List<String> current = tenant == null
-        ? List.of()
-        : fieldsAt(store.metadata().sequence(tenant, record)).nonSecretKeys();
-    if (tenant == null || current.isEmpty()) {
-      return false;
-    }
-    List<String> before = List.of();
+    Set<String> suspect = new HashSet<>();
+    Set<String> before = Set.of();
     for (long entry : store.metadata().entries(tenant, record, 0)) {
-      List<String> known = before;
-      before = fieldsAt(entry).nonSecretKeys();
-      if (before.stream().anyMatch(key -> current.contains(key) && !known.contains(key))
-          && isSuspect.test(new EntryNames(store).descriptor(entry))) {
-        return true;
+      Set<String> marks = Set.copyOf(fieldsAt(entry).nonSecretKeys());
+      suspect.retainAll(marks);
+      if (!before.containsAll(marks) && isSuspect.test(new EntryNames(store).descriptor(entry))) {
+        marks.stream().filter(Predicate.not(before::contains)).forEach(suspect::add);
       }
+      before = marks;
     }
-    return false;
+    return suspect;
   }
 }

@@ -9,6 +9,7 @@ import io.spike.store.metadata.StoredDerivedKey;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.tenant.TenantPath;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,5 +99,12 @@ record SecretRemedies(ScanContext scan) {
     TenantPath at = TenantPath.parse(path);
     return scan.services().metadata().latest().secret(scan.store().tenants().number(at.tenant()).orElseThrow(),
         at.path());
+  }
+
+  /** The keys of a secret that its own rule or another one writes. */
+  Set<String> managedKeys(String path) {
+    Set<String> keys = new HashSet<>(stateOf(path).managedKeys(path).keySet());
+    rule(path).map(SecretEvidence::managedKeys).ifPresent(keys::addAll);
+    return keys;
   }
 }

@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Tells whether the values that the subject knows are still served, replaced or verifiably revoked. */
 final class SecretStatus {
+
+  static final String MARKED = "marked as not secret";
 
   private static final int MAX_LISTED_VERSIONS = 4;
 
@@ -46,6 +50,9 @@ final class SecretStatus {
     if (revocations.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && remedies.rule(path).isPresent()) {
       return Status.of(State.EXPOSED, path, detail + ", and reported on its rotation, so that is no evidence",
           remedies.rotationCommands(path)).withVersion(newest, List.of());
+    }
+    if (known.stream().allMatch(scan.values()::hasOnlyMarkedValues) && remedies.managedKeys(path).isEmpty()) {
+      return Status.resolved(path, detail, scan.evidence(MARKED, 0)).withVersion(newest, List.of());
     }
     Set<String> doubtful = known.stream().flatMap(entry -> scan.values().doubtfulKeys(entry).stream())
         .collect(Collectors.toCollection(TreeSet::new));
@@ -81,7 +88,12 @@ final class SecretStatus {
         + names.header(first.source()).version()
         + (copies.size() > 1 ? " and " + (copies.size() - 1) + " more" : "");
     if (found.stream().anyMatch(SecretStatus::isServed)) {
-      return served(path, detail, found);
+      Status served = served(path, detail, found);
+      boolean isCertain = IntStream.range(0, copies.size()).anyMatch(i -> isServed(found.get(i)) && scan.isKnown(copies.get(i).source()));
+      return isCertain
+          ? served
+          : Status.of(State.UNKNOWN, path, "may be " + detail + ", which follows a removed version; replace the value,"
+              + " or confirm that it is newer", served.commands()).withVersion(served.version(), served.keys());
     }
     if (scan.isAuthoritative() && copies.size() < item.finding.copies().size()) {
       return hidden(item);
@@ -89,7 +101,7 @@ final class SecretStatus {
     long version = names.header(first.holder()).version();
     List<SecretEvidence.Revocation> own = copies.stream().map(copy -> evidence.revocationOf(copy.holder())).toList();
     if (own.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && remedies.rule(path).isPresent()) {
-      return Status.of(State.EXPOSED, path, detail + "; it reported on this rotation, so that is no evidence",
+      return Status.of(State.EXPOSED, path, detail + "; " + scan.subjectName() + " reported on this rotation, so that is no evidence",
           remedies.rotationCommands(path)).withVersion(version, List.of());
     }
     Iterator<Finding.Copy> revokedCopies = copies.iterator();
@@ -103,6 +115,17 @@ final class SecretStatus {
     return (ofSources.stream().allMatch(Optional::isPresent)
         ? Status.resolved(path, detail, ofSources.getLast().orElseThrow())
         : changed(item, path, detail, found)).withVersion(version, List.of());
+  }
+
+  /** Whether a rule's credential keeps the item exposed, so that no decision on a value can resolve it. */
+  boolean needsRotation(Item item) {
+    List<Long> versions = item.kind() == Kind.SECRET
+        ? List.copyOf(item.finding.entries())
+        : item.finding.copies().stream().map(Finding.Copy::holder).toList();
+    Stream<Long> sources = item.kind() == Kind.SECRET ? versions.stream() : visibleCopies(item).stream().map(Finding.Copy::source);
+    return !remedies.managedKeys(names.fullPath(item.secretEntry())).isEmpty()
+        && (sources.anyMatch(scan.values()::hasLiveCredential)
+            || versions.stream().map(evidence::revocationOf).anyMatch(SecretEvidence.Revocation::isDoubtful));
   }
 
   private Optional<Set<String>> copiedKeys(Finding.Copy copy) {
@@ -187,14 +210,13 @@ final class SecretStatus {
         names.timeOf(entry), 0, entry);
   }
 
-  private static String origin(Item item) {
+  private String origin(Item item) {
     Set<String> operations = item.finding.operations();
     if (operations.isEmpty()) {
       return "leaked in";
     }
-    return operations.contains(Operation.SECRET_GET.auditName())
-        ? "it read"
-        : operations.contains(Operation.TENANT_EXPORT.auditName()) ? "it exported" : "it wrote";
+    return scan.subjectName() + (operations.contains(Operation.SECRET_GET.auditName()) ? " read"
+        : operations.contains(Operation.TENANT_EXPORT.auditName()) ? " exported" : " wrote");
   }
 
   private String versions(NavigableSet<Long> entries) {

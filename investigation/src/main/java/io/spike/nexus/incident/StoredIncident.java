@@ -75,7 +75,7 @@ final class StoredIncident {
     Item known = items.get(found.id());
     if (known != null) {
       known.add(found);
-    } else if (items.size() < MAX_ITEMS || found.kind() == Kind.GAP) {
+    } else if (items.size() < MAX_ITEMS || found.kind() == Kind.GAP || found.kind() == Kind.CREDENTIAL) {
       items.put(found.id(), new Item(found));
     } else {
       isTruncated = true;

@@ -2,8 +2,11 @@ package io.spike.store.incident;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,7 +19,7 @@ public final class Finding {
 
   /** In the order in which a responder should deal with them: access first, so that new values stay unknown. */
   public enum Kind {
-    LOGIN, SVID, SECRET_IDS, TOKENS, ISSUER, ROLE, POLICY, ROOT_KEY, TENANT_SHARDS, BACKUP, EXPORT, SECRET, COPY, TRANSIT_KEY, CIPHER, GAP;
+    LOGIN, SVID, SECRET_IDS, TOKENS, ISSUER, ROLE, POLICY, ROOT_KEY, TENANT_SHARDS, BACKUP, EXPORT, CREDENTIAL, SECRET, COPY, TRANSIT_KEY, CIPHER, GAP;
 
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -30,6 +33,13 @@ public final class Finding {
    */
   public record Copy(long source, long holder, boolean isRestricted) {}
 
+  /**
+   * The version that an entry wrote has a credential.
+   *
+   * @param position where; empty if that is unknown
+   */
+  public record Reference(long entry, List<Integer> position) {}
+
   private final long id;
   private final Kind kind;
   private final int tenant;
@@ -40,6 +50,8 @@ public final class Finding {
   private final SortedMap<Long, Copy> copies = new TreeMap<>();
   private final NavigableSet<Long> origins = new TreeSet<>();
   private final NavigableSet<String> operations = new TreeSet<>();
+  private final Set<Reference> references = new LinkedHashSet<>();
+  private long absentAt;
   private long first;
   private long last;
   private long count;
@@ -78,6 +90,17 @@ public final class Finding {
     return this;
   }
 
+  public Finding addReference(Reference reference) {
+    references.add(reference);
+    return this;
+  }
+
+  /** Records that no secret served this credential as of an entry. */
+  public Finding addAbsence(long sequence) {
+    absentAt = Math.max(absentAt, sequence);
+    return this;
+  }
+
   public Finding addOperation(String auditName) {
     operations.add(auditName);
     return this;
@@ -101,6 +124,8 @@ public final class Finding {
     other.copies.values().forEach(this::addCopy);
     origins.addAll(other.origins);
     operations.addAll(other.operations);
+ references.addAll(other.references);
+ addAbsence(other.absentAt);
     addUses(other.first, other.last, Math.max(0, other.count - count), other.actor);
   }
 
@@ -112,7 +137,8 @@ public final class Finding {
     copies.values().stream().filter(each -> !known.includes(each)).forEach(added::addCopy);
     origins.stream().filter(each -> !known.origins.contains(each)).forEach(added::addOrigin);
     operations.stream().filter(each -> !known.operations.contains(each)).forEach(added::addOperation);
-    return added;
+    references.stream().filter(each -> !known.references.contains(each)).forEach(added::addReference);
+ return added.addAbsence(absentAt > known.absentAt ? absentAt : 0);
   }
 
   private boolean includes(Copy copy) {
@@ -128,7 +154,7 @@ public final class Finding {
 
   /** The number of its facts. */
   public int size() {
-    return entries.size() + accessors.size() + copies.size() + origins.size() + operations.size();
+    return entries.size() + accessors.size() + copies.size() + origins.size() + operations.size() + references.size() + Long.signum(absentAt);
   }
 
   public long id() {
@@ -171,6 +197,15 @@ public final class Finding {
 
   public NavigableSet<String> operations() {
     return Collections.unmodifiableNavigableSet(operations);
+  }
+
+  public Set<Reference> references() {
+    return Collections.unmodifiableSet(references);
+  }
+
+  /** 0 if every scan has found the credential in a secret. */
+  public long absentAt() {
+    return absentAt;
   }
 
   /** 0 if there was no use. */

@@ -45,7 +45,8 @@ public final class IncidentCodec {
         .setFirst(finding.first()).setLast(finding.last()).setCount(finding.count()).setActor(finding.actor());
     finding.copies().forEach(copy -> out.addCopiesBuilder().setSource(copy.source()).setHolder(copy.holder())
         .setRestricted(copy.isRestricted()));
-    return out;
+    finding.references().forEach(each -> out.addReferencesBuilder().setEntry(each.entry()).addAllPosition(each.position()));
+    return out.setAbsentAt(finding.absentAt());
   }
 
   public static IncidentChange decode(byte[] content) throws IOException {
@@ -79,6 +80,7 @@ public final class IncidentCodec {
     in.getOperationsList().forEach(finding::addOperation);
     in.getCopiesList()
         .forEach(copy -> finding.addCopy(new Finding.Copy(copy.getSource(), copy.getHolder(), copy.getRestricted())));
-    return finding;
+    in.getReferencesList().forEach(each -> finding.addReference(new Finding.Reference(each.getEntry(), List.copyOf(each.getPositionList()))));
+    return finding.addAbsence(in.getAbsentAt());
   }
 }

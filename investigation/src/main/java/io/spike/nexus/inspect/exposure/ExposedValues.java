@@ -4,11 +4,14 @@ import io.spike.api.AuditGap;
 import io.spike.api.SecretUse;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.nexus.inspect.value.ValueMatch;
+import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.nexus.inspect.value.VersionValues;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -40,6 +43,13 @@ public final class ExposedValues {
    * @param isAssumed whether the link was inferred from a move
    */
   public record Copy(String path, long entry, boolean isAssumed) {}
+
+  /**
+   * A version that its secret serves.
+   *
+   * @param matches see {@link ValueMatch#matches}
+   */
+  public record Shared(String path, long version, long entry, boolean isCurrent, Map<Long, Set<String>> matches) {}
 
   private final ValueComparison comparison;
   private final SecretLookup secrets;
@@ -120,6 +130,44 @@ public final class ExposedValues {
       }
     }
     return List.copyOf(copies);
+  }
+
+  /** The values of a version that the secret of {@code holderEntry} serves; empty if that cannot be compared in full. */
+  public Optional<List<Shared>> shared(long sourceEntry, long holderEntry) {
+    VersionAt source = secrets.writtenAt(sourceEntry);
+    List<Shared> found = new ArrayList<>();
+    for (VersionAt served : secrets.servedVersions(secrets.writtenAt(holderEntry))) {
+      boolean mayCompare = served.path().equals(source.path())
+          || comparison.rules.mayCompare(source, served, () -> comparison.locator.readsOf(source));
+      ValueMatch match = mayCompare ? comparison.comparer.compare(source, served).orElse(null) : null;
+      if (match == null || !match.isComplete()) {
+        return Optional.empty();
+      }
+      found.add(new Shared(served.path(), served.number(), served.sequence(),
+          secrets.current(served.secret()).filter(each -> each.number() == served.number()).isPresent(), match.matches()));
+    }
+    return Optional.of(found);
+  }
+
+  /** Empty if the value is gone. Show nothing of it unless {@link #mayRead}. */
+  public Optional<VersionFields> fieldsOf(long entry) {
+    return comparison.comparer.withFields(secrets.writtenAt(entry)).map(VersionValues::fields);
+  }
+
+  public boolean hasOnlyMarkedValues(long entry) {
+    return comparison.comparer.hasOnlyMarkedValues(secrets.writtenAt(entry));
+  }
+
+  /** Whether a version reveals a credential that a rotation rule has not revoked. */
+  public boolean hasLiveCredential(long entry) {
+    return comparison.exposure.hasLiveCredential(secrets.writtenAt(entry));
+  }
+
+  /** The entry of the next kept version, if it may have values of this removed one. */
+  public Optional<Long> successorOf(long removedEntry) {
+    VersionAt removed = secrets.writtenAt(removedEntry);
+    return removed.secret().versions().stream().filter(each -> each.hasValue() && each.sequence() > removedEntry)
+        .findFirst().filter(_ -> !comparison.exposure.isReplacedByRotation(removed)).map(Secret.Version::sequence);
   }
 
   /** A version's keys that are neither marked nor ordinary settings; empty if its value is gone. */

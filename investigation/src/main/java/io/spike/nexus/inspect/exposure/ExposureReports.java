@@ -19,7 +19,7 @@ import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,7 @@ public final class ExposureReports {
    *     tenant ({@code tenants/NAME/} or empty) whose tenant-wide marks do not
    */
   public ExposedValues values(Principal viewer, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
-      Predicate<String> disregardsMarks) {
+      BiPredicate<String, String> disregardsMarks) {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
     return new ExposedValues(

@@ -137,12 +137,9 @@ final class SecretLookup {
     Set<String> keys = new HashSet<>(options.ignoredKeys());
     TenantPath at = TenantPath.parse(path);
     settings(at).ifPresent(secret -> {
-      if (!options.disregardsMarks().test(path)) {
-        keys.addAll(secret.metadata().nonSecretKeys());
-      }
-      if (!options.disregardsMarks().test(DerivedKey.tenantRoot(path))) {
-        keys.addAll(secret.defaults().nonSecretKeys());
-      }
+      String root = DerivedKey.tenantRoot(path);
+      secret.metadata().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(path, key)).forEach(keys::add);
+      secret.defaults().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(root, key)).forEach(keys::add);
     });
     return keys;
   }

@@ -147,7 +147,12 @@ final class ValueExposureCheck {
   private VersionExposure find(VersionAt known) {
     Secret secret = known.secret();
     Optional<Secret.Version> current = secrets.current(secret);
-    if (current.filter(each -> each.number() == known.number()).isPresent() || hasLiveCredential(known)) {
+    if (current.filter(each -> each.number() == known.number()).isPresent()) {
+      boolean isHarmless = !countsSettings && comparer.hasOnlyMarkedValues(known)
+          && secrets.credentials(known.path()).isEmpty() && !hasLiveCredential(known);
+      return new VersionExposure(isHarmless ? State.LIVE : State.CURRENT, null);
+    }
+    if (hasLiveCredential(known)) {
       return new VersionExposure(State.CURRENT, null);
     }
     if (!isServed(secret)) {
@@ -169,7 +174,7 @@ final class ValueExposureCheck {
   }
 
   /** Deleting or replacing a version revokes nothing, and a rollback publishes a credential under a second number. */
-  private boolean hasLiveCredential(VersionAt known) {
+  boolean hasLiveCredential(VersionAt known) {
     if (!liveDerivations(known).isEmpty()) {
       return true;
     }

@@ -12,6 +12,7 @@ import io.spike.store.secret.Secret;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -34,6 +35,10 @@ final class ValueFingerprints {
 
   VersionValues of(StoredValue stored) {
     return applyAndWipe(SecretValueAccess.of(store).decrypt(stored), this::hash);
+  }
+
+  Optional<VersionValues> withFields(long entry, Set<String> marks) {
+    return decrypt(entry, json -> VersionValues.withFields(hash, each -> splitter.forEach(json, each), marks));
   }
 
   private VersionValues hash(byte[] json) {

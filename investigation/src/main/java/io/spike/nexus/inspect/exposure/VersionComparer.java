@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Compares two versions, and looks inside their values only if the caller may read both. Keeps the hashes of recently
@@ -22,8 +23,10 @@ final class VersionComparer {
   private final SecretLookup secrets;
   private final ComparisonRules rules;
   private final CopyGaps gaps;
-  private final SequencedMap<Long, VersionValues> cache = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<Cached, VersionValues> cache = new LinkedHashMap<>(16, 0.75f, true);
   private long cachedBytes;
+
+  private record Cached(long entry, boolean hasFields) {}
 
   VersionComparer(ValueFingerprints fingerprints, SecretLookup secrets, ComparisonRules rules, CopyGaps gaps) {
     this.fingerprints = fingerprints;
@@ -34,11 +37,26 @@ final class VersionComparer {
 
   /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
   Optional<VersionValues> valuesOf(long entry) {
+    return load(new Cached(entry, false), () -> fingerprints.of(entry));
+  }
+
+  /** The same with its fields and marks, which costs more. */
+  Optional<VersionValues> withFields(VersionAt version) {
+    return load(new Cached(version.sequence(), true),
+        () -> fingerprints.withFields(version.sequence(), secrets.ignoredKeys(version.path())));
+  }
+
+  boolean hasOnlyMarkedValues(VersionAt version) {
+    return !secrets.ignoredKeys(version.path()).isEmpty()
+        && withFields(version).filter(values -> values.fields().hasOnlyMarkedValues()).isPresent();
+  }
+
+  private Optional<VersionValues> load(Cached entry, Supplier<Optional<VersionValues>> loader) {
     VersionValues cached = cache.get(entry);
     if (cached != null) {
       return Optional.of(cached);
     }
-    Optional<VersionValues> loaded = fingerprints.of(entry);
+    Optional<VersionValues> loaded = loader.get();
     loaded.ifPresent(values -> {
       cache.put(entry, values);
       cachedBytes += values.memoryBytes();
@@ -51,7 +69,8 @@ final class VersionComparer {
 
   /** A version without its marked keys. */
   Optional<Side> sideOf(VersionAt version) {
-    return valuesOf(version.sequence()).map(values -> new Side(values, secrets.ignoredKeys(version.path())));
+    Set<String> marks = secrets.ignoredKeys(version.path());
+    return (marks.isEmpty() ? valuesOf(version.sequence()) : withFields(version)).map(values -> new Side(values, marks));
   }
 
   /** Empty if a value is gone. Reports a gap if the caller may not read both. */

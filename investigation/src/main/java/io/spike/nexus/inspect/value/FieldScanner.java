@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect.value;
 
 import io.spike.nexus.inspect.value.ValueScanner.Finding;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a range of text as a sequence of named fields, URLs, base64 blocks and other words, whatever its format is. It
@@ -34,6 +35,7 @@ final class FieldScanner {
   private NameKind listName = NameKind.NONE;
   /** The previous field's value, read as a name, for pairs such as {@code name: DB_PASSWORD, value: ...}. */
   private NameKind describedName = NameKind.OTHER;
+  private @Nullable Slice describingValue;
   /** Failed searches are not repeated, which would take quadratic time. */
   private int noQuoteBefore;
   private int noBlockBefore;
@@ -141,8 +143,15 @@ final class FieldScanner {
   }
 
   private int scanField(Slice name, int afterOperator) {
-    NameKind own = Names.ofField(name);
-    NameKind kind = name.length() == "value".length() && name.hasAt(name.from + 1, "alue") ? describedName : own;
+    boolean isDescribed = name.length() == "value".length() && name.hasAt(name.from + 1, "alue");
+    // Any other value could be a credential, which must not be shown as a name.
+    Slice label = isDescribed && describingValue != null && describedName != NameKind.OTHER && isName(describingValue) ? describingValue : name;
+    int end = scanField(name, afterOperator, isDescribed ? describedName : Names.ofField(name));
+    text.labels.add(new Text.Label(range.range(afterOperator, end), label));
+    return end;
+  }
+
+  private int scanField(Slice name, int afterOperator, NameKind kind) {
     structure += name.length() < 3 ? 0 : kind == NameKind.OTHER ? 1 : COMPOSITE;
     hasField = true;
     text.mark(name, Sensitivity.SETTING);
@@ -179,6 +188,7 @@ final class FieldScanner {
     if (kind != NameKind.CREDENTIAL && value.length() <= Syntax.MAX_NAME
         && value.skip(Syntax.NAME, value.from) == value.to) {
       describedName = Names.ofField(value);
+      describingValue = value;
     }
     return close >= 0 ? close + 1 : value.to;
   }
@@ -262,7 +272,7 @@ final class FieldScanner {
       return -1;
     }
     noBlockBefore = end;
-    Finding found = scanner.scanBase64(range.range(start, end), name);
+    Finding found = scanner.scanBase64(text, range.range(start, end), name);
     if (found == null) {
       // The last line may be the next field, with an empty value.
       while (range.at(end) != '\n' || end == noBlockBefore) {
@@ -271,7 +281,7 @@ final class FieldScanner {
           return -1;
         }
       }
-      found = scanner.scanBase64(range.range(start, end), name);
+      found = scanner.scanBase64(text, range.range(start, end), name);
     }
     if (found == null) {
       return -1;
@@ -295,7 +305,7 @@ final class FieldScanner {
         : Sensitivity.DISTINCTIVE;
     structure += COMPOSITE;
     text.mark(range.range(start, end), Sensitivity.SETTING);
-    Text body = scanner.addText(Encodings.joinLines(range.range(labelEnd + "-----".length(), bodyEnd)));
+    Text body = scanner.addText(text, range.range(start, end), Encodings.joinLines(range.range(labelEnd + "-----".length(), bodyEnd)));
     if (body != null) {
       body.addTerm(body.content, found);
     }

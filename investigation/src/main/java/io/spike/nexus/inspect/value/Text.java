@@ -10,7 +10,17 @@ final class Text {
   final Slice content;
   /** In the order of the scan. */
   final List<Term> terms = new ArrayList<>();
+  final List<Label> labels = new ArrayList<>();
+  final List<Decoded> decoded = new ArrayList<>();
+  /** Whether it is the {@code user:password} of HTTP Basic authentication. */
+  boolean isLogin;
   private final byte[] sensitivities;
+
+  /** The name of the field whose value is in a range. */
+  record Label(Slice range, Slice name) {}
+
+  /** What a range decodes to. */
+  record Decoded(Slice range, Text text) {}
 
   /**
    * A range that is sought in other texts.

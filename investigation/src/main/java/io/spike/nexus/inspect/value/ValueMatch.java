@@ -3,7 +3,9 @@ package io.spike.nexus.inspect.value;
 import io.spike.nexus.inspect.value.VersionValues.Term;
 import io.spike.nexus.inspect.value.VersionValues.Whole;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,6 +20,7 @@ public final class ValueMatch {
   private final boolean isSameSecret;
   private final Keys credentials = new Keys(new TreeSet<>(), new TreeSet<>());
   private final Keys all = new Keys(new TreeSet<>(), new TreeSet<>());
+  private final Map<Long, Set<String>> matches = new HashMap<>();
   private int comparisons;
   private boolean isComplete = true;
 
@@ -61,6 +64,16 @@ public final class ValueMatch {
     return includesSettings ? all : credentials;
   }
 
+  /** The hash of each matching value or term that is more than a setting, with the holder's keys that have it. */
+  public Map<Long, Set<String>> matches() {
+    return matches;
+  }
+
+  private void addMatch(long hash, Set<String> holderKeys) {
+    holderKeys.stream().filter(key -> !holder.ignoredKeys.contains(key))
+        .forEach(matches.computeIfAbsent(hash, _ -> new TreeSet<>())::add);
+  }
+
   /** False if a limit ended the search inside values early. */
   public boolean isComplete() {
     return isComplete;
@@ -83,6 +96,7 @@ public final class ValueMatch {
       add(all, sourceKeys, holderKeys);
       if (known.sensitivity().exposesEqual(inHolder(held.sensitivity()))) {
         add(credentials, sourceKeys, holderKeys);
+ addMatch(known.hash(), holderKeys);
       }
     }
   }
@@ -149,7 +163,9 @@ public final class ValueMatch {
       if (owner.countsAny(keys) && !searched.ignoredKeys.contains(key) && (isCredential || isInHolder)) {
         record(all, found.add(term) ? keys : Set.of(), key);
         if (isCredential) {
-          record(credentials, foundAsCredential.add(term) ? keys : Set.of(), key);
+          Set<String> newKeys = foundAsCredential.add(term) ? keys : Set.of();
+          record(credentials, newKeys, key);
+          addMatch(term.hash(), isInHolder ? Set.of(key) : newKeys);
         }
       }
     }

@@ -57,7 +57,7 @@ final class ValueScanner implements AutoCloseable {
       int start = at + PASSWORD_OPTION.length();
       int end = all.find(ByteSet.WHITESPACE, start);
       if (end - start >= MIN_PIECE) {
-        scanDecoded(Arrays.copyOfRange(all.bytes, start, end), NameKind.NONE);
+        scanDecoded(addText(text, all.range(start, end), Arrays.copyOfRange(all.bytes, start, end)), NameKind.NONE);
       }
     }
   }
@@ -121,9 +121,9 @@ final class ValueScanner implements AutoCloseable {
     Sensitivity own = Shapes.classify(value, name);
     byte[] unescaped = Encodings.unescape(value);
     byte[] decoded = unescaped != null ? unescaped : Encodings.percentDecode(value, false);
-    Finding inner = decoded != null ? scanDecoded(decoded, name) : scanBase64(value, name);
+    Finding inner = decoded != null ? scanDecoded(addText(text, value, decoded), name) : scanBase64(text, value, name);
     if (unescaped == null && (decoded != null || name == NameKind.CREDENTIAL) && !value.hasAny(ByteSet.WHITESPACE)) {
-      Text form = addText(Encodings.percentDecode(value, true));
+      Text form = addText(text, value, Encodings.percentDecode(value, true));
       if (form != null) {
         form.addTerm(form.content, inner != null && inner.isComposite() ? Sensitivity.SETTING : own);
       }
@@ -144,8 +144,8 @@ final class ValueScanner implements AutoCloseable {
 
   /** Null unless it is base64 of text. */
   @Nullable
-  Finding scanBase64(Slice encoded, NameKind name) {
-    Text text = addText(Encodings.decodeBase64(encoded));
+  Finding scanBase64(Text outer, Slice encoded, NameKind name) {
+    Text text = addText(outer, encoded, Encodings.decodeBase64(encoded));
     if (text == null) {
       return null;
     }
@@ -157,6 +157,7 @@ final class ValueScanner implements AutoCloseable {
     // HTTP Basic authentication.
     if (content.at(colon) == ':' && colon > content.from && !content.hasAt(colon, "://") && !content.hasAt(colon, ": ")
         && !content.contains("\n") && !Shapes.isOrdinary(content)) {
+      text.isLogin = true;
       scanSingle(text, content.range(content.from, colon), NameKind.SETTING);
       Finding password = scanSingle(text, content.range(colon + 1, content.to), NameKind.CREDENTIAL);
       found = new Finding(found.sensitivity().max(password.sensitivity()), found.isComposite());
@@ -165,8 +166,7 @@ final class ValueScanner implements AutoCloseable {
     return found;
   }
 
-  private @Nullable Finding scanDecoded(byte[] decoded, NameKind name) {
-    Text text = addText(decoded);
+  private @Nullable Finding scanDecoded(@Nullable Text text, NameKind name) {
     if (text == null) {
       return null;
     }
@@ -178,7 +178,7 @@ final class ValueScanner implements AutoCloseable {
 
   /** Takes ownership of the buffer. Null if there is none, or if it exceeds a limit. */
   @Nullable
-  Text addText(byte @Nullable [] decoded) {
+  Text addText(Text outer, Slice encoded, byte @Nullable [] decoded) {
     if (decoded == null) {
       return null;
     }
@@ -189,8 +189,13 @@ final class ValueScanner implements AutoCloseable {
     }
     decodingBudget -= decoded.length;
     Text text = new Text(decoded);
+    outer.decoded.add(new Text.Decoded(encoded, text));
     texts.add(text);
     return text;
+  }
+
+  boolean hasBareLines() {
+    return !bareLines.isEmpty();
   }
 
   void addBareLine(Text text, Slice range) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ public final class VersionValues {
   final WordSequence words = new WordSequence();
 
   private final KeyedHash hash;
+  private final @Nullable VersionFields fields;
   /** Each with the top-level keys that have it. */
   private final Map<Whole, Set<String>> wholes = new LinkedHashMap<>();
   private final Map<Term, Set<String>> terms = new LinkedHashMap<>();
@@ -45,7 +47,8 @@ public final class VersionValues {
     }
   }
 
-  private VersionValues(KeyedHash hash) {
+  private VersionValues(KeyedHash hash, @Nullable VersionFields fields) {
+    this.fields = fields;
     this.hash = hash;
   }
 
@@ -54,11 +57,24 @@ public final class VersionValues {
    * @param areCredentials whether they are known to be credentials, whatever their names are
    */
   public static VersionValues of(KeyedHash hash, Consumer<ScalarConsumer> values, boolean areCredentials) {
-    VersionValues version = new VersionValues(hash);
+    VersionValues version = new VersionValues(hash, null);
     values.accept(
-        (key, name, value) -> version.add(key, areCredentials ? NameKind.CREDENTIAL : Names.ofKey(key, name), value));
+        (key, name, value) -> version.add(key, name, areCredentials ? NameKind.CREDENTIAL : Names.ofKey(key, name), value));
     version.resolveDoubts();
     return version;
+  }
+
+  /** Also finds the {@link #fields}. A value under a marked name counts as if that name were its top-level key. */
+  public static VersionValues withFields(KeyedHash hash, Consumer<ScalarConsumer> values, Set<String> marks) {
+    VersionValues version = new VersionValues(hash, new VersionFields(hash, marks));
+    values.accept((key, name, value) -> version.add(key, name, Names.ofKey(key, name), value));
+    version.resolveDoubts();
+    return version;
+  }
+
+  /** Only after {@link #withFields}. */
+  public VersionFields fields() {
+    return Objects.requireNonNull(fields);
   }
 
   /** If nothing else qualifies, what is secret about a version must be among its doubtful values. */
@@ -68,6 +84,9 @@ public final class VersionValues {
     }
     Sensitivity resolved = wholes.size() == 1 && terms.size() == 1 ? Sensitivity.NAMED : Sensitivity.UNKNOWN;
     words.replace(Sensitivity.DOUBTFUL, resolved);
+    if (fields != null) {
+ fields.countDoubtful();
+}
     for (Whole whole : List.copyOf(wholes.keySet())) {
       if (whole.sensitivity() == Sensitivity.DOUBTFUL) {
         wholes.put(new Whole(whole.hash(), resolved), wholes.remove(whole));
@@ -80,22 +99,25 @@ public final class VersionValues {
     }
   }
 
-  private void add(String key, NameKind name, byte[] value) {
-    if (value.length == 0) {
-      return;
-    }
+  private void add(String key, String name, NameKind kind, byte[] value) {
     try (ValueScanner scanner = new ValueScanner()) {
-      addKey(wholes, new Whole(hash.of(value, 0, value.length), scanner.scan(value, name)), key);
+      Sensitivity sensitivity = scanner.scan(value, value.length == 0 ? NameKind.PUBLIC : kind);
+      VersionFields.OfString found = fields == null ? null : fields.add(key, name, scanner, sensitivity);
+      if (value.length == 0) {
+        return;
+      }
+      Whole whole = new Whole(hash.of(value, 0, value.length), sensitivity);
+      addKey(wholes, whole, found == null ? key : found.addWhole(whole).filter(_ -> scanner.isComplete() && !scanner.hasBareLines()).orElse(key));
       for (Text text : scanner.texts()) {
         int offset = words.size();
         int[] starts = words.append(key, text, hash);
-        text.terms.forEach(term -> addTerm(key, text, term, starts, offset));
+        text.terms.forEach(term -> addTerm(key, text, term, starts, offset, found));
       }
       isComplete &= scanner.isComplete() && words.size() < WordSequence.MAX_WORDS;
     }
   }
 
-  private void addTerm(String key, Text text, Text.Term term, int[] starts, int offset) {
+  private void addTerm(String key, Text text, Text.Term term, int[] starts, int offset, VersionFields.@Nullable OfString found) {
     int first = insertionPoint(starts, term.range().from);
     int all = insertionPoint(starts, term.range().to) - first;
     if (all == 0 || (all > WordSequence.MAX_PHRASE && term.isComposite())) {
@@ -105,9 +127,14 @@ public final class VersionValues {
     Arrays.setAll(hashes, i -> words.word(offset + first + i));
     int end = Words.end(text.content, starts[first + hashes.length - 1]);
     boolean isShort = end - starts[first] < MIN_TERM_BYTES;
-    addKey(terms, new Term(words.phrase(offset + first, hashes.length),
+    long phrase = words.phrase(offset + first, hashes.length);
+    String owner = found == null ? key : found.addTerm(term, phrase).orElse(key);
+    if (!owner.equals(key)) {
+      words.setKey(offset + first, all, owner);
+    }
+    addKey(terms, new Term(phrase,
         isShort && term.sensitivity() == Sensitivity.DISTINCTIVE ? Sensitivity.NAMED : term.sensitivity(), isShort,
-        List.of(hashes)), key);
+        List.of(hashes)), owner);
   }
 
   private static int insertionPoint(int[] sorted, int value) {
@@ -161,7 +188,7 @@ public final class VersionValues {
 
   /** Roughly. */
   public long memoryBytes() {
-    return 512 + 48L * words.size() + 128L * wholes.size() + 320L * terms.size();
+    return 512 + 48L * words.size() + 128L * wholes.size() + (fields == null ? 320L : 1200L) * terms.size();
   }
 
   Map<Whole, Set<String>> wholes() {

@@ -2,6 +2,7 @@ package io.spike.nexus.inspect.value;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,10 @@ final class WordSequence {
   /** The top-level key under which the word is. */
   String key(int position) {
     return keys.get(position);
+  }
+
+  void setKey(int first, int count, String key) {
+    Collections.fill(keys.subList(first, first + count), key);
   }
 
   long phrase(int first, int count) {

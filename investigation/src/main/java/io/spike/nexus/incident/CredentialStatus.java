@@ -1,0 +1,82 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.IncidentItem.State;
+import io.spike.api.ShellWord;
+import io.spike.nexus.inspect.value.ValueField;
+import io.spike.store.incident.Finding;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Names a credential, and says what is left to do about it. */
+record CredentialStatus(ScanContext scan, CredentialIndex index) {
+
+  /** Whether the viewer may read a version from which the subject has it. */
+  boolean isVisible(Credential credential) {
+    return !visibleSources(credential).isEmpty();
+  }
+
+  private List<Long> visibleSources(Credential credential) {
+    Finding finding = credential.item.finding;
+    return (finding.entries().isEmpty()
+        ? finding.references().stream().map(Finding.Reference::entry).distinct()
+        : finding.entries().stream()).filter(index::isVisible).toList();
+  }
+
+  /** The most frequent of its own names, because that of a URL says less. */
+  String nameOf(Credential credential) {
+    if (!isVisible(credential)) {
+      return "in " + scan.names().describeTenant(credential.item.finding.tenant());
+    }
+    List<ValueField> fields = credential.knownFields().entrySet().stream().filter(each -> index.isVisible(each.getKey().entry()))
+        .map(Map.Entry::getValue).toList();
+    Map<String, Long> counts = fields.stream().collect(Collectors.groupingBy(ValueField::name, Collectors.counting()));
+    return fields.stream()
+        .max(Comparator.comparing((ValueField field) -> field.naming().compareTo(ValueField.Naming.PART) < 0)
+            .thenComparing(field -> counts.getOrDefault(field.name(), 0L)).thenComparing(field -> field.name().length())
+            .thenComparing(ValueField::name))
+        .map(ValueField::name)
+        .orElseGet(() -> "a removed value of " + scan.names().fullPath(visibleSources(credential).getFirst()));
+  }
+
+  /** @param argument names it in commands */
+  Status of(Credential credential, String name, String argument) {
+    String detail = describeSource(credential);
+    if (!credential.servedBy.isEmpty()) {
+      String hidden = credential.servedBy.stream().map(credential.secrets::get).allMatch(index::isVisible)
+          ? ""
+          : "; it is in a secret that you may not read";
+      return Status.of(credential.isAssumed(scan) ? State.UNKNOWN : State.EXPOSED, name, detail + hidden,
+          credential.places.isEmpty() ? List.of() : List.of(command(credential, argument)));
+    }
+    if (!credential.fields.isEmpty() && credential.knownFields().values().stream().allMatch(ValueField::isMarked)) {
+      return Status.resolved(name, detail, scan.evidence(SecretStatus.MARKED, 0));
+    }
+    if (!Credential.wasReplaced(credential.item.finding)
+        && (credential.hasUncheckedPlace || !credential.secrets.values().stream().allMatch(index::isVisible))) {
+      return Status.of(State.UNKNOWN, name, detail + "; a secret that had it cannot be compared, so make sure that no secret"
+          + " has it any more, and revoke it at its provider", List.of());
+    }
+    return Status.of(State.REPLACED, name, detail + "; revoke the old value at its provider", List.of());
+  }
+
+  private String describeSource(Credential credential) {
+    List<String> paths = visibleSources(credential).stream().map(scan.names()::fullPath).distinct().sorted().toList();
+    if (paths.isEmpty()) {
+      return "a credential that only an administrator who may read its secret can see";
+    }
+    String sources = paths.getFirst() + (paths.size() > 1 ? " and " + (paths.size() - 1) + " more" : "");
+    if (credential.isAssumed(scan)) {
+      return "may have been in a removed version of " + sources;
+    }
+    return (credential.item.finding.actor().isEmpty() ? "leaked from " : scan.subjectName() + " knows it from ") + sources;
+  }
+
+  private String command(Credential credential, String argument) {
+    SecretRemedies remedies = new SecretRemedies(scan);
+    return credential.places.stream().anyMatch(place -> remedies.managedKeys(place.path()).contains(place.key()))
+        ? "spike incident rotate " + scan.idInCommands()
+        : "spike incident replace " + scan.idInCommands() + " " + ShellWord.of(argument);
+  }
+}

@@ -1,0 +1,184 @@
+package io.spike.nexus.inspect.value;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The single values in a version, with their names and non-secret marks. Not thread-safe. */
+public final class VersionFields {
+
+  /** Nobody replaces more than this one by one. */
+  private static final int MAX_FIELDS = 1000;
+  private static final Set<String> GENERAL_NAMES = Set.of("value", "key", "data", "id");
+
+  private final KeyedHash hash;
+  private final Set<String> marks;
+  private final Map<List<Integer>, ValueField> byPosition = new LinkedHashMap<>();
+  private final Map<Long, Set<ValueField>> byMatch = new HashMap<>();
+  private final Map<String, Integer> members = new HashMap<>();
+  private final Set<Name> names = new LinkedHashSet<>();
+  private int strings;
+  private boolean hasMark;
+  private boolean hasUnnamedText;
+  private boolean isComplete = true;
+  private boolean countsDoubtful;
+
+  /** A name of any value, also of a setting, under a top-level key. */
+  public record Name(String key, String name) {}
+
+  VersionFields(KeyedHash hash, Set<String> marks) {
+    this.hash = hash;
+    this.marks = marks;
+  }
+
+  /** The fields of one string. */
+  final class OfString {
+
+    private final Map<Text.Term, List<ValueField>> byTerm = new HashMap<>();
+    private final List<ValueField> all = new ArrayList<>();
+
+    /** Records a term's hash. Returns the mark that covers the term, if there is one. */
+    Optional<String> addTerm(Text.Term term, long phrase) {
+      return add(byTerm.getOrDefault(term, List.of()), phrase, term.sensitivity());
+    }
+
+    /** The same for the whole string. */
+    Optional<String> addWhole(VersionValues.Whole whole) {
+      return add(all, whole.hash(), whole.sensitivity());
+    }
+
+    private Optional<String> add(List<ValueField> fields, long match, Sensitivity sensitivity) {
+      if (!fields.isEmpty()) {
+        byMatch.computeIfAbsent(match, _ -> new LinkedHashSet<>()).addAll(fields);
+      }
+      List<ValueField> deciding = fields.stream().filter(field -> !field.isDoubtful() || !sensitivity.isSensitive()).toList();
+      return deciding.stream().allMatch(ValueField::isMarked)
+          ? deciding.stream().map(ValueField::name).filter(marks::contains).findFirst()
+          : Optional.empty();
+    }
+  }
+
+  /** Call it for each string and number, in order. */
+  OfString add(String key, String name, ValueScanner scanner, Sensitivity sensitivity) {
+    int member = members.merge(key, 1, Integer::sum) - 1;
+    Text text = scanner.texts().getFirst();
+    List<TermTree.Field> found = new TermTree(text).fields;
+    Map<Slice, Long> fieldsPerName = found.stream()
+        .collect(Collectors.groupingBy(field -> field.context().named(), Collectors.counting()));
+    OfString added = new OfString();
+    for (TermTree.Field each : found) {
+      ValueField field = describe(each, new Name(key, name), member,
+          each.context().name() == null ? found.size() : fieldsPerName.getOrDefault(each.context().named(), 0L));
+      isComplete &= byPosition.putIfAbsent(field.position(), field) == null;
+      added.all.add(field);
+      Stream.concat(each.terms().stream(), each.context().containers().stream())
+          .forEach(term -> added.byTerm.computeIfAbsent(term, _ -> new ArrayList<>()).add(field));
+    }
+    strings++;
+    addNames(key, name, text);
+    if (!marks.contains(key)) {
+      hasUnnamedText |= scanner.hasBareLines();
+      isComplete &= scanner.isComplete()
+          && (!sensitivity.isSensitive() || added.all.stream().anyMatch(field -> !field.isDoubtful()));
+    }
+    hasMark |= marks.contains(key) || added.all.stream().anyMatch(ValueField::isMarked);
+    return added;
+  }
+
+  private void addNames(String key, String name, Text text) {
+    boolean isFile = text.content.contains("\n") || text.content.at(0) == '{';
+    for (String each : isFile ? text.labels.stream().map(label -> textOf(label.name())).toList() : List.of(name)) {
+      hasMark |= marks.contains(each);
+      if (names.size() < MAX_FIELDS) {
+        names.add(new Name(key, each));
+      }
+    }
+  }
+
+  private ValueField describe(TermTree.Field field, Name outer, int member, long fieldsUnderName) {
+    Slice label = field.context().name();
+    String name = label == null ? outer.name : textOf(label);
+    List<Slice> levels = Stream.concat(field.context().encodings().stream(), Stream.of(field.range())).toList();
+    ValueField.Naming naming = namingOf(field, name, fieldsUnderName);
+    boolean isNested = levels.size() > 1 && field.range().length() < field.range().bytes.length;
+    return new ValueField(outer.key, name, naming,
+        Stream.concat(Stream.of(strings), levels.stream().map(level -> level.from)).toList(),
+        new ValueField.Range(member, levels.getFirst().from, levels.getFirst().length(), isNested),
+        field.forms().stream().map(Text.Term::range).map(form -> hash.of(form.bytes, form.from, form.to))
+            .collect(Collectors.toSet()),
+        !field.sensitivity().isSensitive(), marks.contains(outer.key) || isMarked(field, name));
+  }
+
+  /** Tenants have marked keys such as {@code url}, without meaning the password in every URL of that name in a file. */
+  private boolean isMarked(TermTree.Field field, String name) {
+    return marks.contains(name) && !isUrlPassword(field.range());
+  }
+
+  private static boolean isUrlPassword(Slice field) {
+    Slice text = new Slice(field.bytes);
+    return text.at(field.from - 1) == ':' && text.at(field.to) == '@';
+  }
+
+  private static ValueField.Naming namingOf(TermTree.Field field, String name, long fieldsUnderName) {
+    if (field.fillsName()) {
+      return Names.ofKey(name, name) == NameKind.CREDENTIAL || GENERAL_NAMES.contains(name.toLowerCase(Locale.ROOT))
+          ? ValueField.Naming.GENERAL
+          : ValueField.Naming.SPECIFIC;
+    }
+    return fieldsUnderName > 1 || isUrlPassword(field.range()) || field.context().named().contains("\n")
+        ? ValueField.Naming.SHARED
+        : ValueField.Naming.PART;
+  }
+
+  private static String textOf(Slice name) {
+    return new String(name.bytes, name.from, name.length(), UTF_8);
+  }
+
+  /** For a version that has nothing else that could be secret. */
+  void countDoubtful() {
+    countsDoubtful = true;
+  }
+
+  public Collection<ValueField> all() {
+    return Collections.unmodifiableCollection(byPosition.values());
+  }
+
+  public Optional<ValueField> at(List<Integer> position) {
+    return Optional.ofNullable(byPosition.get(position));
+  }
+
+  /** The fields that are known to whoever knows a {@link ValueMatch#matches matching} value. */
+  public Set<ValueField> matching(long match) {
+    return byMatch.getOrDefault(match, Set.of());
+  }
+
+  public boolean isCredential(ValueField field) {
+    return !field.isMarked() && (countsDoubtful || !field.isDoubtful());
+  }
+
+  public List<Name> names() {
+    return List.copyOf(names);
+  }
+
+  /** Whether the fields stand for everything in the version that looks secret. */
+  public boolean isComplete() {
+    return isComplete && byPosition.size() <= MAX_FIELDS;
+  }
+
+  /** Whether a person has marked some of it, and the rest are recognized settings. */
+  public boolean hasOnlyMarkedValues() {
+    return hasMark && isComplete && !hasUnnamedText && all().stream().allMatch(ValueField::isMarked);
+  }
+}
