@@ -16,7 +16,8 @@ package io.spike.api;
  */
 @Json
 public record CredentialPlace(String path, long version, String key, @OmitEmpty String field, @OmitEmpty String mark,
-    @OmitEmpty long member, @OmitEmpty long offset, @OmitEmpty long length, @OmitEmpty boolean nested, @OmitEmpty boolean localMark) {
+    @OmitEmpty long member, @OmitEmpty long offset, @OmitEmpty long length, @OmitEmpty boolean nested,
+    @OmitEmpty boolean localMark) {
 
   /** Such as {@code tenants/shop/web#.env:STRIPE_SECRET_KEY}. */
   public String label() {

@@ -107,7 +107,8 @@ class ExposedValuesIT {
       if (index.position() < view.state().sequence()) {
         index.apply(store.log().readEntries(index.position() + 1, view.state().sequence(), Integer.MAX_VALUE));
       }
-      return reports.values(call.principal(), view, index.newReader(), number(tenant), disregardsMarks);
+      return reports.values(call.principal(), view, index.newReader(), number(tenant),
+          (path, _) -> disregardsMarks.test(path));
     }).value();
   }
 

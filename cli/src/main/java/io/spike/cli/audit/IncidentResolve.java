@@ -89,7 +89,8 @@ final class IncidentResolve extends ClusterVerb {
             .forEach((isForced, part) -> part.stream().map(IncidentItem::id)
                 .gather(Gatherers.windowFixed(ResolveIncidentRequest.MAX_ITEMS)).forEach(ids -> client.call(
                     IncidentEndpoints.RESOLVE_INCIDENT, new ResolveIncidentRequest(id, ids, reason, seen, isForced))));
-        shown(items).forEach(item -> console.out().println((item.needsForce() ? "accepted " : "resolved ") + item.kind() + " " + EscapedIds.toReadable(item.name())));
+        shown(items).forEach(item -> console.out().println(
+            (item.needsForce() ? "accepted " : "resolved ") + item.kind() + " " + EscapedIds.toReadable(item.name())));
         scan = calls.get(id);
       } else {
         return ExitCode.CONFLICT;
@@ -101,7 +102,9 @@ final class IncidentResolve extends ClusterVerb {
 
   /** Credentials stand for their secrets. */
   private static List<IncidentItem> shown(List<IncidentItem> items) {
-    return items.stream().anyMatch(IncidentItem::isCredential) ? items.stream().filter(item -> !item.covered()).toList() : items;
+    return items.stream().anyMatch(IncidentItem::isCredential)
+        ? items.stream().filter(item -> !item.covered()).toList()
+        : items;
   }
 
   private static boolean confirm(ParsedArguments parsed, Console console, List<IncidentItem> items)
@@ -109,7 +112,8 @@ final class IncidentResolve extends ClusterVerb {
     if (!Confirmation.canPrompt(parsed, console))
       return true;
     new IncidentPrinter(console, Format.HUMAN).printTable(shown(items));
-    return Confirmation.confirm(parsed, console, "Resolve " + (shown(items).size() == 1 ? "this item?" : "these items?"));
+    return Confirmation.confirm(parsed, console,
+        "Resolve " + (shown(items).size() == 1 ? "this item?" : "these items?"));
   }
 
   private static List<IncidentItem> select(IncidentCalls.Scan scan, ParsedArguments parsed, List<String> named)

@@ -34,7 +34,8 @@ final class IncidentRows {
       throw new CommandException(ExitCode.NOT_FOUND,
           "The incident has no item '" + name + "'; see 'spike incident get " + scan.incident().id() + "'.");
     // Repeating a command must not act on the next credential of that name.
-    List<IncidentItem> candidates = matches.stream().filter(row -> row.isCredential() || row.state() != State.RESOLVED).toList();
+    List<IncidentItem> candidates = matches.stream().filter(row -> row.isCredential() || row.state() != State.RESOLVED)
+        .toList();
     if (candidates.size() > 1)
       throw CommandException.usage("several items have the name '" + name + "'; use one of their IDs: "
           + candidates.stream().map(IncidentRows::describe).collect(Collectors.joining(", ")) + ".");

@@ -64,7 +64,8 @@ final class CredentialIndex {
   Credential add(long source, long holder, ValueField field, Finding uses) {
     Finding.Reference reference = new Finding.Reference(holder, field.position());
     Credential known = Optional.ofNullable(byReference.get(reference)).or(() -> withValueOf(field)
-        .filter(each -> each.fields.keySet().stream().anyMatch(its -> isVisible(its.entry()))).findFirst()).orElse(null);
+        .filter(each -> each.fields.keySet().stream().anyMatch(its -> isVisible(its.entry()))).findFirst())
+        .orElse(null);
     Finding found = known == null
         ? newFinding(names, reference)
         : new Finding(known.item.finding.id(), Kind.CREDENTIAL, known.item.finding.tenant(), "", 0);
@@ -79,7 +80,9 @@ final class CredentialIndex {
   }
 
   static Finding newFinding(EntryNames names, Finding.Reference first) {
-    return Item.newFinding(Kind.CREDENTIAL, names.header(first.entry()).tenant(), first.entry() + " " + first.position(), "", 0)
+    return Item
+        .newFinding(Kind.CREDENTIAL, names.header(first.entry()).tenant(), first.entry() + " " + first.position(), "",
+            0)
         .addReference(first);
   }
 

@@ -50,13 +50,16 @@ final class CredentialReview {
     CredentialSearch search = new CredentialSearch(scan, index, canAddCredentials(scan));
     Map<Item, Coverage> coverage = new LinkedHashMap<>();
     secrets.keySet().forEach(item -> coverage.put(item,
-        item.kind() == Kind.SECRET ? search.followSecret(item) : search.followCopy(item, assessor.secrets.visibleCopies(item))));
+        item.kind() == Kind.SECRET
+            ? search.followSecret(item)
+            : search.followCopy(item, assessor.secrets.visibleCopies(item))));
     index.all().forEach(each -> search.followReferences(each, depth != IncidentScan.Depth.STATE));
 
     Map<String, List<Credential>> byName = index.all().stream()
         .collect(Collectors.groupingBy(status::nameOf, TreeMap::new, Collectors.toList()));
     byName.forEach((name, all) -> all.forEach(each -> assess(each,
-        status.of(each, name, all.size() == 1 && !name.startsWith("-") ? name : Item.formatId(each.item.finding.id())), depth)));
+        status.of(each, name, all.size() == 1 && !name.startsWith("-") ? name : Item.formatId(each.item.finding.id())),
+        depth)));
     secrets.forEach((item, own) -> reconcile(item, own, coverage.getOrDefault(item, Coverage.PARTIAL)));
   }
 
@@ -73,7 +76,8 @@ final class CredentialReview {
       item.finding.addAbsence(scan.store().state().sequence());
     }
     List<Item> secrets = credential.secretItems(scan);
-    if (!item.isResolved() && credential.servedBy.isEmpty() && !secrets.isEmpty() && secrets.stream().allMatch(Item::isResolved)) {
+    if (!item.isResolved() && credential.servedBy.isEmpty() && !secrets.isEmpty()
+        && secrets.stream().allMatch(Item::isResolved)) {
       item.resolveThrough(weakest(secrets));
     }
   }
@@ -88,7 +92,8 @@ final class CredentialReview {
     boolean isServed = credentials.stream().anyMatch(each -> each.servedBy.contains(secret));
     boolean isDone = rows.stream().allMatch(Item::isResolved);
     if (!item.isResolved() && own.state() == State.EXPOSED
-        && ((coverage == Coverage.COMPARED && !isServed) || ((isDone || !isServed) && assessor.secrets.needsRotation(item)))) {
+        && ((coverage == Coverage.COMPARED && !isServed)
+            || ((isDone || !isServed) && assessor.secrets.needsRotation(item)))) {
       return;
     }
     if (!item.isResolved() && isDone) {
@@ -118,7 +123,9 @@ final class CredentialReview {
   /** Those for which no item stands, so that the items alone never look finished too early. */
   Map<Long, IncidentItem> describeAsItems(Predicate<Item> selection) {
     return describe(each -> selection.test(each.item) && (each.secretItems(scan).isEmpty()
-        || (!each.item.isResolved() && status.isVisible(each) && each.secretItems(scan).stream().allMatch(Item::isResolved))), true);
+        || (!each.item.isResolved() && status.isVisible(each)
+            && each.secretItems(scan).stream().allMatch(Item::isResolved))),
+        true);
   }
 
   private Map<Long, IncidentItem> describe(Predicate<Credential> selection, boolean isItem) {
@@ -126,8 +133,11 @@ final class CredentialReview {
     statuses.forEach((credential, found) -> {
       if (selection.test(credential)) {
         rows.put(credential.item.finding.id(), assessor.describe(credential.item, found).with(
-            credential.places.stream().sorted(Comparator.comparing(CredentialPlace::label).thenComparing(CredentialPlace::member)
-                .thenComparing(CredentialPlace::offset)).toList(), isItem && status.isVisible(credential)));
+            credential.places.stream()
+                .sorted(Comparator.comparing(CredentialPlace::label).thenComparing(CredentialPlace::member)
+                    .thenComparing(CredentialPlace::offset))
+                .toList(),
+            isItem && status.isVisible(credential)));
       }
     });
     return rows;

@@ -101,7 +101,8 @@ final class CredentialSearch {
             .filter(field -> owner.isComplete() && owner.isCredential(field))
             .map(field -> credentialOf.apply(isInSource ? source : version.entry(), field)).toList();
         isExplained &= !matching.isEmpty() && matching.stream().allMatch(Optional::isPresent);
-        matching.stream().flatMap(Optional::stream).distinct().forEach(each -> addPlaces(each, version, match.getValue()));
+        matching.stream().flatMap(Optional::stream).distinct()
+            .forEach(each -> addPlaces(each, version, match.getValue()));
       }
     }
     return isExplained ? Coverage.COMPARED : Coverage.PARTIAL;
@@ -117,9 +118,11 @@ final class CredentialSearch {
   /** Follows a credential through its own references, if no item leads to all its places. */
   void followReferences(Credential credential, boolean searchesCopies) {
     Finding finding = credential.item.finding;
-    boolean isWaived = !finding.entries().isEmpty() && finding.entries().stream().allMatch(source -> isSettled(credential, source));
+    boolean isWaived = !finding.entries().isEmpty()
+        && finding.entries().stream().allMatch(source -> isSettled(credential, source));
     boolean isFollowed = !uncompared.contains(credential) && finding.entries().stream()
-        .anyMatch(source -> names.hasValue(source) && scan.isKnown(source) && scan.itemsOfSecret(source).noneMatch(Item::isAccepted));
+        .anyMatch(source -> names.hasValue(source) && scan.isKnown(source)
+            && scan.itemsOfSecret(source).noneMatch(Item::isAccepted));
     credential.hasAcceptedPlace |= isWaived;
     if (isWaived || isFollowed) {
       return;
@@ -171,7 +174,8 @@ final class CredentialSearch {
       remaining.retainAll(new SecretRemedies(scan).managedKeys(version.path()));
     }
     List<CredentialPlace> places = new ArrayList<>();
-    for (ValueField field : index.fieldsOf(version.entry()).filter(VersionFields::isComplete).map(VersionFields::all).orElse(List.of())) {
+    for (ValueField field : index.fieldsOf(version.entry()).filter(VersionFields::isComplete).map(VersionFields::all)
+        .orElse(List.of())) {
       if (remaining.contains(field.key()) && !field.isMarked() && credential.isValueOf(field)) {
         index.addOccurrence(credential, version.entry(), field);
         places.add(Credential.placeOf(version.path(), version.version(), field));
@@ -196,13 +200,15 @@ final class CredentialSearch {
   private boolean isSettled(Credential credential, long entry) {
     return scan.itemsOfSecret(entry).flatMap(item -> item.decision().stream())
         .filter(decision -> decision.isAccepted() || credential.isAssumed(scan))
-        .anyMatch(decision -> credential.item.finding.absentAt() == 0 || wasServed(credential, entry, decision.entry()));
+        .anyMatch(
+            decision -> credential.item.finding.absentAt() == 0 || wasServed(credential, entry, decision.entry()));
   }
 
   /** Whether the secret got the credential again between its absence and a decision. */
   private boolean wasServed(Credential credential, long entry, long decision) {
     Finding finding = credential.item.finding;
     return finding.references().stream().map(Finding.Reference::entry)
-        .anyMatch(each -> each > finding.absentAt() && each < decision && names.secretOf(each) == names.secretOf(entry));
+        .anyMatch(
+            each -> each > finding.absentAt() && each < decision && names.secretOf(each) == names.secretOf(entry));
   }
 }

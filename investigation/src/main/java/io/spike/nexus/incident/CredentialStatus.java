@@ -29,7 +29,8 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     if (!isVisible(credential)) {
       return "in " + scan.names().describeTenant(credential.item.finding.tenant());
     }
-    List<ValueField> fields = credential.knownFields().entrySet().stream().filter(each -> index.isVisible(each.getKey().entry()))
+    List<ValueField> fields = credential.knownFields().entrySet().stream()
+        .filter(each -> index.isVisible(each.getKey().entry()))
         .map(Map.Entry::getValue).toList();
     Map<String, Long> counts = fields.stream().collect(Collectors.groupingBy(ValueField::name, Collectors.counting()));
     return fields.stream()
@@ -55,8 +56,10 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     }
     if (!Credential.wasReplaced(credential.item.finding)
         && (credential.hasUncheckedPlace || !credential.secrets.values().stream().allMatch(index::isVisible))) {
-      return Status.of(State.UNKNOWN, name, detail + "; a secret that had it cannot be compared, so make sure that no secret"
-          + " has it any more, and revoke it at its provider", List.of());
+      return Status.of(State.UNKNOWN, name,
+          detail + "; a secret that had it cannot be compared, so make sure that no secret"
+              + " has it any more, and revoke it at its provider",
+          List.of());
     }
     return Status.of(State.REPLACED, name, detail + "; revoke the old value at its provider", List.of());
   }
@@ -70,7 +73,8 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     if (credential.isAssumed(scan)) {
       return "may have been in a removed version of " + sources;
     }
-    return (credential.item.finding.actor().isEmpty() ? "leaked from " : scan.subjectName() + " knows it from ") + sources;
+    return (credential.item.finding.actor().isEmpty() ? "leaked from " : scan.subjectName() + " knows it from ")
+        + sources;
   }
 
   private String command(Credential credential, String argument) {

@@ -200,12 +200,13 @@ final class Discovery {
 
   /** A value that a person has accepted as known is not followed further. */
   void findCopies() {
- RemovedVersions removed = new RemovedVersions(scan);
+    RemovedVersions removed = new RemovedVersions(scan);
     for (Item source : incident.items(Kind.SECRET)) {
       if (!names.hasKeys(source.finding.tenant()) || source.isAccepted()) {
         continue;
       }
-      for (long entry : Stream.concat(source.finding.entries().stream(), removed.standInsFor(source).stream()).toList()) {
+      for (long entry : Stream.concat(source.finding.entries().stream(), removed.standInsFor(source).stream())
+          .toList()) {
         scan.values().copiesOf(entry).stream().filter(copy -> !scan.isKnown(copy.entry())).forEach(copy -> {
           Finding finding = Item.newFinding(Kind.COPY, names.header(copy.entry()))
               .addCopy(new Finding.Copy(entry, copy.entry(), scan.viewer().isAdministrator()))
@@ -217,5 +218,4 @@ final class Discovery {
     }
   }
 
-  
 }

@@ -37,7 +37,8 @@ record FindingsWriter(EventStore store, LogWriter writer, Caller node, IntPredic
     // Gaps depend on the viewer and the node.
     List<Item> changed = incident.items().stream()
         .filter(
-            item -> (item.kind() == Kind.CREDENTIAL || scan.items().containsKey(item.finding.id())) && (scan.isAuthoritative() || item.kind() != Kind.GAP))
+            item -> (item.kind() == Kind.CREDENTIAL || scan.items().containsKey(item.finding.id()))
+                && (scan.isAuthoritative() || item.kind() != Kind.GAP))
         .filter(item -> item.unstoredFacts().isPresent() || item.isReopened() || item.unstoredEvidence().isPresent())
         .toList();
     if (changed.isEmpty() && incident.wasScanned() && !incident.isClosed()) {

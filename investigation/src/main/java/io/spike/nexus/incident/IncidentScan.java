@@ -39,7 +39,8 @@ final class IncidentScan {
    * @param credentials the same
    * @param sequence the last entry that the result reflects
    */
-  record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentials, List<String> notes,
+  record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items,
+      Map<Long, IncidentItem> credentials, List<String> notes,
       boolean isAuthoritative, long sequence) {
 
     /** Everything on which a person can decide, by ID. */
@@ -96,7 +97,8 @@ final class IncidentScan {
       gaps.search(activity, request.unreachableNodes);
     }
     ScanRows rows = ScanRows.of(scan, assessor, request);
-    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows), scan.isAuthoritative(),
+    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows),
+        scan.isAuthoritative(),
         Math.max(view.state().sequence(), incident.head()));
   }
 
@@ -105,7 +107,7 @@ final class IncidentScan {
     Opening opening = incident.opening;
     EntryNames names = scan.names();
     IncidentCounts counts = IncidentCounts.of(rows.items().values());
- long resolved = counts.resolved() + counts.accepted();
+    long resolved = counts.resolved() + counts.accepted();
     return new Incident(incident.head() == 0 ? "" : incident.id.toString(),
         new Subjects(scan.store(), names).describe(opening),
         opening.type().name().toLowerCase(Locale.ROOT).replace('_', '-'),
@@ -117,7 +119,7 @@ final class IncidentScan {
   }
 
   private static List<String> notes(ScanContext scan, ScanRows rows) {
- List<String> notes = new ArrayList<>(rows.notes());
+    List<String> notes = new ArrayList<>(rows.notes());
     if (!scan.isAuthoritative()) {
       notes.add("the search for copies that needs the permission to read both secrets was not made for you, and what an"
           + " administrator's search found is not shown");

@@ -228,7 +228,8 @@ public final class Incidents {
     IncidentScan.Result scan = outcome.scan();
     return new IncidentResponse(summary, scan.sortedItems(),
         Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
-        new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "", null, null, List.copyOf(scan.credentials().values()));
+        new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "",
+        null, null, List.copyOf(scan.credentials().values()));
   }
 
   public Result<ListIncidentsResponse> list(Call call, ListIncidentsRequest request) throws Exception {

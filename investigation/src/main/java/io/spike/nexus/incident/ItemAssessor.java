@@ -104,7 +104,7 @@ final class ItemAssessor {
       case BACKUP -> new KeyStatus(scan).ofBackup(item);
       case EXPORT -> new KeyStatus(scan).ofExport(item);
       case CREDENTIAL -> throw new IllegalArgumentException("CredentialReview assesses credentials");
- case SECRET -> secrets.ofSecret(item);
+      case SECRET -> secrets.ofSecret(item);
       case COPY -> secrets.ofCopy(item);
       case TRANSIT_KEY -> new KeyStatus(scan).ofTransitKey(item);
       case CIPHER -> new KeyStatus(scan).ofCipher(item);
@@ -115,7 +115,7 @@ final class ItemAssessor {
   /** The form for clients. */
   IncidentItem describe(Item item, Status status) {
     Finding finding = item.finding;
- Item.Decision decision = item.resolution().decision().orElse(null);
+    Item.Decision decision = item.resolution().decision().orElse(null);
     IncidentEvent resolution = decision != null
         ? scan.names().step(decision.entry())
         : item.resolution().evidence().map(this::describe).orElse(null);

@@ -25,9 +25,11 @@ final class RemovedVersions {
   /** Whether a scan has listed the version's credentials, and has lost track of none. */
   boolean isTracked(long entry) {
     List<Item> credentials = credentialsBySource.getOrDefault(entry, List.of());
-    return credentials.stream().flatMap(each -> each.finding.references().stream()).anyMatch(each -> each.entry() == entry)
-        && credentials.stream().allMatch(each -> each.isResolved() || Credential.wasReplaced(each.finding) || each.finding
-            .references().stream().anyMatch(kept -> !kept.position().isEmpty() && names.hasValue(kept.entry())));
+    return credentials.stream().flatMap(each -> each.finding.references().stream())
+        .anyMatch(each -> each.entry() == entry)
+        && credentials.stream()
+            .allMatch(each -> each.isResolved() || Credential.wasReplaced(each.finding) || each.finding
+                .references().stream().anyMatch(kept -> !kept.position().isEmpty() && names.hasValue(kept.entry())));
   }
 
   /** The kept versions that are assumed to be known in place of a secret's removed ones. */

@@ -102,7 +102,8 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
   /** The items about the secret that an entry is about. */
   Stream<Item> itemsOfSecret(long entry) {
     Header header = names().header(entry);
-    return Stream.of(Kind.SECRET, Kind.COPY).flatMap(kind -> incident.item(Item.newFinding(kind, header).id()).stream());
+    return Stream.of(Kind.SECRET, Kind.COPY)
+        .flatMap(kind -> incident.item(Item.newFinding(kind, header).id()).stream());
   }
 
   /** Whether the subject has had the version that an entry wrote. */
@@ -112,6 +113,7 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
 
   /** Whether the viewer may see the credentials in the version that an entry wrote. */
   boolean maySeeCredentials(long entry) {
-    return isAuthoritative() && names().hasKeys(names().header(entry).tenant()) && values.mayRead(names().fullPath(entry));
+    return isAuthoritative() && names().hasKeys(names().header(entry).tenant())
+        && values.mayRead(names().fullPath(entry));
   }
 }

@@ -35,7 +35,8 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
     CredentialReview review = new CredentialReview(scan, assessor,
         needsAll ? incident.items(Kind.CREDENTIAL) : credentialsOf(scan, statuses.keySet()));
     review.run(statuses, request.depth());
-    incident.items().stream().filter(item -> !Set.of(Kind.SECRET, Kind.COPY, Kind.CREDENTIAL).contains(item.kind())).filter(selection)
+    incident.items().stream().filter(item -> !Set.of(Kind.SECRET, Kind.COPY, Kind.CREDENTIAL).contains(item.kind()))
+        .filter(selection)
         .sorted(Comparator.comparing((Item each) -> each.kind() == Kind.EXPORT).thenComparing(Item::kind))
         .forEach(item -> statuses.put(item, assessor.assess(item)));
 
@@ -57,19 +58,22 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
   private static List<Item> credentialsOf(ScanContext scan, Set<Item> secrets) {
     Set<Long> sources = secrets.stream().flatMap(item -> Stream.concat(item.finding.entries().stream(),
         item.finding.copies().stream().map(Finding.Copy::source))).collect(Collectors.toSet());
-    return scan.incident().items(Kind.CREDENTIAL).stream().filter(each -> !Collections.disjoint(sources, each.finding.entries())).toList();
+    return scan.incident().items(Kind.CREDENTIAL).stream()
+        .filter(each -> !Collections.disjoint(sources, each.finding.entries())).toList();
   }
 
   private static Map<Long, IncidentItem> sort(StoredIncident incident, Map<Long, IncidentItem> items) {
     Map<Long, IncidentItem> sorted = new LinkedHashMap<>();
     items.entrySet().stream()
-        .sorted(Comparator.comparing((Map.Entry<Long, IncidentItem> each) -> incident.item(each.getKey()).orElseThrow().kind())
+        .sorted(Comparator
+            .comparing((Map.Entry<Long, IncidentItem> each) -> incident.item(each.getKey()).orElseThrow().kind())
             .thenComparing(each -> each.getValue().name()))
         .forEach(each -> sorted.put(each.getKey(), each.getValue()));
     return sorted;
   }
 
   IncidentCounts countTasks() {
-    return IncidentCounts.of(Stream.concat(items.values().stream().filter(item -> !item.covered()), credentials.values().stream()).toList());
+    return IncidentCounts.of(
+        Stream.concat(items.values().stream().filter(item -> !item.covered()), credentials.values().stream()).toList());
   }
 }

@@ -89,7 +89,8 @@ final class SecretStatus {
         + (copies.size() > 1 ? " and " + (copies.size() - 1) + " more" : "");
     if (found.stream().anyMatch(SecretStatus::isServed)) {
       Status served = served(path, detail, found);
-      boolean isCertain = IntStream.range(0, copies.size()).anyMatch(i -> isServed(found.get(i)) && scan.isKnown(copies.get(i).source()));
+      boolean isCertain = IntStream.range(0, copies.size())
+          .anyMatch(i -> isServed(found.get(i)) && scan.isKnown(copies.get(i).source()));
       return isCertain
           ? served
           : Status.of(State.UNKNOWN, path, "may be " + detail + ", which follows a removed version; replace the value,"
@@ -101,7 +102,8 @@ final class SecretStatus {
     long version = names.header(first.holder()).version();
     List<SecretEvidence.Revocation> own = copies.stream().map(copy -> evidence.revocationOf(copy.holder())).toList();
     if (own.stream().anyMatch(SecretEvidence.Revocation::isDoubtful) && remedies.rule(path).isPresent()) {
-      return Status.of(State.EXPOSED, path, detail + "; " + scan.subjectName() + " reported on this rotation, so that is no evidence",
+      return Status.of(State.EXPOSED, path,
+          detail + "; " + scan.subjectName() + " reported on this rotation, so that is no evidence",
           remedies.rotationCommands(path)).withVersion(version, List.of());
     }
     Iterator<Finding.Copy> revokedCopies = copies.iterator();
@@ -122,7 +124,9 @@ final class SecretStatus {
     List<Long> versions = item.kind() == Kind.SECRET
         ? List.copyOf(item.finding.entries())
         : item.finding.copies().stream().map(Finding.Copy::holder).toList();
-    Stream<Long> sources = item.kind() == Kind.SECRET ? versions.stream() : visibleCopies(item).stream().map(Finding.Copy::source);
+    Stream<Long> sources = item.kind() == Kind.SECRET
+        ? versions.stream()
+        : visibleCopies(item).stream().map(Finding.Copy::source);
     return !remedies.managedKeys(names.fullPath(item.secretEntry())).isEmpty()
         && (sources.anyMatch(scan.values()::hasLiveCredential)
             || versions.stream().map(evidence::revocationOf).anyMatch(SecretEvidence.Revocation::isDoubtful));
@@ -215,7 +219,8 @@ final class SecretStatus {
     if (operations.isEmpty()) {
       return "leaked in";
     }
-    return scan.subjectName() + (operations.contains(Operation.SECRET_GET.auditName()) ? " read"
+    return scan.subjectName() + (operations.contains(Operation.SECRET_GET.auditName())
+        ? " read"
         : operations.contains(Operation.TENANT_EXPORT.auditName()) ? " exported" : " wrote");
   }
 

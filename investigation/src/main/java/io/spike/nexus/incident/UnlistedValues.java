@@ -16,7 +16,8 @@ record UnlistedValues(ScanContext scan) {
   /** Of an exposed secret in which nothing looks like a credential; otherwise none. */
   List<CredentialPlace> placesIn(Item secret) {
     long entry = secret.secretEntry();
-    VersionFields fields = fieldsOf(entry).filter(each -> each.all().stream().noneMatch(each::isCredential)).orElse(null);
+    VersionFields fields = fieldsOf(entry).filter(each -> each.all().stream().noneMatch(each::isCredential))
+        .orElse(null);
     if (fields == null) {
       return List.of();
     }
@@ -32,7 +33,8 @@ record UnlistedValues(ScanContext scan) {
   /** A weak password under an unknown name looks like a setting. */
   Optional<String> noteAbout(List<Item> secrets) {
     List<String> names = secrets.stream().flatMap(item -> item.finding.entries().stream())
-        .flatMap(entry -> fieldsOf(entry).stream()).flatMap(UnlistedValues::doubtful).map(ValueField::name).distinct().sorted().toList();
+        .flatMap(entry -> fieldsOf(entry).stream()).flatMap(UnlistedValues::doubtful).map(ValueField::name).distinct()
+        .sorted().toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of("these values look like settings and have no row; check that none is a weak password: "
@@ -45,6 +47,8 @@ record UnlistedValues(ScanContext scan) {
   }
 
   private Optional<VersionFields> fieldsOf(long entry) {
-    return scan.maySeeCredentials(entry) ? scan.values().fieldsOf(entry).filter(VersionFields::isComplete) : Optional.empty();
+    return scan.maySeeCredentials(entry)
+        ? scan.values().fieldsOf(entry).filter(VersionFields::isComplete)
+        : Optional.empty();
   }
 }

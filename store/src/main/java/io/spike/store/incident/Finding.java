@@ -124,8 +124,8 @@ public final class Finding {
     other.copies.values().forEach(this::addCopy);
     origins.addAll(other.origins);
     operations.addAll(other.operations);
- references.addAll(other.references);
- addAbsence(other.absentAt);
+    references.addAll(other.references);
+    addAbsence(other.absentAt);
     addUses(other.first, other.last, Math.max(0, other.count - count), other.actor);
   }
 
@@ -138,7 +138,7 @@ public final class Finding {
     origins.stream().filter(each -> !known.origins.contains(each)).forEach(added::addOrigin);
     operations.stream().filter(each -> !known.operations.contains(each)).forEach(added::addOperation);
     references.stream().filter(each -> !known.references.contains(each)).forEach(added::addReference);
- return added.addAbsence(absentAt > known.absentAt ? absentAt : 0);
+    return added.addAbsence(absentAt > known.absentAt ? absentAt : 0);
   }
 
   private boolean includes(Copy copy) {
@@ -154,7 +154,8 @@ public final class Finding {
 
   /** The number of its facts. */
   public int size() {
-    return entries.size() + accessors.size() + copies.size() + origins.size() + operations.size() + references.size() + Long.signum(absentAt);
+    return entries.size() + accessors.size() + copies.size() + origins.size() + operations.size() + references.size()
+        + Long.signum(absentAt);
   }
 
   public long id() {

@@ -45,7 +45,8 @@ public final class IncidentCodec {
         .setFirst(finding.first()).setLast(finding.last()).setCount(finding.count()).setActor(finding.actor());
     finding.copies().forEach(copy -> out.addCopiesBuilder().setSource(copy.source()).setHolder(copy.holder())
         .setRestricted(copy.isRestricted()));
-    finding.references().forEach(each -> out.addReferencesBuilder().setEntry(each.entry()).addAllPosition(each.position()));
+    finding.references()
+        .forEach(each -> out.addReferencesBuilder().setEntry(each.entry()).addAllPosition(each.position()));
     return out.setAbsentAt(finding.absentAt());
   }
 
@@ -80,7 +81,8 @@ public final class IncidentCodec {
     in.getOperationsList().forEach(finding::addOperation);
     in.getCopiesList()
         .forEach(copy -> finding.addCopy(new Finding.Copy(copy.getSource(), copy.getHolder(), copy.getRestricted())));
-    in.getReferencesList().forEach(each -> finding.addReference(new Finding.Reference(each.getEntry(), List.copyOf(each.getPositionList()))));
+    in.getReferencesList().forEach(
+        each -> finding.addReference(new Finding.Reference(each.getEntry(), List.copyOf(each.getPositionList()))));
     return finding.addAbsence(in.getAbsentAt());
   }
 }

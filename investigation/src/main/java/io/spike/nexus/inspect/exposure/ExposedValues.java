@@ -144,7 +144,8 @@ public final class ExposedValues {
         return Optional.empty();
       }
       found.add(new Shared(served.path(), served.number(), served.sequence(),
-          secrets.current(served.secret()).filter(each -> each.number() == served.number()).isPresent(), match.matches()));
+          secrets.current(served.secret()).filter(each -> each.number() == served.number()).isPresent(),
+          match.matches()));
     }
     return Optional.of(found);
   }

@@ -138,8 +138,10 @@ final class SecretLookup {
     TenantPath at = TenantPath.parse(path);
     settings(at).ifPresent(secret -> {
       String root = DerivedKey.tenantRoot(path);
-      secret.metadata().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(path, key)).forEach(keys::add);
-      secret.defaults().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(root, key)).forEach(keys::add);
+      secret.metadata().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(path, key))
+          .forEach(keys::add);
+      secret.defaults().nonSecretKeys().stream().filter(key -> !options.disregardsMark().test(root, key))
+          .forEach(keys::add);
     });
     return keys;
   }

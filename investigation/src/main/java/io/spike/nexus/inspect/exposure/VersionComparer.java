@@ -70,7 +70,8 @@ final class VersionComparer {
   /** A version without its marked keys. */
   Optional<Side> sideOf(VersionAt version) {
     Set<String> marks = secrets.ignoredKeys(version.path());
-    return (marks.isEmpty() ? valuesOf(version.sequence()) : withFields(version)).map(values -> new Side(values, marks));
+    return (marks.isEmpty() ? valuesOf(version.sequence()) : withFields(version))
+        .map(values -> new Side(values, marks));
   }
 
   /** Empty if a value is gone. Reports a gap if the caller may not read both. */

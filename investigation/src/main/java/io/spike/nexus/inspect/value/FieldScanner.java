@@ -145,7 +145,9 @@ final class FieldScanner {
   private int scanField(Slice name, int afterOperator) {
     boolean isDescribed = name.length() == "value".length() && name.hasAt(name.from + 1, "alue");
     // Any other value could be a credential, which must not be shown as a name.
-    Slice label = isDescribed && describingValue != null && describedName != NameKind.OTHER && isName(describingValue) ? describingValue : name;
+    Slice label = isDescribed && describingValue != null && describedName != NameKind.OTHER && isName(describingValue)
+        ? describingValue
+        : name;
     int end = scanField(name, afterOperator, isDescribed ? describedName : Names.ofField(name));
     text.labels.add(new Text.Label(range.range(afterOperator, end), label));
     return end;
@@ -305,7 +307,8 @@ final class FieldScanner {
         : Sensitivity.DISTINCTIVE;
     structure += COMPOSITE;
     text.mark(range.range(start, end), Sensitivity.SETTING);
-    Text body = scanner.addText(text, range.range(start, end), Encodings.joinLines(range.range(labelEnd + "-----".length(), bodyEnd)));
+    Text body = scanner.addText(text, range.range(start, end),
+        Encodings.joinLines(range.range(labelEnd + "-----".length(), bodyEnd)));
     if (body != null) {
       body.addTerm(body.content, found);
     }

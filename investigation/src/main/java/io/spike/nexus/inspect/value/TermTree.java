@@ -95,7 +95,8 @@ final class TermTree {
       }
       containers = concat(containers, termsOf(forms));
     }
-    Context context = new Context(node.name == null ? outer.name : node.name, node.name == null ? outer.named : node.range,
+    Context context = new Context(node.name == null ? outer.name : node.name,
+        node.name == null ? outer.named : node.range,
         node.decoded == null ? outer.encodings : concat(outer.encodings, List.of(node.range)), containers);
     node.children.forEach(child -> collect(child, context));
   }
@@ -119,7 +120,8 @@ final class TermTree {
     Slice range = form.range;
     boolean hasBlank = range.hasAny(ByteSet.WHITESPACE);
     long tokens = parts.stream().filter(part -> part.range().length() >= MIN_LISTED_TOKEN).count();
-    return !term.sensitivity().isSensitive() || tokens >= (hasBlank ? 1 : 2) || form.text.content.hasAt(range.from - 1, " -p")
+    return !term.sensitivity().isSensitive() || tokens >= (hasBlank ? 1 : 2)
+        || form.text.content.hasAt(range.from - 1, " -p")
         || (form.text.isLogin && range.from == 0)
         || (term.isComposite() && (hasBlank || range.contains("://") || range.contains("\":")));
   }

@@ -96,7 +96,7 @@ public final class ValueMatch {
       add(all, sourceKeys, holderKeys);
       if (known.sensitivity().exposesEqual(inHolder(held.sensitivity()))) {
         add(credentials, sourceKeys, holderKeys);
- addMatch(known.hash(), holderKeys);
+        addMatch(known.hash(), holderKeys);
       }
     }
   }

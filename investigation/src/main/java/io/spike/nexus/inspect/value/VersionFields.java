@@ -63,7 +63,8 @@ public final class VersionFields {
       if (!fields.isEmpty()) {
         byMatch.computeIfAbsent(match, _ -> new LinkedHashSet<>()).addAll(fields);
       }
-      List<ValueField> deciding = fields.stream().filter(field -> !field.isDoubtful() || !sensitivity.isSensitive()).toList();
+      List<ValueField> deciding = fields.stream().filter(field -> !field.isDoubtful() || !sensitivity.isSensitive())
+          .toList();
       return deciding.stream().allMatch(ValueField::isMarked)
           ? deciding.stream().map(ValueField::name).filter(marks::contains).findFirst()
           : Optional.empty();

@@ -59,7 +59,8 @@ public final class VersionValues {
   public static VersionValues of(KeyedHash hash, Consumer<ScalarConsumer> values, boolean areCredentials) {
     VersionValues version = new VersionValues(hash, null);
     values.accept(
-        (key, name, value) -> version.add(key, name, areCredentials ? NameKind.CREDENTIAL : Names.ofKey(key, name), value));
+        (key, name, value) -> version.add(key, name, areCredentials ? NameKind.CREDENTIAL : Names.ofKey(key, name),
+            value));
     version.resolveDoubts();
     return version;
   }
@@ -85,8 +86,8 @@ public final class VersionValues {
     Sensitivity resolved = wholes.size() == 1 && terms.size() == 1 ? Sensitivity.NAMED : Sensitivity.UNKNOWN;
     words.replace(Sensitivity.DOUBTFUL, resolved);
     if (fields != null) {
- fields.countDoubtful();
-}
+      fields.countDoubtful();
+    }
     for (Whole whole : List.copyOf(wholes.keySet())) {
       if (whole.sensitivity() == Sensitivity.DOUBTFUL) {
         wholes.put(new Whole(whole.hash(), resolved), wholes.remove(whole));
@@ -107,7 +108,10 @@ public final class VersionValues {
         return;
       }
       Whole whole = new Whole(hash.of(value, 0, value.length), sensitivity);
-      addKey(wholes, whole, found == null ? key : found.addWhole(whole).filter(_ -> scanner.isComplete() && !scanner.hasBareLines()).orElse(key));
+      addKey(wholes, whole,
+          found == null
+              ? key
+              : found.addWhole(whole).filter(_ -> scanner.isComplete() && !scanner.hasBareLines()).orElse(key));
       for (Text text : scanner.texts()) {
         int offset = words.size();
         int[] starts = words.append(key, text, hash);
@@ -117,7 +121,8 @@ public final class VersionValues {
     }
   }
 
-  private void addTerm(String key, Text text, Text.Term term, int[] starts, int offset, VersionFields.@Nullable OfString found) {
+  private void addTerm(String key, Text text, Text.Term term, int[] starts, int offset,
+      VersionFields.@Nullable OfString found) {
     int first = insertionPoint(starts, term.range().from);
     int all = insertionPoint(starts, term.range().to) - first;
     if (all == 0 || (all > WordSequence.MAX_PHRASE && term.isComposite())) {
