@@ -1,6 +1,5 @@
 package io.spike.nexus.inspect.value;
 
-import io.spike.nexus.inspect.value.VersionValues.Term;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
