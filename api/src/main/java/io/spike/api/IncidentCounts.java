@@ -23,4 +23,14 @@ public record IncidentCounts(long exposed, long replaced, long unknown, long res
         count.applyAsLong(IncidentItem.State.UNKNOWN), count.applyAsLong(IncidentItem.State.RESOLVED) - accepted,
         accepted);
   }
+
+  /** Such as {@code 2 exposed, 5 resolved, 1 accepted risk}. */
+  public String describe() {
+    return (exposed == 0 ? "" : exposed + " exposed, ") + (replaced == 0 ? "" : replaced + " replaced, ")
+        + (unknown == 0 ? "" : unknown + " unknown, ") + resolved + " resolved" + describeAccepted();
+  }
+
+  String describeAccepted() {
+    return accepted == 0 ? "" : ", " + accepted + (accepted == 1 ? " accepted risk" : " accepted risks");
+  }
 }

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param scanned the position of the state that it shows
  * @param created when the cluster signed it
  * @param proofs of the entries of the opening, of each decision and of each closing
+ * @param credentials as in {@link IncidentResponse}
  */
 @Json
 public record IncidentReport(String format, @Nullable Incident incident, List<IncidentItem> items, List<String> notes,
-    Position scanned, Instant created, List<AuditBundle> proofs) {
+    Position scanned, Instant created, List<AuditBundle> proofs, @OmitEmpty List<IncidentItem> credentials) {
 
   public static final String FORMAT = "spike-incident-report/1";
 
@@ -29,5 +30,15 @@ public record IncidentReport(String format, @Nullable Incident incident, List<In
     items = List.copyOf(items);
     notes = List.copyOf(notes);
     proofs = List.copyOf(proofs);
+    credentials = List.copyOf(credentials);
+  }
+
+  public IncidentReport(String format, @Nullable Incident incident, List<IncidentItem> items, List<String> notes,
+      Position scanned, Instant created, List<AuditBundle> proofs) {
+    this(format, incident, items, notes, scanned, created, proofs, List.of());
+  }
+
+  public IncidentChecklist checklist() {
+    return new IncidentChecklist(items, credentials);
   }
 }

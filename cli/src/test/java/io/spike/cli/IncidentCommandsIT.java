@@ -117,7 +117,7 @@ class IncidentCommandsIT {
     nexus.run(create);
     assertThat(nexus.shell(leaver).run(create).exitCode()).isZero();
     String step = nexus.run("incident open spiffe://spike.ist/" + leaver + " --dry-run").out()
-        .replaceFirst("(?s).*\n  spike (policy delete [^\n]*).*", "$1 --yes");
+        .replaceFirst("(?s).*\n +spike (policy delete [^\n]*).*", "$1 --yes");
 
     Shell.Result asSuperuser = nexus.shell().run(step);
 

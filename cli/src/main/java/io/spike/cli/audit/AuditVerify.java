@@ -165,7 +165,7 @@ public final class AuditVerify implements Verb {
     String cosignature = verifyCosignature(witness, proven.steps().getFirst().head());
     printLine(out, "Log", proven.steps().getFirst().log());
     printLine(out, "Signed", proven.report().created() + ", for position " + proven.report().scanned());
-    printLine(out, "Statement", IncidentPrinter.headline(proven.incident()));
+    printLine(out, "Statement", IncidentPrinter.headline(proven.incident(), proven.report().checklist().counts()));
     for (Proven step : proven.steps()) {
       printLine(out, "Proved", step.sequence() + "  " + step.record().time() + "  "
           + (step.login().isEmpty() ? step.record().actor() : step.login()) + "  " + step.record().reason());

@@ -1,6 +1,8 @@
 package io.spike.cli.audit;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
+import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentEvent;
 import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
@@ -13,6 +15,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import java.util.List;
 import java.util.Objects;
 
 /** The {@code spike incident list} command. */
@@ -39,14 +42,8 @@ final class IncidentList extends ClusterVerb {
       ListIncidentsResponse response = new IncidentCalls(client, console).await(
           after -> client.call(IncidentEndpoints.LIST_INCIDENTS, new ListIncidentsRequest(after)),
           ListIncidentsResponse::next);
-      RowPrinter rows = new RowPrinter(console.out(), format, 8, "id", "state", "subject", "exposed", "replaced",
-          "unknown", "resolved", "opened", "openedBy", "reason");
-      response.incidents().stream().filter(incident -> incident.isOpen() || parsed.has(ALL)).forEach(incident -> {
-        IncidentEvent opened = Objects.requireNonNull(incident.opened());
-        rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", incident.subject(), incident.exposed(),
-            incident.replaced(), incident.unknown(), incident.resolved(), opened.time(), IncidentPrinter.author(opened),
-            opened.reason());
-      });
+      List<Incident> shown = response.incidents().stream().filter(each -> each.isOpen() || parsed.has(ALL)).toList();
+      RowPrinter rows = format == Format.HUMAN ? printTable(console, shown) : printRecords(console, format, shown);
       AuditGapCollector gaps = new AuditGapCollector();
       response.gaps().forEach(gaps);
       int exitCode = rows.finish(console, "no incident is open", gaps);
@@ -54,5 +51,30 @@ final class IncidentList extends ClusterVerb {
           ? ExitCode.CHANGES
           : exitCode;
     };
+  }
+
+  private static RowPrinter printTable(Console console, List<Incident> incidents) {
+    RowPrinter rows = new RowPrinter(console.out(), Format.HUMAN, 9, "id", "state", "subject", "exposed", "replaced",
+        "unknown", "resolved", "accepted", "opened");
+    for (Incident incident : incidents) {
+      IncidentCounts counts = IncidentPrinter.counts(incident);
+      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", EscapedIds.toReadable(incident.subject()),
+          counts.exposed(), counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(),
+          Objects.requireNonNull(incident.opened()).time());
+    }
+    return rows;
+  }
+
+  /** The released fields count items, and {@code resolved} includes the accepted ones. */
+  private static RowPrinter printRecords(Console console, Format format, List<Incident> incidents) {
+    RowPrinter rows = new RowPrinter(console.out(), format, 0, "id", "state", "subject", "exposed", "replaced",
+        "unknown", "resolved", "opened", "openedBy", "reason", "accepted");
+    for (Incident incident : incidents) {
+      IncidentEvent opened = Objects.requireNonNull(incident.opened());
+      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", incident.subject(), incident.exposed(),
+          incident.replaced(), incident.unknown(), incident.resolved(), opened.time(), IncidentPrinter.author(opened),
+          opened.reason(), incident.accepted());
+    }
+    return rows;
   }
 }

@@ -1,30 +1,28 @@
 package io.spike.cli.audit;
 
+import io.spike.api.CredentialPlace;
 import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
+import io.spike.api.IncidentChecklist;
+import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
-import io.spike.api.IncidentItem.State;
 import io.spike.cli.command.Console;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Prints an incident as a checklist. */
+/** Prints an incident as a to-do list, or as a record. */
 record IncidentPrinter(Console console, Format format) {
 
-  /** @param showsResolved whether a table has the resolved items too; other formats always do */
+  /** @param showsResolved whether the to-do list has the finished rows too; other formats always do */
   void print(IncidentCalls.Scan scan, boolean showsResolved) {
     if (format == Format.HUMAN) {
-      console.out().println(headline(scan.incident()));
-      printTable(scan.items().stream().filter(item -> showsResolved || item.state() != State.RESOLVED).toList());
-      printSteps(scan);
+      new ChecklistPrinter(console.out(), scan.incident(), checklist(scan)).print(showsResolved);
     } else {
       new Renderer(console.out(), format).printRecord(fields(scan), () -> {});
     }
@@ -32,17 +30,24 @@ record IncidentPrinter(Console console, Format format) {
     scan.response().notes().forEach(console::notice);
   }
 
-  static String headline(Incident incident) {
-    return (incident.id().isEmpty() ? "An incident" : "Incident " + incident.id()) + " about "
-        + EscapedIds.toReadable(incident.subject()) + (incident.id().isEmpty() ? " would be " : " is ")
-        + (incident.isOpen() ? "open" : "closed") + ": " + counts(incident) + ".";
+  private static IncidentChecklist checklist(IncidentCalls.Scan scan) {
+    return new IncidentChecklist(scan.items(), scan.response().credentials());
   }
 
-  private static String counts(Incident incident) {
-    return Stream
-        .of(incident.exposed() + " exposed", incident.replaced() + " replaced", incident.unknown() + " unknown")
-        .filter(count -> !count.startsWith("0 ")).map(count -> count + ", ").collect(Collectors.joining())
-        + incident.resolved() + " resolved";
+  static String headline(Incident incident) {
+    return headline(incident, counts(incident));
+  }
+
+  static String headline(Incident incident, IncidentCounts counts) {
+    return (incident.id().isEmpty() ? "An incident" : "Incident " + incident.id()) + " about "
+        + EscapedIds.toReadable(incident.subject()) + (incident.id().isEmpty() ? " would be " : " is ")
+        + (incident.isOpen() ? "open" : "closed") + ": " + counts.describe() + ".";
+  }
+
+  /** Older nodes count only items. */
+  static IncidentCounts counts(Incident incident) {
+    return Objects.requireNonNullElse(incident.tasks(), new IncidentCounts(incident.exposed(), incident.replaced(),
+        incident.unknown(), incident.resolved() - incident.accepted(), incident.accepted()));
   }
 
   void printTable(List<IncidentItem> items) {
@@ -66,18 +71,6 @@ record IncidentPrinter(Console console, Format format) {
     return event.login().isEmpty() ? EscapedIds.toReadable(event.actor()) : event.login();
   }
 
-  private void printSteps(IncidentCalls.Scan scan) {
-    Incident incident = scan.incident();
-    List<String> commands = incident.isOpen() && incident.unresolved() == 0 && !incident.id().isEmpty()
-        ? List.of("spike incident close " + incident.id())
-        : scan.items().stream().flatMap(item -> item.commands().stream()).distinct()
-            .sorted(Comparator.comparing(command -> command.contains(" --replaced "))).toList();
-    if (!commands.isEmpty()) {
-      console.out().println("Next steps:");
-      commands.forEach(command -> console.out().println("  " + command));
-    }
-  }
-
   static Fields fields(Incident incident) {
     return new Fields().add("id", incident.id()).add("state", incident.isOpen() ? "open" : "closed")
         .add("subject", incident.subject()).add("subjectType", incident.subjectType()).add("since", incident.since())
@@ -88,14 +81,30 @@ record IncidentPrinter(Console console, Format format) {
   }
 
   private static Fields fields(IncidentCalls.Scan scan) {
-    return fields(scan.incident()).add("notes", scan.response().notes()).add("items", scan.items().stream()
-        .map(item -> new Fields().add("id", item.id()).add("state", item.state().wire()).add("kind", item.kind())
-            .add("name", item.name()).add("detail", item.detail()).add("commands", item.commands())
-            .add("via", item.via()).add("needsForce", item.needsForce()).add("actor", item.actor())
-            .add("count", item.count()).add("first", item.first()).add("last", item.last())
-            .add("version", item.version()).add("keys", item.keys()).add("basis", item.basis())
-            .add("resolution", fields(item.resolution())))
-        .toList());
+    return fields(scan.incident()).add("accepted", scan.items().stream().filter(IncidentItem::isAccepted).count())
+        .add("tasks", fields(checklist(scan).counts())).add("notes", scan.response().notes())
+        .add("items", scan.items().stream().map(IncidentPrinter::fields).toList())
+        .add("credentials", scan.response().credentials().stream().map(IncidentPrinter::fields).toList());
+  }
+
+  private static Fields fields(IncidentCounts counts) {
+    return new Fields().add("exposed", counts.exposed()).add("replaced", counts.replaced())
+        .add("unknown", counts.unknown()).add("resolved", counts.resolved()).add("accepted", counts.accepted());
+  }
+
+  private static Fields fields(IncidentItem item) {
+    return new Fields().add("id", item.id()).add("state", item.state().wire()).add("kind", item.kind())
+        .add("name", item.name()).add("detail", item.detail()).add("commands", item.commands())
+        .add("via", item.via()).add("needsForce", item.needsForce()).add("actor", item.actor())
+        .add("count", item.count()).add("first", item.first()).add("last", item.last())
+        .add("version", item.version()).add("keys", item.keys()).add("basis", item.basis())
+        .add("resolution", fields(item.resolution()))
+        .add("places", item.places().stream().map(IncidentPrinter::fields).toList()).add("covered", item.covered());
+  }
+
+  private static Fields fields(CredentialPlace place) {
+    return new Fields().add("path", place.path()).add("version", place.version()).add("key", place.key())
+        .add("field", place.field()).add("mark", place.mark());
   }
 
   private static @Nullable Fields fields(@Nullable IncidentEvent event) {

@@ -64,8 +64,9 @@ public final class IncidentReportVerifier {
     for (AuditBundle proof : report.proofs()) {
       steps.put(proof.sequence(), BundleVerifier.verify(proof, key));
     }
-    List<IncidentEvent> events = Stream.concat(Stream.of(incident.opened(), incident.closed()), report.items().stream()
-        .filter(item -> !item.basis().equals(IncidentItem.EVIDENCE)).map(IncidentItem::resolution))
+    Stream<IncidentEvent> decisions = Stream.concat(report.items().stream(), report.credentials().stream())
+        .filter(item -> !item.basis().equals(IncidentItem.EVIDENCE)).map(IncidentItem::resolution);
+    List<IncidentEvent> events = Stream.concat(Stream.of(incident.opened(), incident.closed()), decisions)
         .filter(Objects::nonNull).toList();
     for (IncidentEvent event : events) {
       Position position = event.position();

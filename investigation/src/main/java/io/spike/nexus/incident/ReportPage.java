@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
+import io.spike.api.IncidentChecklist;
 import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentReport;
@@ -11,6 +12,8 @@ import io.spike.api.wire.Codecs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a report as one HTML page without scripts or external content. The signature covers all that a reader sees. */
@@ -26,7 +29,10 @@ final class ReportPage {
       table { border-collapse: collapse; width: 100%% } tr { break-inside: avoid }
       th, td { border-bottom: 1px solid #d0d7de; padding: .4rem .6rem; text-align: left; vertical-align: top }
       td, code { overflow-wrap: anywhere } small { color: #57606a } .open { color: #b42318; font-weight: 600 }
-      </style></head><body>
+      h1 { overflow-wrap: anywhere } h2 { margin: 2rem 0 .5rem } h2 small { font-size: 1rem; font-weight: 400; margin-left: .5rem }
+      .items { table-layout: fixed } ul { margin: 0; padding-left: 1.2rem } summary { cursor: pointer; margin: .5rem 0 }
+      @media print { details::details-content { content-visibility: visible } }
+      </style></head><body><main>
       """;
 
   private static final String TRUST = """
@@ -42,28 +48,30 @@ final class ReportPage {
       """;
 
   private final StringBuilder html = new StringBuilder();
+  private final IncidentChecklist checklist;
 
-  private ReportPage() {}
+  private ReportPage(IncidentChecklist checklist) {
+    this.checklist = checklist;
+  }
 
   static String render(IncidentReport report, Incident incident, String logKey) {
-    ReportPage page = new ReportPage();
+    ReportPage page = new ReportPage(report.checklist());
     page.html.append(HEAD.formatted(IncidentReport.FORMAT, escape(incident.id())));
     page.writeSummary(incident);
     report.notes().forEach(note -> page.html.append("<p><b>Note:</b> ").append(escape(note)).append(".</p>\n"));
-    page.writeItems(report.items());
+    page.checklist.sections().forEach(page::writeSection);
+    page.writeCovered(report.items().stream().filter(item -> item.covered() && item.isSecret()).toList());
     page.html.append(TRUST.formatted(escape(logKey), time(report.created()), report.scanned()));
     // No text in the data can end its element or its line.
     String data = new String(Codecs.of(IncidentReport.class).encode(report), UTF_8).replace("<", "\\u003c");
-    return page.html + IncidentReport.DATA_START + data + IncidentReport.DATA_END + "\n</body></html>\n";
+    return page.html + IncidentReport.DATA_START + data + IncidentReport.DATA_END + "\n</main></body></html>\n";
   }
 
   private void writeSummary(Incident incident) {
     html.append("<h1>Incident ").append(escape(incident.id())).append(": ")
         .append(escape(EscapedIds.toReadable(incident.subject()))).append("</h1>\n<table>\n");
-    writeField("State", incident.isOpen()
-        ? "<span class=\"open\">Open</span>: " + incident.exposed() + " exposed, " + incident.replaced() + " replaced, "
-            + incident.unknown() + " unknown and " + incident.resolved() + " resolved"
-        : "Closed, with " + incident.resolved() + " resolved");
+    writeField("State",
+        (incident.isOpen() ? "<span class=\"open\">Open</span>: " : "Closed: ") + checklist.counts().describe());
     Instant since = incident.since();
     Instant until = incident.until();
     writeField("Period", "From " + (since == null ? "the beginning" : time(since)) + " to "
@@ -81,18 +89,53 @@ final class ReportPage {
     html.append("<tr><th scope=\"row\">").append(name).append("</th><td>").append(valueHtml).append("</td></tr>\n");
   }
 
-  private void writeItems(List<IncidentItem> items) {
-    html.append("<h2>What was exposed</h2>\n<table>\n<tr><th>Item</th><th>What happened</th><th>State</th>")
-        .append("<th>Resolved by</th></tr>\n");
-    for (IncidentItem item : items) {
-      Instant last = item.last();
-      html.append("<tr><td>").append(escape(item.name())).append("<br><small>").append(escape(item.kind())).append(' ')
-          .append(item.id()).append("</small></td><td>").append(escape(item.detail())).append("<br><small>")
-          .append(last == null || item.count() == 0 ? "" : "last at " + time(last))
-          .append(item.via().isEmpty() ? "" : " through item " + item.via()).append("</small></td><td>")
-          .append(state(item)).append("</td><td>").append(describe(item.resolution())).append("</td></tr>\n");
+  /** Accepted risks are not folded, because they are what an auditor looks for. */
+  private void writeSection(IncidentChecklist.Section section) {
+    html.append("<h2>").append(section.title()).append(" <small>").append(section.progress()).append("</small></h2>\n");
+    writeTable(
+        Stream.concat(section.unresolved().stream(), section.rows().stream().filter(IncidentItem::isAccepted)).toList());
+    List<IncidentItem> resolved = section.rows().stream()
+        .filter(row -> row.state() == IncidentItem.State.RESOLVED && !row.isAccepted()).toList();
+    if (!resolved.isEmpty()) {
+      writeFolded(resolved.size() + " resolved", resolved);
     }
+  }
+
+  private void writeCovered(List<IncidentItem> secrets) {
+    if (!secrets.isEmpty()) {
+      html.append("<h2>Affected secrets</h2>\n");
+      writeFolded("The secrets and copies that had these credentials", secrets);
+    }
+  }
+
+  private void writeFolded(String summary, List<IncidentItem> items) {
+    html.append("<details><summary>").append(summary).append("</summary>\n");
+    writeTable(items);
+    html.append("</details>\n");
+  }
+
+  private void writeTable(List<IncidentItem> items) {
+    if (items.isEmpty()) {
+      return;
+    }
+    html.append("<table class=\"items\">\n<tr><th>Item</th><th>What happened</th><th>State</th></tr>\n");
+    items.forEach(this::writeRow);
     html.append("</table>\n");
+  }
+
+  private void writeRow(IncidentItem item) {
+    html.append("<tr><td><b>").append(escape(EscapedIds.toReadable(item.name()))).append("</b><br><small>")
+        .append(escape(item.kind())).append(' ').append(item.id()).append("</small>");
+    if (!item.places().isEmpty()) {
+      html.append(item.places().stream().map(place -> "<li><code>" + escape(place.label()) + "</code></li>").distinct()
+          .collect(Collectors.joining("", "<ul>", "</ul>")));
+    }
+    Instant last = item.last();
+    html.append("</td><td>").append(escape(item.detail())).append("<br><small>")
+        .append(last == null || item.count() == 0 ? "" : "last at " + time(last))
+        .append(checklist.originOf(item).map(via -> escape(" through " + via.kind() + " " + via.name())).orElse(""))
+        .append("</small></td><td>").append(state(item)).append(item.resolution() == null ? "" : ": ")
+        .append(describe(item.resolution())).append("</td></tr>\n");
   }
 
   private static String state(IncidentItem item) {
