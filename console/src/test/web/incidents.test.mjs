@@ -63,10 +63,20 @@ async function fillOpening(page, subject, reason) {
   await page.getByLabel("Only this tenant").fill("shop");
 }
 
+/** @param {Page} page @param {string} section @param {string} summary */
+function unfold(page, section, summary) {
+  return panel(page, section).getByText(summary, { exact: true }).click();
+}
+
+/** @param {Page} page @param {string} name */
+function credentialBox(page, name) {
+  return page.getByLabel(`Select credential ${name}`, { exact: true });
+}
+
 before(async () => {
   await put(DB, '{"password":"k3Jx9QmZ2pLw0"}');
   await put(COPY, '{"DATABASE_URL":"postgres://shop:p7Vd4RtY8nBq1@db/shop"}');
-  await put(STRIPE, '{"key":"sk_9fHs2LxP5wTe"}');
+  await put(STRIPE, '{"STRIPE_SECRET_KEY":"sk_9fHs2LxP5wTe"}');
   await put(HOSTILE_PATH, '{"password":"z6Gc1MaU7yKr3","port":"6543"}');
   const roles = [
     { name: "default", spiffeId: "/tenant/shop/people/{sub|escape}" },
@@ -111,7 +121,11 @@ test("an incident about an address appears on the start page and in the exposure
   await fillOpening(page, "ann@example.org", "left the company");
   await inspect(page, "incident-open");
   await button(page, "Open").click();
-  await awaitRow(page, /exposed copy .* spike secret patch tenants\/shop\/web\/env/);
+  await awaitRow(page, /exposed password .*web\/ ?env DATABASE_URL.* spike incident replace shop\/1/);
+  await panel(page, "Access to end")
+    .getByText(/^ann@example.org can log in/)
+    .waitFor();
+  assert.equal(await panel(page, "Credentials to replace").locator("tbody tr").count(), 2);
   await inspect(page, "incident");
   assert.equal(await button(page, "Close incident").count(), 0);
   await link(page, "Secrets").click();
@@ -161,7 +175,10 @@ test("an exposed secret and its copy have a banner, and only the subject is red"
   await page.getByText("Resolve these first: login").waitFor();
   await page.getByText("This rotates 0 of 3 exposed secrets").waitFor();
   await button(page, "Cancel").click();
-  await confirm(page, "Block its login", "Block");
+  await confirm(page, "Block the login", "Block");
+  await panel(page, "Access to end").getByText("1 of 1 resolved").waitFor();
+  assert.equal(await panel(page, "Access to end").getByRole("row").count(), 0);
+  await unfold(page, "Access to end", "1 resolved");
   await awaitRow(page, "Evidence: the login is blocked");
   await assert.rejects(logIn("ann@example.org"), /blocked/);
   await checkBanners();
@@ -174,8 +191,8 @@ test("items are resolved with a reason, and an exposed one only by accepting its
   await put(COPY, '{"DATABASE_URL":"none"}');
   await visit(page, CHECKLIST);
   await page.getByLabel("Select items").selectOption("All replaced");
-  await page.getByLabel(`Select secret ${STRIPE}`).check();
-  await button(page, "Resolve 3 selected").click();
+  await credentialBox(page, "STRIPE_SECRET_KEY").check();
+  await button(page, "Resolve 2 selected").click();
   await page.getByLabel("Reason").fill(MARKUP);
   await button(page, "Accept the risk").click();
   await page.locator("[name=accept]:invalid:focus").check();
@@ -195,12 +212,16 @@ test("items are resolved with a reason, and an exposed one only by accepting its
   await page.getByRole("button", { name: /^Resolve \d selected/ }).click();
   await page.getByLabel("Reason").fill(MARKUP);
   await button(page, "Resolve").click();
+  await unfold(page, "Credentials to replace", "1 resolved");
   await awaitRow(page, `Confirmed: ${MARKUP} spiffe://spike.ist/spike/pilot/role/superuser`);
 
-  await button(page, `Resolve secret ${STRIPE}`).click();
+  await button(page, "Accept risk credential STRIPE_SECRET_KEY").click();
   await page.getByLabel("Reason").fill("a test key");
   await page.getByLabel("I accept").check();
   await button(page, "Accept the risk").click();
+  await awaitTile(page, "Accepted risks", "1");
+  await awaitTile(page, "Resolved", "3");
+  await unfold(page, "Credentials to replace", "1 accepted risk");
   await awaitRow(page, /^accepted risk .* a test key/);
 });
 
@@ -215,8 +236,20 @@ test("a closed incident's report is saved unchanged, and verifies", async () => 
   ]);
   assert.equal(download.suggestedFilename(), "incident-shop-1.html");
   assert.deepEqual(readFileSync(await download.path()), Buffer.from((await response.json()).html));
-  assert.match(spike("audit", "verify", await download.path(), "--log-key", spike("audit", "key").trim()), /closed/);
+  assert.match(
+    spike("audit", "verify", await download.path(), "--log-key", spike("audit", "key").trim()),
+    /closed: 3 resolved, 1 accepted risk/,
+  );
   await inspect(page, "incident-closed");
+
+  const report = await page.context().newPage();
+  await report.setContent(readFileSync(await download.path(), "utf8"));
+  await awaitRow(report, /STRIPE_SECRET_KEY .* Accepted while still exposed/);
+  assert.equal(await report.getByText("the login is blocked").isVisible(), false);
+  for (const summary of await report.locator("summary").all()) await summary.click();
+  await awaitRow(report, `Confirmed: ${MARKUP}`);
+  await inspect(report, "incident-report");
+  await report.close();
 });
 
 test("a leaked path stays text, and deleting it resolves nothing", async () => {
@@ -239,6 +272,34 @@ test("a leaked path stays text, and deleting it resolves nothing", async () => {
   await panel(page, "Open incidents").getByText(MARKUP, { exact: true }).waitFor();
   await link(panel(page, "Closed incidents"), "Incident shop/1").waitFor();
   await inspect(page, "incidents");
+});
+
+test("marking rows as not secret never hides an unselected credential", async () => {
+  const { page } = admin;
+  const env = "PRICE_ID=price_1Nq7Lw2eZvKYlo2C\nSITE_KEY=6LcX9aQpAAAAJv3Rk8Tz\nAPI_KEY=pk_8Hd2Wq5ZnB7xLc4V\n";
+  await put("tenants/shop/site/env", JSON.stringify({ ".env": env }));
+  await put("tenants/shop/site/mail", '{"API_KEY":"mg_3Fy6Ts9KpD1rGj5M"}');
+  await fillOpening(page, "tenants/shop/site/", "");
+  await button(page, "Open").click();
+  await awaitTile(page, "Exposed", "4");
+  for (const name of ["PRICE_ID", "SITE_KEY", "API_KEY"]) await credentialBox(page, name).first().check();
+  await button(page, "Mark as not secret").click();
+  await awaitRow(page, /^shop PRICE_ID, SITE_KEY$/);
+  await page.getByText("marking API_KEY would also hide credential API_KEY").waitFor();
+  await inspect(page, "incident-mark");
+  await button(page, "Mark").click();
+  await awaitTile(page, "Exposed", "2");
+  const { keys } = JSON.parse(await call("audit/non-secret-keys?action=get", { tenant: "shop" }));
+  assert.deepEqual(keys, ["PRICE_ID", "SITE_KEY"]);
+
+  await put("tenants/shop/site/env", '{".env":"API_KEY=pk_2Mv7Cx4RbN9wQe6S"}');
+  await put("tenants/shop/site/mail", '{"API_KEY":"mg_5Zk8Ua3JhY6tPo1W"}');
+  await button(page, "Scan again").click();
+  await awaitTile(page, "Replaced", "2");
+  await button(page, "Confirm credential API_KEY").first().click();
+  await page.getByLabel("Reason").fill("revoked");
+  await button(page, "Resolve").click();
+  await awaitTile(page, "Replaced", "1");
 });
 
 test("a mistyped subject is a gap, shown once the scan has finished", async () => {

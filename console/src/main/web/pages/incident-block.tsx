@@ -4,6 +4,8 @@ import { IncidentLink } from "../components/incidents";
 import { CheckFailure, Notice } from "../components/states";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
+import { rowsOf } from "../lib/checklist";
+import { toReadable } from "../lib/ids";
 import { isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
 import { useLoad } from "../lib/load";
 import { count, sentence } from "../lib/text";
@@ -21,10 +23,10 @@ async function block(login: string, incident: string): Promise<string[]> {
 /** Scans the incident that a block has opened, which stores its items and reveals a mistyped login. */
 export function IncidentOfBlock({ id }: { id: string }) {
   const load = useLoad(id, (signal) => scanIncident(id, signal));
-  const items = load.data?.items.filter(isUnresolved);
+  const items = load.data && rowsOf(load.data).filter(isUnresolved);
   return (
     <div aria-busy={load.loading}>
-      <IncidentLink id={id} /> {items ? `has ${count(items.length, "unresolved item")}.` : "tracks what it took."}{" "}
+      <IncidentLink id={id} /> {items ? `has ${count(items.length, "unresolved item")}.` : "tracks what was exposed."}{" "}
       {items?.some(isUnknownSubject) && <strong>No record names this login: check its spelling.</strong>}
       <CheckFailure title="The incident could not be scanned" load={load} />
     </div>
@@ -35,6 +37,8 @@ export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
   const { may } = useCaller();
   const [chosen, setChosen] = useState<string[]>();
   const [warnings, setWarnings] = useState<string[]>([]);
+  const { subject, subjectType } = scan.incident;
+  const name = subjectType === "path" ? "Whoever has the leaked value" : toReadable(subject);
   const logins = scan.items
     .filter(({ kind, state }) => kind === "login" && state === "exposed")
     .map(({ name }) => name);
@@ -52,11 +56,11 @@ export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
         </Notice>
       ))}
       {logins.length > 0 && (
-        <Notice tone="bad" title="The subject can still log in">
-          A new value that it reads is exposed again, so its access must end first.{" "}
+        <Notice tone="bad" title={`${name} can still log in`}>
+          End this access first, or new values can be exposed again.{" "}
           {may("issuer put") && (
             <button type="button" class="danger" onClick={() => setChosen(logins)}>
-              {logins.length === 1 ? "Block its login" : `Block its ${logins.length} logins`}
+              {logins.length === 1 ? "Block the login" : `Block ${logins.length} logins`}
             </button>
           )}
         </Notice>
@@ -90,9 +94,9 @@ export function BlockCertificate({ scan, reload }: { scan: Scan; reload(): void 
         </Notice>
       ))}
       {exposed && isSuperuser && (
-        <Notice tone="bad" title="The subject's certificate may still work">
+        <Notice tone="bad" title={`A certificate of ${toReadable(exposed.name)} may still work`}>
           <button type="button" class="danger" onClick={() => setChosen(exposed.name)}>
-            Block its SPIFFE ID
+            Block the SPIFFE ID
           </button>
         </Notice>
       )}

@@ -1,14 +1,14 @@
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Checkbox, Input } from "../components/forms";
-import { ItemState } from "../components/incidents";
+import { ItemName, ItemState } from "../components/incidents";
 import { Notice } from "../components/states";
 import { Table } from "../components/tables";
-import { wrappable } from "../components/values";
 import { api } from "../lib/api";
+import { detailOf } from "../lib/checklist";
 import type { Item, Scan } from "../lib/incidents";
 import type { Params } from "../lib/route";
-import { count, sentence } from "../lib/text";
+import { count } from "../lib/text";
 
 const MAX_ITEMS_PER_REQUEST = 1000;
 
@@ -44,8 +44,8 @@ export function ResolveDialog(props: { scan: Scan; items: Item[]; reload(): void
         columns={{
           Item: ({ id }) => id,
           State: (item) => <ItemState item={item} />,
-          Name: ({ name }) => <code>{wrappable(name)}</code>,
-          Detail: ({ detail }) => <div class="prose">{sentence(detail)}</div>,
+          Name: (item) => <ItemName item={item} />,
+          Detail: (item) => <div class="prose">{detailOf(item)}</div>,
         }}
       />
       <p>
@@ -60,7 +60,9 @@ export function ResolveDialog(props: { scan: Scan; items: Item[]; reload(): void
       {exposed > 0 && (
         <>
           <Notice tone="bad" title={`${count(exposed, "item is", "items are")} still exposed`}>
-            The report will show an accepted risk, and the incident stops following it.
+            The report will show an accepted risk, and the incident stops following it.{" "}
+            {items.every((item) => item.kind === "credential") &&
+              "Other credentials in the same secrets are still followed."}
           </Notice>
           <Checkbox label="I accept that the subject can still use what is exposed" name="accept" required />
         </>

@@ -7,14 +7,14 @@ import { Failure, Loading, Notes, Notice } from "../components/states";
 import { Time, wrappable } from "../components/values";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
+import { countRows, rowsOf } from "../lib/checklist";
 import { download } from "../lib/download";
 import { toReadable } from "../lib/ids";
 import { awaitScan, isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
 import { useAction, useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
 import { count, number } from "../lib/text";
-import { BlockCertificate, BlockLogins } from "./incident-block";
-import { ResolvedItems, UnresolvedItems } from "./incident-items";
+import { IncidentTasks } from "./incident-items";
 
 export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolean }) {
   const { isAdministrator } = useCaller();
@@ -65,11 +65,8 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
       {scan && (
         <>
           <Summary scan={scan} />
-          <BlockLogins scan={scan} reload={reload} />
-          <BlockCertificate scan={scan} reload={reload} />
-          {!scan.incident.closed && <UnresolvedItems scan={scan} reload={reload} />}
+          <IncidentTasks scan={scan} reload={reload} />
           <Notes notes={scan.notes} />
-          <ResolvedItems scan={scan} />
         </>
       )}
       {isClosing && (
@@ -82,18 +79,21 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
   );
 }
 
-function Summary({ scan: { incident, items } }: { scan: Scan }) {
+function Summary({ scan }: { scan: Scan }) {
+  const { incident, items } = scan;
+  const counts = countRows(rowsOf(scan));
   const { since, until, opened, closed } = incident;
   const gaps = items.filter((item) => item.kind === "gap" && isUnresolved(item));
   return (
     <>
       <dl class="tiles">
-        <Tile label="Exposed" bad={incident.exposed > 0}>
-          {number(incident.exposed)}
+        <Tile label="Exposed" bad={counts.exposed > 0}>
+          {number(counts.exposed)}
         </Tile>
-        <Tile label="Replaced">{number(incident.replaced)}</Tile>
-        <Tile label="Unknown">{number(incident.unknown)}</Tile>
-        <Tile label="Resolved">{number(incident.resolved)}</Tile>
+        <Tile label="Replaced">{number(counts.replaced)}</Tile>
+        <Tile label="Unknown">{number(counts.unknown)}</Tile>
+        <Tile label="Resolved">{number(counts.resolved)}</Tile>
+        <Tile label="Accepted risks">{number(counts.accepted)}</Tile>
       </dl>
       <Panel title="Summary" actions={<IncidentState incident={incident} />}>
         <Facts

@@ -4,6 +4,7 @@ import { CheckFailure, Gaps, Loaded, Loading } from "../components/states";
 import { type Columns, Table } from "../components/tables";
 import { Time, wrappable } from "../components/values";
 import { api } from "../lib/api";
+import { countsOf } from "../lib/checklist";
 import { toReadable } from "../lib/ids";
 import { awaitScan, type Incident } from "../lib/incidents";
 import { useLoad } from "../lib/load";
@@ -19,9 +20,11 @@ const COLUMNS: Columns<Incident> = {
   Incident: ({ id }) => <IncidentLink id={id} />,
   State: (incident) => <IncidentState incident={incident} />,
   Subject: ({ subject }) => <code>{wrappable(toReadable(subject))}</code>,
-  Exposed: ({ exposed }) => number(exposed),
-  Replaced: ({ replaced }) => number(replaced),
-  Unknown: ({ unknown }) => number(unknown),
+  Exposed: (incident) => number(countsOf(incident).exposed),
+  Replaced: (incident) => number(countsOf(incident).replaced),
+  Unknown: (incident) => number(countsOf(incident).unknown),
+  Resolved: (incident) => number(countsOf(incident).resolved),
+  Accepted: (incident) => number(countsOf(incident).accepted),
   "Opened (UTC)": ({ opened }) => opened && <Time value={opened.time} />,
   Reason: ({ opened }) => <div class="prose">{opened?.reason}</div>,
 };

@@ -63,7 +63,8 @@ record ChecklistPrinter(PrintStream out, Incident incident, IncidentChecklist ch
     if (rows.stream().anyMatch(row -> row.state() != State.REPLACED))
       steps.add("Run each row's command, then see what is left: spike incident get " + id);
     if (rows.stream().anyMatch(row -> row.state() == State.REPLACED))
-      steps.add("Revoke the replaced values, then confirm: spike incident resolve " + id + " --replaced --reason REASON");
+      steps.add(
+          "Revoke the replaced values, then confirm: spike incident resolve " + id + " --replaced --reason REASON");
     return steps;
   }
 

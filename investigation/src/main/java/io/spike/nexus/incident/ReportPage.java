@@ -93,7 +93,8 @@ final class ReportPage {
   private void writeSection(IncidentChecklist.Section section) {
     html.append("<h2>").append(section.title()).append(" <small>").append(section.progress()).append("</small></h2>\n");
     writeTable(
-        Stream.concat(section.unresolved().stream(), section.rows().stream().filter(IncidentItem::isAccepted)).toList());
+        Stream.concat(section.unresolved().stream(), section.rows().stream().filter(IncidentItem::isAccepted))
+            .toList());
     List<IncidentItem> resolved = section.rows().stream()
         .filter(row -> row.state() == IncidentItem.State.RESOLVED && !row.isAccepted()).toList();
     if (!resolved.isEmpty()) {
