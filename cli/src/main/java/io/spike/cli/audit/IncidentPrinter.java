@@ -104,7 +104,7 @@ record IncidentPrinter(Console console, Format format) {
 
   private static Fields fields(CredentialPlace place) {
     return new Fields().add("path", place.path()).add("version", place.version()).add("key", place.key())
-        .add("field", place.field()).add("mark", place.mark());
+        .add("field", place.field()).add("mark", place.mark()).add("localMark", place.localMark());
   }
 
   private static @Nullable Fields fields(@Nullable IncidentEvent event) {

@@ -21,7 +21,7 @@ class ChecklistPrinterTest {
   }
 
   private static CredentialPlace place(String path, String key, String field) {
-    return new CredentialPlace(path, 1, key, field, "", 0, 0, 0, false);
+    return new CredentialPlace(path, 1, key, field, "", 0, 0, 0, false, false);
   }
 
   private static String print(List<IncidentItem> items, List<IncidentItem> credentials) {

@@ -40,13 +40,14 @@ public final class IncidentReports {
     }
     IncidentScan.Result scan = outcome.scan();
     // A decision on nothing but hidden items would show that there are some.
-    Set<Long> shown = scan.items().values().stream().map(IncidentItem::resolution).filter(Objects::nonNull)
+    Set<Long> shown = scan.itemsAndCredentials().values().stream().map(IncidentItem::resolution)
+        .filter(Objects::nonNull)
         .map(IncidentEvent::position).filter(Objects::nonNull).map(Position::sequence).collect(Collectors.toSet());
     List<Long> steps = scan.incident().steps().stream().filter(entry -> scan.isAuthoritative() || shown.contains(entry)
         || entry == scan.incident().steps().getFirst().longValue() || entry == scan.incident().closingEntry()).toList();
     IncidentReport report = new IncidentReport(IncidentReport.FORMAT, scan.summary(), scan.sortedItems(), scan.notes(),
         new Position(store.state().position().clusterEpoch(), scan.sequence()), services.clock().instant(),
-        proofs.proveAll(steps, call.deadline()));
+        proofs.proveAll(steps, call.deadline()), List.copyOf(scan.credentials().values()));
     String page = ReportPage.render(report, scan.summary(), proofs.logKeyId());
     String signature = Base64.getEncoder().encodeToString(store.keys().signIncidentReport(page.getBytes(UTF_8)));
     return new Result<>(new IncidentReportResponse(page + "<!-- signature " + signature + " -->\n",
