@@ -276,27 +276,29 @@ test("a leaked path stays text, and deleting it resolves nothing", async () => {
 
 test("marking rows as not secret never hides an unselected credential", async () => {
   const { page } = admin;
-  const env = "PRICE_ID=price_1Nq7Lw2eZvKYlo2C\nSITE_KEY=6LcX9aQpAAAAJv3Rk8Tz\nAPI_KEY=pk_8Hd2Wq5ZnB7xLc4V\n";
-  await put("tenants/shop/site/env", JSON.stringify({ ".env": env }));
-  await put("tenants/shop/site/mail", '{"API_KEY":"mg_3Fy6Ts9KpD1rGj5M"}');
+  const ids = "PRICE_ID=price_1Nq7Lw2eZvKYlo2C\nWIDGET=6LcX9aQpAAAAJv3Rk8Tz\nMAPS_API_KEY=pk_8Hd2Wq5ZnB7xLc4V\n";
+  await put("tenants/shop/site/env", JSON.stringify({ ".env": ids }));
+  await put("tenants/shop/site/mail", '{"WIDGET":"mg_3Fy6Ts9KpD1rGj5M","SMTP_URL":"smtp://u:Qe6S2Mv7Cx4Rb@mail"}');
   await fillOpening(page, "tenants/shop/site/", "");
   await button(page, "Open").click();
-  await awaitTile(page, "Exposed", "4");
-  for (const name of ["PRICE_ID", "SITE_KEY", "API_KEY"]) await credentialBox(page, name).first().check();
+  await awaitTile(page, "Exposed", "5");
+  await page.getByLabel("Select items").selectOption("All of kind credential");
   await button(page, "Mark as not secret").click();
-  await awaitRow(page, /^shop PRICE_ID, SITE_KEY$/);
-  await page.getByText("marking API_KEY would also hide credential API_KEY").waitFor();
+  await page.getByText(/SMTP_URL.* has no current value with a name of its own/).waitFor();
+  await button(page, "Close").click();
+  for (const box of await page.locator("tr", { hasText: "site/mail" }).getByRole("checkbox").all()) await box.uncheck();
+  await button(page, "Mark as not secret").click();
+  await awaitRow(page, /^All secrets of tenant shop PRICE_ID$/);
+  await awaitRow(page, "Only tenants/shop/site/env MAPS_API_KEY, WIDGET");
   await inspect(page, "incident-mark");
   await button(page, "Mark").click();
   await awaitTile(page, "Exposed", "2");
-  const { keys } = JSON.parse(await call("audit/non-secret-keys?action=get", { tenant: "shop" }));
-  assert.deepEqual(keys, ["PRICE_ID", "SITE_KEY"]);
+  assert.deepEqual(JSON.parse(await call("audit/non-secret-keys?action=get", { tenant: "shop" })).keys, ["PRICE_ID"]);
 
-  await put("tenants/shop/site/env", '{".env":"API_KEY=pk_2Mv7Cx4RbN9wQe6S"}');
-  await put("tenants/shop/site/mail", '{"API_KEY":"mg_5Zk8Ua3JhY6tPo1W"}');
+  await put("tenants/shop/site/mail", '{"WIDGET":"mg_5Zk8Ua3JhY6tPo1W"}');
   await button(page, "Scan again").click();
   await awaitTile(page, "Replaced", "2");
-  await button(page, "Confirm credential API_KEY").first().click();
+  await button(page, "Confirm credential WIDGET").click();
   await page.getByLabel("Reason").fill("revoked");
   await button(page, "Resolve").click();
   await awaitTile(page, "Replaced", "1");

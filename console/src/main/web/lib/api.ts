@@ -69,6 +69,7 @@ export const api = {
   uses: post<"SecretUsesRequest", "SecretUsesAnswer">("/v1/audit/uses"),
   whoCan: post<"WhoCanRequest", "WhoCanAnswer">("/v1/audit/who-can"),
   why: post<"WhyRequest", "WhyAnswer">("/v1/audit/why"),
+  nonSecretKeys: post<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys?action=get"),
   updateNonSecretKeys: post<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys"),
   incidents: post<"ListIncidentsRequest", "ListIncidentsResponse">("/v1/audit/incidents?action=list"),
   incident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=get"),

@@ -1,47 +1,55 @@
-import { type Item, isUnresolved } from "./incidents";
+// The non-secret marks that cover some rows of an incident, and none of its other credentials. It follows the CLI's MarkPlan.
+import { api } from "./api";
+import type { Item } from "./incidents";
 import { tenantOf } from "./paths";
 
+/** For one secret, or without a path for all secrets of the tenant. */
+export interface Marks {
+  tenant: string;
+  path?: string;
+  names: string[];
+}
+
 export interface MarkPlan {
-  /** The names to mark as not secret, by tenant. */
-  names: Map<string, Set<string>>;
-  /** The selected rows that are left out, each with the reason. */
-  skipped: Map<Item, string>;
+  marks: Marks[];
+  /** The rows that prevent marking, each with the reason. */
+  refused: Map<Item, string>;
 }
 
-/** A replaced credential has no places, so its name counts in every tenant. */
-function hasName({ name, places = [] }: Item, tenant: string, mark: string): boolean {
-  const names = places.filter(({ path }) => tenantOf(path) === tenant).flatMap((at) => [at.key, at.field, at.mark]);
-  return (places.length > 0 ? names : [name]).includes(mark);
-}
-
-function findObstacle({ places = [] }: Item, followed: Item[]): string | undefined {
-  if (places.length === 0) return "it has no named value that is still stored";
-  for (const { path, key, mark } of places) {
-    if (!mark) return `a mark would cover other values in ${path}#${key} too`;
-    const other = followed.find((credential) => hasName(credential, tenantOf(path), mark));
-    if (other) return `marking ${mark} would also hide credential ${other.name} (${other.id})`;
-  }
-  return undefined;
-}
-
-/** A mark applies to a whole tenant, so it must not hide a credential that the incident still follows. */
-export function planMarks(selected: Item[], credentials: Item[]): MarkPlan {
-  const marked = new Map(selected.map((row) => [row.id, row]));
-  const plan: MarkPlan = { names: new Map(), skipped: new Map() };
-  // A row that is left out is still followed, which can rule out others.
-  for (let size = -1; size !== marked.size; ) {
-    size = marked.size;
-    const followed = credentials.filter((each) => isUnresolved(each) && !marked.has(each.id));
-    for (const row of marked.values()) {
-      const obstacle = findObstacle(row, followed);
-      if (!obstacle) continue;
-      plan.skipped.set(row, obstacle);
-      marked.delete(row.id);
+export function planMarks(rows: Item[], credentials: Item[]): MarkPlan {
+  const others = credentials.filter((each) => !rows.includes(each)).flatMap((each) => each.places ?? []);
+  const plan: MarkPlan = { marks: [], refused: new Map() };
+  for (const row of rows) {
+    const places = row.places?.filter(({ mark }) => mark) ?? [];
+    if (places.length === 0) plan.refused.set(row, "has no current value with a name of its own");
+    for (const { path, mark = "", localMark } of places) {
+      const tenant = tenantOf(path);
+      const sameName = others.filter(({ key, field }) => key === mark || field === mark).map((other) => other.path);
+      if (sameName.includes(path)) plan.refused.set(row, `has the same name as another credential in ${path}`);
+      const only = localMark || sameName.map(tenantOf).includes(tenant) ? path : undefined;
+      const marks = plan.marks.find((each) => each.tenant === tenant && each.path === only);
+      if (!marks) plan.marks.push({ tenant, path: only, names: [mark] });
+      else if (!marks.names.includes(mark)) marks.names.push(mark);
     }
   }
-  for (const { path, mark = "" } of [...marked.values()].flatMap((row) => row.places ?? [])) {
-    const tenant = tenantOf(path);
-    plan.names.set(tenant, (plan.names.get(tenant) ?? new Set<string>()).add(mark));
-  }
   return plan;
+}
+
+export function describeScope({ tenant, path }: Marks): string {
+  if (path) return `Only ${path}`;
+  return tenant ? `All secrets of tenant ${tenant}` : "All secrets outside tenants";
+}
+
+/** A mark that exists already is the subject's, which does not count, so the caller sets it again. */
+export async function setMarks({ tenant, path, names }: Marks): Promise<void> {
+  const update = (add: string[], remove: string[]) =>
+    path
+      ? api.writeMetadata({ path, nonSecretKeys: add, secretKeys: remove })
+      : api.updateNonSecretKeys({ tenant, add, remove });
+  const marked = path
+    ? (await api.metadata({ path })).settings.nonSecretKeys
+    : (await api.nonSecretKeys({ tenant })).keys;
+  const existing = names.filter((name) => marked?.includes(name));
+  if (existing.length > 0) await update([], existing);
+  await update(names, []);
 }
