@@ -68,11 +68,6 @@ function unfold(page, section, summary) {
   return panel(page, section).getByText(summary, { exact: true }).click();
 }
 
-/** @param {Page} page @param {string} name */
-function credentialBox(page, name) {
-  return page.getByLabel(`Select credential ${name}`, { exact: true });
-}
-
 before(async () => {
   await put(DB, '{"password":"k3Jx9QmZ2pLw0"}');
   await put(COPY, '{"DATABASE_URL":"postgres://shop:p7Vd4RtY8nBq1@db/shop"}');
@@ -191,7 +186,7 @@ test("items are resolved with a reason, and an exposed one only by accepting its
   await put(COPY, '{"DATABASE_URL":"none"}');
   await visit(page, CHECKLIST);
   await page.getByLabel("Select items").selectOption("All replaced");
-  await credentialBox(page, "STRIPE_SECRET_KEY").check();
+  await page.getByLabel("Select credential STRIPE_SECRET_KEY").check();
   await button(page, "Resolve 2 selected").click();
   await page.getByLabel("Reason").fill(MARKUP);
   await button(page, "Accept the risk").click();
@@ -244,6 +239,7 @@ test("a closed incident's report is saved unchanged, and verifies", async () => 
 
   const report = await page.context().newPage();
   await report.setContent(readFileSync(await download.path(), "utf8"));
+  assert.doesNotMatch(await report.content(), /sk_9fHs2LxP5wTe|"length"|"offset"/);
   await awaitRow(report, /STRIPE_SECRET_KEY .* Accepted while still exposed/);
   assert.equal(await report.getByText("the login is blocked").isVisible(), false);
   for (const summary of await report.locator("summary").all()) await summary.click();

@@ -40,7 +40,7 @@ export function ItemName({ item }: { item: Item }) {
         <ul class="places">
           {[...places].map(([id, { path, key, field }]) => (
             <li key={id}>
-              {path !== item.name && <SecretLink path={path} />}{" "}
+              {!isSecret(item) && <SecretLink path={path} />}{" "}
               <code class="muted">{field ? `${key}:${field}` : key}</code>
             </li>
           ))}

@@ -16,8 +16,8 @@ import { ChecklistSection, itemColumns } from "./incident-section";
 function nextStep({ access, replacements, reviews }: Checklist): string {
   if (access.some(isUnresolved)) return "End the access.";
   if (replacements.some(({ state }) => state === "exposed")) return "Replace the exposed credentials.";
-  if (replacements.some(isUnresolved)) return "Revoke the old values, then confirm.";
-  return reviews.some(isUnresolved) ? "Review what is left." : "Close the incident.";
+  if (replacements.some(({ state }) => state === "replaced")) return "Revoke the old values, then confirm.";
+  return [...replacements, ...reviews].some(isUnresolved) ? "Review what is left." : "Close the incident.";
 }
 
 function exposedSecrets(items: Item[]): ExposedSecret[] {

@@ -44,7 +44,8 @@ final class ReportPage {
       <p><b>The cluster's statement:</b> the subject, the items and their states, that the list is complete, which items a decision
       covers, and the evidence. The cluster signed these at %s, for its state at position %s. Proving them would disclose other
       people's activity.</p>
-      <p><b>A person's word:</b> whatever is marked as confirmed or accepted. The cluster has not checked it.</p>
+      <p><b>A person's word:</b> whatever is confirmed, accepted or marked as not secret. The cluster has not checked it.</p>
+      </main>
       """;
 
   private final StringBuilder html = new StringBuilder();
@@ -64,7 +65,7 @@ final class ReportPage {
     page.html.append(TRUST.formatted(escape(logKey), time(report.created()), report.scanned()));
     // No text in the data can end its element or its line.
     String data = new String(Codecs.of(IncidentReport.class).encode(report), UTF_8).replace("<", "\\u003c");
-    return page.html + IncidentReport.DATA_START + data + IncidentReport.DATA_END + "\n</main></body></html>\n";
+    return page.html + IncidentReport.DATA_START + data + IncidentReport.DATA_END + "\n</body></html>\n";
   }
 
   private void writeSummary(Incident incident) {
@@ -155,7 +156,8 @@ final class ReportPage {
     String who = event.actor().isEmpty()
         ? "the cluster"
         : event.login().isEmpty() ? EscapedIds.toReadable(event.actor()) : event.login();
-    return escape(event.reason()) + "<br><small>" + escape(who) + ", " + time(event.time())
+    return (event.reason().isEmpty() ? "" : escape(event.reason()) + "<br>") + "<small>" + escape(who) + ", "
+        + time(event.time())
         + (event.position() == null ? "" : ", position " + event.position()) + "</small>";
   }
 
