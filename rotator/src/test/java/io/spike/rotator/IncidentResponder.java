@@ -3,6 +3,7 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.IncidentItem;
+import io.spike.api.IncidentResponse;
 import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.Spike;
 import java.util.ArrayList;
@@ -20,8 +21,11 @@ final class IncidentResponder {
   private final RotatorFixture spike;
   private final Team team;
   private final String id;
+  private final boolean confirmsCredentials;
 
-  IncidentResponder(RotatorFixture spike, Team team, String subject) {
+  /** @param confirmsCredentials whether it decides on credentials, and not on the secrets that they cover */
+  IncidentResponder(RotatorFixture spike, Team team, String subject, boolean confirmsCredentials) {
+    this.confirmsCredentials = confirmsCredentials;
     this.spike = spike;
     this.team = team;
     this.id = spike.cli("incident", "open", subject).orFail().out().split(" ", 3)[1];
@@ -31,7 +35,14 @@ final class IncidentResponder {
   boolean work() throws Exception {
     Set<String> commands = new LinkedHashSet<>();
     Set<String> revoked = new HashSet<>();
-    for (IncidentItem item : spike.incidentItems(id)) {
+    IncidentResponse scan = spike.incident(id);
+    // The team revokes by secret, so it has revoked a credential only once all secrets are replaced.
+    boolean decidesByCredential = confirmsCredentials && scan.items().stream()
+        .noneMatch(item -> item.isSecret() && item.state() == IncidentItem.State.EXPOSED);
+    scan.credentials().stream()
+        .filter(row -> decidesByCredential && row.state() != IncidentItem.State.RESOLVED && !row.needsForce())
+        .forEach(row -> commands.add("spike incident resolve " + id + " " + row.id() + " --reason REASON"));
+    for (IncidentItem item : scan.items()) {
       history.add(item.state().wire() + " " + item.kind() + " " + item.name());
       if (item.state() == IncidentItem.State.RESOLVED) {
         continue;
@@ -40,7 +51,9 @@ final class IncidentResponder {
       if (item.state() == IncidentItem.State.REPLACED
           || (item.isSecret() && item.state() == IncidentItem.State.UNKNOWN)) {
         revoked.addAll(team.usersByPath.getOrDefault(item.name(), Set.of()));
-        commands.add("spike incident resolve " + id + " " + item.id() + " --reason REASON");
+        if (!confirmsCredentials || !item.covered()) {
+          commands.add("spike incident resolve " + id + " " + item.id() + " --reason REASON");
+        }
         continue;
       }
       switch (item.kind()) {

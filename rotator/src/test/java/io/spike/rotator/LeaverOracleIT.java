@@ -94,7 +94,7 @@ class LeaverOracleIT extends DatabaseFixture {
       };
 
       work(team, ann, random, seed % 2 == 1);
-      IncidentResponder responder = new IncidentResponder(spike, team, subject);
+      IncidentResponder responder = new IncidentResponder(spike, team, subject, seed % 3 != 1);
       for (int round = 1; !responder.work(); round++) {
         assertThat(round).as("%s", String.join("\n", responder.history)).isLessThan(MAX_ROUNDS);
         for (int i = 0; i < 3; i++) {

@@ -111,11 +111,15 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   List<IncidentItem> incidentItems(String id) {
+    return incident(id).items();
+  }
+
+  IncidentResponse incident(String id) {
     IncidentResponse response = IncidentResponse.pending("");
     do {
       response = admin.call(IncidentEndpoints.GET_INCIDENT, new IncidentRequest(id, "", response.next()));
     } while (!response.next().isEmpty());
-    return response.items();
+    return response;
   }
 
   SpikeClient clientOf(String id) throws IOException {

@@ -62,7 +62,7 @@ public final class AuditEndpoints {
       .read(Routes.AUDIT_NON_SECRET_KEYS, NonSecretKeysRequest.class, NonSecretKeysResponse.class, "secret metadata")
       .withAction(Routes.ACTION_GET);
 
-  /** Add or remove keys that exposure reports ignore in all secrets of a tenant. A tenant can have 64. */
+  /** Add or remove keys that exposure reports ignore in all secrets of a tenant. A tenant can have 512. */
   public static final Endpoint<NonSecretKeysRequest, NonSecretKeysResponse> UPDATE_NON_SECRET_KEYS = Endpoint
       .write(Routes.AUDIT_NON_SECRET_KEYS, NonSecretKeysRequest.class, NonSecretKeysResponse.class, "tenant terms");
 

@@ -1,13 +1,13 @@
 package io.spike.cli.audit;
 
 import io.spike.api.CredentialPlace;
+import io.spike.api.DerivedKey;
 import io.spike.api.IncidentItem;
 import io.spike.api.NonSecretKeysRequest;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
-import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +31,14 @@ final class MarkPlan {
       if (places.isEmpty())
         throw refusal(scan, row, "has no current value with a name of its own");
       for (CredentialPlace place : places) {
-        String tenant = TenantPath.tenantOfPrefix(place.path());
+        String tenant = tenantOf(place.path());
         List<String> sameName = others.stream()
             .filter(other -> other.key().equals(place.mark()) || other.field().equals(place.mark()))
             .map(CredentialPlace::path).toList();
         if (sameName.contains(place.path()))
           throw refusal(scan, row, "has the same name as another credential in " + place.path());
         boolean isLocal = place.localMark()
-            || sameName.stream().map(TenantPath::tenantOfPrefix).anyMatch(tenant::equals);
+            || sameName.stream().map(MarkPlan::tenantOf).anyMatch(tenant::equals);
         (isLocal ? namesBySecret : namesByTenant).computeIfAbsent(isLocal ? place.path() : tenant, _ -> new TreeSet<>())
             .add(place.mark());
       }
@@ -88,5 +88,9 @@ final class MarkPlan {
 
   private static WriteMetadataRequest change(String path, List<String> added, List<String> removed) {
     return new WriteMetadataRequest(path, null, null, null, Map.of(), List.of(), added, removed);
+  }
+
+  private static String tenantOf(String path) {
+    return DerivedKey.tenantRoot(path).isEmpty() ? "" : path.split("/", 3)[1];
   }
 }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 public final class MetadataRules {
 
   private static final int MAX_KEYS = 64;
+  private static final int MAX_NON_SECRET_KEYS = 512;
   private static final int MAX_KEY_BYTES = 128;
   private static final int MAX_VALUE_BYTES = 512;
   private static final String ERROR_PREFIX = "custom_metadata validation failed: ";
@@ -35,12 +36,13 @@ public final class MetadataRules {
   /** Checks only what changes, so that a value written under other rules does not block unrelated updates. */
   static void validate(MetadataFields old, MetadataFields next) throws Failure {
     List<String> keys = next.nonSecretKeys();
-    if (!old.nonSecretKeys().containsAll(keys) && (keys.size() > MAX_KEYS
+    if (!old.nonSecretKeys().containsAll(keys) && (keys.size() > MAX_NON_SECRET_KEYS
         || keys.stream()
             .anyMatch(key -> key.isEmpty() || key.getBytes(UTF_8).length > MAX_KEY_BYTES || !isPrintable(key)))) {
       throw Failure
           .badRequest(
-              "a secret or tenant can have at most " + MAX_KEYS + " non-secret keys, each of 1 to " + MAX_KEY_BYTES
+              "a secret or tenant can have at most " + MAX_NON_SECRET_KEYS + " non-secret keys, each of 1 to "
+                  + MAX_KEY_BYTES
                   + " bytes of printable text");
     }
     List<String> violations = next.customMetadata().equals(old.customMetadata())

@@ -17,6 +17,9 @@ final class TermTree {
 
   /** A shorter piece is more likely a part of one password than a token in a list. */
   private static final int MIN_LISTED_TOKEN = 20;
+  private static final int MIN_USER = 4;
+  private static final ByteSet TOKEN = Encodings.BASE64.with(".=");
+  private static final ByteSet TOKEN_LIST = TOKEN.with(",;:|");
   private static final ByteSet AROUND_VALUE = ByteSet.WHITESPACE.with(Syntax.QUOTES);
 
   final List<Field> fields = new ArrayList<>();
@@ -112,17 +115,25 @@ final class TermTree {
 
   /** Whether its parts are the credentials. A generated password can look as if it had fields, but has no blanks. */
   private static boolean isContainer(Node form, List<Text.Term> parts) {
-    if (parts.stream().noneMatch(part -> part.sensitivity().isSensitive())) {
+    if (form.children.isEmpty() || parts.stream().noneMatch(part -> part.sensitivity().isSensitive())) {
       return false;
     }
     Text.Term term = Objects.requireNonNull(form.term);
     Slice range = form.range;
     boolean hasBlank = range.hasAny(ByteSet.WHITESPACE);
-    long tokens = parts.stream().filter(part -> part.range().length() >= MIN_LISTED_TOKEN).count();
-    return !term.sensitivity().isSensitive() || tokens >= (hasBlank ? 1 : 2)
+    long tokens = parts.stream().map(Text.Term::range)
+        .filter(part -> part.length() >= MIN_LISTED_TOKEN && part.skip(TOKEN, part.from) == part.to).count();
+    return !term.sensitivity().isSensitive()
+        || (hasBlank ? tokens > 0 : tokens > 1 && range.skip(TOKEN_LIST, range.from) == range.to)
         || form.text.content.hasAt(range.from - 1, " -p")
-        || (form.text.isLogin && range.from == 0)
+        || (form.text.isLogin && range.from == 0) || isUserAndPassword(range, parts)
         || (term.isComposite() && (hasBlank || range.contains("://") || range.contains("\":")));
+  }
+
+  private static boolean isUserAndPassword(Slice range, List<Text.Term> parts) {
+    int colon = range.skip(ByteSet.LOWER, range.from);
+    return colon - range.from >= MIN_USER && range.at(colon) == ':'
+        && parts.stream().anyMatch(part -> part.range().from == colon + 1 && part.range().to == range.to);
   }
 
   private static List<Text.Term> termsOf(List<Node> nodes) {
