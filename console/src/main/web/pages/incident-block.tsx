@@ -38,7 +38,7 @@ export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
   const [chosen, setChosen] = useState<string[]>();
   const [warnings, setWarnings] = useState<string[]>([]);
   const { subject, subjectType } = scan.incident;
-  const name = subjectType === "path" ? "Whoever has the leaked value" : toReadable(subject);
+  const name = ["path", "value"].includes(subjectType) ? "Whoever has the leaked value" : toReadable(subject);
   const logins = scan.items
     .filter(({ kind, state }) => kind === "login" && state === "exposed")
     .map(({ name }) => name);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * An investigation of what one identity, or one leak, has exposed. The counts cover the items that the caller may see.
  *
  * @param id its number, after {@code TENANT/} if it covers only that tenant; empty in a preview
- * @param subject a login, a subject at any issuer, a SPIFFE ID, or the path of a secret or folder
+ * @param subject a login, a subject at any issuer, a SPIFFE ID, the path of a secret or folder, or the words {@code a leaked value}
  * @param subjectType which of these it is
  * @param since the start of the period; null for the beginning of the log
  * @param until its end; null if it lasts as long as the subject's access
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record Incident(String id, String subject,
     @JsonField(oneOf = {
-        "login", "address", "spiffe-id", "path"}) String subjectType,
+        "login", "address", "spiffe-id", "path", "value"}) String subjectType,
     @OmitEmpty @Nullable Instant since, @OmitEmpty @Nullable Instant until, @OmitEmpty @Nullable IncidentEvent opened,
     @OmitEmpty @Nullable IncidentEvent closed, long exposed, long replaced, long unknown, long resolved,
     @OmitEmpty long accepted, @OmitEmpty @Nullable IncidentCounts tasks) {

@@ -67,6 +67,18 @@ class TerminalTest {
 
   @Test
   @Tag("slow")
+  void leakedFileIsReadWithoutEcho() throws Exception {
+    nexus.respond("/v1/audit/incidents?action=value", 200, "{'matches':[]}");
+
+    String shown = runOnTerminal(SUPERUSER, "Ctrl-D: ", "A=abab\nB=cdcd\n" + CTRL_D, ExitCode.NOT_FOUND, "incident",
+        "open", "--value", "-");
+
+    assertThat(shown).doesNotContain("abab", "cdcd");
+    assertThat(nexus.requests).containsExactly("/v1/audit/incidents?action=value {'value':'QT1hYmFiCkI9Y2RjZAo='}");
+  }
+
+  @Test
+  @Tag("slow")
   void valueIsReadWithoutEchoOrExtraNewline() throws Exception {
     nexus.respond("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
     for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {

@@ -5,6 +5,8 @@ import io.spike.api.EmptyAnswer;
 import io.spike.api.IncidentReportResponse;
 import io.spike.api.IncidentRequest;
 import io.spike.api.IncidentResponse;
+import io.spike.api.LeakedValueRequest;
+import io.spike.api.LeakedValueResponse;
 import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
 import io.spike.api.OpenIncidentRequest;
@@ -25,6 +27,14 @@ public final class IncidentEndpoints {
   /** List the items that a new incident would have, without storing it. */
   public static final Endpoint<OpenIncidentRequest, IncidentResponse> PREVIEW_INCIDENT = Endpoint
       .read(Routes.INCIDENTS, OpenIncidentRequest.class, IncidentResponse.class, "incident read").withAction("preview");
+
+  /**
+   * Find the secrets, tokens and secret IDs that match a leaked value or file, and open an incident about them, unless an
+   * open one has them all. Stores nothing if there is no match. Needs feature level 7.
+   */
+  public static final Endpoint<LeakedValueRequest, LeakedValueResponse> OPEN_VALUE_INCIDENT = Endpoint
+      .write(Routes.INCIDENTS, LeakedValueRequest.class, LeakedValueResponse.class, "incident change")
+      .withAction("value");
 
   /** Scan an incident for new items, and get all with their present state. */
   public static final Endpoint<IncidentRequest, IncidentResponse> GET_INCIDENT = Endpoint

@@ -4,6 +4,7 @@ import io.spike.api.AuditGap;
 import io.spike.api.BlockIdRequest;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.IncidentItem;
+import io.spike.api.LeakedValueRequest;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.endpoint.AuthEndpoints;
@@ -29,6 +30,7 @@ final class IncidentOpen extends ClusterVerb {
 
   static final String REASON = "--reason";
   private static final String TENANT = "--tenant";
+  private static final String VALUE = "--value";
   private static final String BLOCK = "--block";
   private static final String DRY_RUN = "--dry-run";
 
@@ -38,16 +40,22 @@ final class IncidentOpen extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(TimeRangeFlags.addTo(Command.named("open", "<who>",
+    return Format.addTo(TimeRangeFlags.addTo(Command.named("open", "[<who>]",
         "Open an incident, and list everything that an identity took or left behind.",
         """
             WHO is one identity as in 'spike access grant', such as an address, a login or a SPIFFE ID, or the path
             of a secret or folder that has leaked. On a terminal, it offers to block the logins that it finds.
-            For a leaked value, store it in a new secret and name that path: the incident lists its copies.
+            For a leaked string or file, use --value instead of WHO. It finds the secrets, tokens and secret IDs that
+            match, and who read them, and stores none of the input. It exits with 9 if something could not be
+            searched, and otherwise with 4 if nothing matches.
 
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'
+              spike incident open --value - --reason 'found in a public repository'
               spike incident open tenants/shop/db --since 2d"""), "when its access ends; for a path, now")
+        .with(
+            Flag.value("SOURCE", "search for a leaked value: - for a hidden prompt or standard input, or @FILE", VALUE)
+                .repeatable())
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
         .with(Flag.toggle("block its logins, or the certificate of person:NAME, without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
@@ -62,6 +70,10 @@ final class IncidentOpen extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     TimeRangeFlags period = TimeRangeFlags.of(parsed);
+    if (parsed.has(VALUE))
+      return prepareValueCall(parsed, period, console);
+    if (parsed.arguments().isEmpty())
+      throw CommandException.usage("name an identity or a path, or use '--value -' for a leaked value.");
     OpenIncidentRequest request = new OpenIncidentRequest(parsed.arguments(1, 1).getFirst(), parsed.value(TENANT, ""),
         period.since(), period.until(), parsed.value(REASON, ""), "");
     IncidentPrinter printer = new IncidentPrinter(console, Format.of(parsed));
@@ -88,6 +100,19 @@ final class IncidentOpen extends ClusterVerb {
           .anyMatch(item -> item.name().startsWith(AuditGap.IDENTITY_UNKNOWN) && item.resolution() == null);
       return !isBlocked ? ExitCode.CHANGES : isUnknown ? ExitCode.INCOMPLETE : ExitCode.OK;
     };
+  }
+
+  private static Call prepareValueCall(ParsedArguments parsed, TimeRangeFlags period, Console console)
+      throws CommandException {
+    // The parser's own error for a repeated flag would print its values.
+    if (!parsed.arguments().isEmpty() || parsed.values(VALUE).size() > 1)
+      throw CommandException.usage("an incident has one subject; give either WHO or one " + VALUE + ".");
+    if (parsed.has(BLOCK) || period.until() != null)
+      throw CommandException
+          .usage(BLOCK + " and --until do not apply to a value, which is exposed until it is revoked.");
+    Format format = Format.of(parsed);
+    return new LeakedValueCall(new LeakedValueRequest(LeakedValueInput.read(parsed.values(VALUE).getFirst(), console),
+        parsed.value(TENANT, ""), period.since(), parsed.value(REASON, ""), parsed.has(DRY_RUN), ""), console, format);
   }
 
   private static List<String> loginsToBlock(ParsedArguments parsed, Console console, IncidentCalls.Scan scan)

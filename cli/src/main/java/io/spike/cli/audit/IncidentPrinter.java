@@ -80,7 +80,7 @@ record IncidentPrinter(Console console, Format format) {
         .add("resolved", incident.resolved());
   }
 
-  private static Fields fields(IncidentCalls.Scan scan) {
+  static Fields fields(IncidentCalls.Scan scan) {
     return fields(scan.incident()).add("accepted", scan.items().stream().filter(IncidentItem::isAccepted).count())
         .add("tasks", fields(checklist(scan).counts())).add("notes", scan.response().notes())
         .add("items", scan.items().stream().map(IncidentPrinter::fields).toList())

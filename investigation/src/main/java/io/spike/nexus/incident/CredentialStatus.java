@@ -70,6 +70,9 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
       return "a credential that only an administrator who may read its secret can see";
     }
     String sources = paths.getFirst() + (paths.size() > 1 ? " and " + (paths.size() - 1) + " more" : "");
+    if (credential.item.finding.entries().isEmpty()) {
+      return "has leaked, and was found in " + sources;
+    }
     if (credential.isAssumed(scan)) {
       return "may have been in a removed version of " + sources;
     }

@@ -82,7 +82,9 @@ final class DebtReview {
     Instant opened = Objects.requireNonNull(incident.opened()).time();
     boolean isSecret = item.isSecret();
     return new SecretUse(isSecret ? item.name() : "incident:" + incident.id() + "/" + item.kind() + "/" + item.name(),
-        item.actor().isEmpty() && !incident.subjectType().equals("path") ? incident.subject() : item.actor(),
+        item.actor().isEmpty() && !Set.of("path", "value").contains(incident.subjectType())
+            ? incident.subject()
+            : item.actor(),
         !finding.operations().equals(Set.of(Operation.SECRET_PUT.auditName())), false, item.version(), item.count(),
         Objects.requireNonNullElse(item.first(), opened), Objects.requireNonNullElse(item.last(), opened), "",
         NO_POSITION, SecretUse.State.CURRENT, hasAccess,

@@ -91,7 +91,7 @@ final class Discovery {
       case LOGIN -> Stream.of(opening.name()).filter(this::isInScope).forEach(this::addLogin);
       case ADDRESS -> addLoginsOf(opening.name());
       case PATH -> addLeakedVersions(opening);
-      case SPIFFE_ID -> {
+      case SPIFFE_ID, VALUE -> {
       }
     }
   }

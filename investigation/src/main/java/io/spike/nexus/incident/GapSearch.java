@@ -46,12 +46,16 @@ final class GapSearch {
 
   /** @param unreachableNodes those that could not commit their pending records */
   void search(ActivitySearch activity, List<String> unreachableNodes) {
-    if (scan.opening().type() != SubjectType.PATH) {
+    if (scan.opening().type().isIdentity()) {
       findInRecords(activity, unreachableNodes);
       findInIdentity(activity);
       findSyncedSecret().ifPresent(_ -> add(KUBERNETES_READERS, "", "some secrets are synced to Kubernetes, whose"
           + " readers are unknown; check there whether the subject could read Secrets or enter pods, and open an incident"
           + " for those paths"));
+    } else if (scan.opening().type() == SubjectType.VALUE) {
+      if (!scan.incident().items(Kind.SECRET_IDS, Kind.TOKENS).isEmpty()) {
+        findInRecords(activity, unreachableNodes);
+      }
     } else if (scan.opening().entry() != 0) {
       new AuditCoverage(scan.store()).gapIfUnavailable(scan.names().header(scan.opening().entry()).tenant())
           .ifPresent(this::add);
@@ -131,7 +135,7 @@ final class GapSearch {
   /** Copies can be in any tenant, also in one where the subject has no records. */
   private void findUnsearchedTenants() {
     if (scan.incident().id.scope() == null
-        && (scan.opening().type() == SubjectType.PATH || !scan.incident().items(Kind.SECRET).isEmpty())) {
+        && (!scan.opening().type().isIdentity() || !scan.incident().items(Kind.SECRET).isEmpty())) {
       new AuditCoverage(scan.store()).sealedTenants().forEach(this::add);
     }
   }
@@ -149,6 +153,9 @@ final class GapSearch {
   }
 
   private void add(AuditGap gap) {
+    if (LeakGap.isListed(gap, scan)) {
+      return;
+    }
     Finding finding = Item.newFinding(Kind.GAP, scan.store().tenants().number(gap.tenant()).orElse(0),
         GapIds.identityOf(gap), gap.reason(), 0);
     present.put(finding.id(), gap);
@@ -170,6 +177,10 @@ final class GapSearch {
           scan.subjectName() + " knows a token or secret ID that is outside this incident's tenant, or no"
               + " longer stored; revoke the tokens of its identity, and check what that has read",
           List.of());
+    }
+    Optional<LeakGap> ofLeak = LeakGap.of(item.finding);
+    if (ofLeak.isPresent()) {
+      return Status.of(State.UNKNOWN, name, ofLeak.get().describe(item.finding, scan.names()).message(), List.of());
     }
     AuditGap gap = present.get(item.finding.id());
     if (gap != null) {

@@ -4,7 +4,6 @@ import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem.State;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
-import io.spike.store.incident.IncidentChange.SubjectType;
 import io.spike.store.metadata.HolderRegistration;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.ShardHolder;
@@ -27,7 +26,7 @@ record HolderItems(ScanContext scan) {
 
   /** Present and former holders whose name, or an address of whose key, is one of the subject's names. */
   List<Finding> ofSubject() {
-    if (scan.incident().id.scope() != null || scan.opening().type() == SubjectType.PATH) {
+    if (scan.incident().id.scope() != null || !scan.opening().type().isIdentity()) {
       return List.of();
     }
     List<String> names = Stream.concat(Stream.of(EscapedIds.toReadable(scan.opening().name())),

@@ -31,6 +31,7 @@ public final class IncidentServices implements AutoCloseable {
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(5);
 
   public final Incidents incidents;
+  public final LeakIncidents leaks;
   public final IncidentReports reports;
   public final GapAcknowledgments acknowledgments;
   public final IncidentDebt debt;
@@ -59,6 +60,7 @@ public final class IncidentServices implements AutoCloseable {
         journalFlush);
     incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs,
         new AuditSubjectLookup(trail, rules));
+    leaks = new LeakIncidents(services, incidents, node.writer(), scanner, jobs, journalFlush);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader());

@@ -124,7 +124,7 @@ public final class Incidents {
       }
       return subjects.isSameSubject(opening, other)
           ? wasBlocked || isStillCollecting(id)
-          : other.type() != SubjectType.PATH && isStillCollecting(id) && records.load(id).item(item).isPresent();
+          : other.type().isIdentity() && isStillCollecting(id) && records.load(id).item(item).isPresent();
     }).value().id();
   }
 
@@ -153,7 +153,7 @@ public final class Incidents {
         : Suspects.accessEnd(incident) == Trail.OPEN;
   }
 
-  private Result<OpenIncidentResponse> open(Call call, int tenant, Opening opening, String reason,
+  Result<OpenIncidentResponse> open(Call call, int tenant, Opening opening, String reason,
       Predicate<IncidentId> isSame) throws Exception {
     requireValid(reason, false);
     writer.awaitFeatureLevel(FeatureLevel.INCIDENTS, call.deadline());
@@ -224,7 +224,7 @@ public final class Incidents {
         store.state().position());
   }
 
-  private IncidentResponse describe(IncidentScanner.Outcome outcome, Incident summary) {
+  IncidentResponse describe(IncidentScanner.Outcome outcome, Incident summary) {
     IncidentScan.Result scan = outcome.scan();
     return new IncidentResponse(summary, scan.sortedItems(),
         Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
@@ -328,7 +328,7 @@ public final class Incidents {
     return IntStream.of(requireTenant(call, ""), requireTenant(call, login.tenant())).distinct()
         .mapToObj(records::listStoredIn).flatMap(List::stream).filter(id -> {
           Opening opening = records.opening(id);
-          StoredIncident incident = opening.type() == SubjectType.PATH ? null : records.load(id);
+          StoredIncident incident = opening.type().isIdentity() ? records.load(id) : null;
           return incident != null && incident.item(item).map(each -> each.endedAt().isEmpty())
               .orElse(opening.name().equalsIgnoreCase(login.toString()));
         }).map(IncidentId::toString).toList();

@@ -1,5 +1,6 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.AuditGap;
 import io.spike.api.ListIncidentsResponse;
 import io.spike.api.ListIncidentsResponse.SecretItem;
 import io.spike.nexus.access.Principal;
@@ -27,11 +28,16 @@ record SecretItemSearch(ScanContext.Services services) {
           item -> itemIds.contains(item.finding.id()));
       List<SecretItem> items = new ArrayList<>();
       List<String> unscanned = new ArrayList<>();
+      List<AuditGap> gaps = new ArrayList<>(new AuditCoverage(services.store()).sealedTenants().stream()
+          .filter(gap -> scope == null && gap.tenant().equals(tenant)).toList());
+      LeakItemSearch leaks = new LeakItemSearch(services, viewer, path, indexReader, view);
       for (IncidentId id : records.list(scope)) {
         if (id.scope() != null && !id.tenantName().equals(tenant)) {
           continue;
         }
         StoredIncident incident = records.load(id);
+        items.addAll(leaks.findItems(incident));
+        leaks.findGap(incident).ifPresent(gaps::add);
         if (!incident.wasScanned()) {
           unscanned.add(id.toString());
         } else if (itemIds.stream().anyMatch(item -> incident.item(item).isPresent())) {
@@ -41,8 +47,7 @@ record SecretItemSearch(ScanContext.Services services) {
               .forEach(item -> items.add(new SecretItem(id.toString(), scan.summary().subject(), item)));
         }
       }
-      return new ListIncidentsResponse(List.of(), new AuditCoverage(services.store()).sealedTenants().stream()
-          .filter(gap -> scope == null && gap.tenant().equals(tenant)).toList(), "", null, items, unscanned);
+      return new ListIncidentsResponse(List.of(), gaps, "", null, items, unscanned);
     });
   }
 

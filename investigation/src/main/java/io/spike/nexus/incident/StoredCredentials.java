@@ -5,6 +5,7 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.token.Token;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,19 +84,23 @@ final class StoredCredentials {
   }
 
   private void addToken(Token token, Item source, long version, long knownFrom) {
+    findingOf(scan, token, knownFrom, source.finding.actor()).ifPresentOrElse(
+        finding -> scan.incident().add(finding.addOrigin(source.finding.id())), () -> addGap(source, version));
+  }
+
+  /** Empty if the token's identity is outside the incident's tenant. */
+  static Optional<Finding> findingOf(ScanContext scan, Token token, long knownFrom, String actor) {
     Credential.Login login = token.login();
     String owner = login == null ? scan.services().authorizer().principal(token.id()).tenant() : token.tenant();
     if (scan.incident().id.scope() != null && !scan.incident().id.tenantName().equals(owner)) {
-      addGap(source, version);
-      return;
+      return Optional.empty();
     }
     String holder = login == null
         ? token.id().toString()
         : new IssuerScopedName(token.tenant(), login.issuer(), login.subject()).toString();
     // Its children are issued later, but only until the token itself expires.
     long issuedUntil = Math.max(token.issuedAt(), Math.min(scan.openedAt(), Math.max(knownFrom, token.maxExpiresAt())));
-    scan.incident().add(Item.newFinding(Kind.TOKENS, holder).addOrigin(source.finding.id()).addUses(knownFrom,
-        issuedUntil, 0, source.finding.actor()));
+    return Optional.of(Item.newFinding(Kind.TOKENS, holder).addUses(knownFrom, issuedUntil, 0, actor));
   }
 
   private void addGap(Item source, long version) {

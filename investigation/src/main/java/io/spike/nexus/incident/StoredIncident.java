@@ -33,6 +33,7 @@ final class StoredIncident {
   StoredIncident(IncidentId id, Opening opening) {
     this.id = id;
     this.opening = opening;
+    opening.findings().forEach(this::add);
   }
 
   void apply(IncidentChange change, Header entry) {
@@ -46,7 +47,11 @@ final class StoredIncident {
         decision.accepted().forEach(item -> require(item).setDecision(new Item.Decision(head, entry.logTime(), true)));
         steps.add(head);
       }
-      case Opening _,IncidentChange.Closing _ -> steps.add(head);
+      case Opening _ -> {
+        items.values().forEach(item -> item.setChangedAt(head));
+        steps.add(head);
+      }
+      case IncidentChange.Closing _ -> steps.add(head);
     }
   }
 

@@ -32,8 +32,8 @@ record SubjectGuard(ScanContext.Services services, IncidentScanner scanner) {
     scanner.flushJournals();
     if (!isRecorded(word, tenant)) {
       throw Failure
-          .notFound("no login or secret has this name, so nothing was stored; for a leaked value, store it in a new"
-              + " secret and name that path; for a person who has never logged in, write ISSUER:NAME or '*:NAME'");
+          .notFound("no login or secret has this name, so nothing was stored; for a leaked value, run"
+              + " 'spike incident open --value -'; for a person who has never logged in, write ISSUER:NAME or '*:NAME'");
     }
   }
 

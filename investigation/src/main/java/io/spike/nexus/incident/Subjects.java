@@ -68,7 +68,8 @@ record Subjects(EventStore store, EntryNames names) {
     }
     if (login.isEmpty()) {
       throw Failure.notFound("no secret" + (tenant.isEmpty() ? "" : " of tenant " + tenant)
-          + " is at or under this path; check its spelling, or write a login as ISSUER:SUBJECT");
+          + " is at or under this path; check its spelling, write a login as ISSUER:SUBJECT, or, for a leaked"
+          + " value, run 'spike incident open --value -'");
     }
     return new Opening(SubjectType.LOGIN, recordedLogin(qualify(login.get(), tenant).toString(), resolver), 0, 0, since,
         until);
@@ -172,6 +173,9 @@ record Subjects(EventStore store, EntryNames names) {
   }
 
   String describe(Opening opening) {
+    if (opening.type() == SubjectType.VALUE) {
+      return "a leaked value";
+    }
     return nameOf(opening).map(name -> name.isEmpty() ? ALL_SECRETS : name)
         .orElseGet(() -> "a path in " + names.describeTenant(names.header(opening.entry()).tenant()));
   }

@@ -31,7 +31,7 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
       case ADDRESS -> Stream.<Trail.Who>concat(Stream.of(new Trail.AnyIssuer(opening.name().toLowerCase(Locale.ROOT))),
           logins.filter(each -> !IndexedRecord.subjectOf(each.login()).equalsIgnoreCase(opening.name()))).toList();
       case SPIFFE_ID -> List.of(new Trail.Identity(opening.name()));
-      case PATH -> List.of();
+      case PATH, VALUE -> List.of();
     };
   }
 

@@ -7,7 +7,11 @@ import java.util.Map;
 public sealed interface IncidentChange {
 
   enum SubjectType {
-    LOGIN, ADDRESS, SPIFFE_ID, PATH
+    LOGIN, ADDRESS, SPIFFE_ID, PATH, VALUE;
+
+    public boolean isIdentity() {
+      return this != PATH && this != VALUE;
+    }
   }
 
   /**
@@ -15,9 +19,15 @@ public sealed interface IncidentChange {
    *
    * @param entry for a path, an entry of a secret whose full path starts with it; 0 if {@code name} has the whole subject
    * @param pathLength the length of that path
+   * @param findings for a value, its matches and gaps, which no later scan could find
    */
   record Opening(SubjectType type, String name, long entry, int pathLength, long since,
-      long until) implements IncidentChange {}
+      long until, List<Finding> findings) implements IncidentChange {
+
+    public Opening(SubjectType type, String name, long entry, int pathLength, long since, long until) {
+      this(type, name, entry, pathLength, since, until, List.of());
+    }
+  }
 
   /**
    * What a scan found. Its parts apply in this order.

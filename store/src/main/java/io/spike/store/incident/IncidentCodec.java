@@ -23,7 +23,8 @@ public final class IncidentCodec {
       case Opening opening -> out.getOpeningBuilder()
           .setType(IncidentEntry.Opening.SubjectType.valueOf(opening.type().name())).setName(opening.name())
           .setEntry(opening.entry()).setPathLength(opening.pathLength()).setSince(opening.since())
-          .setUntil(opening.until());
+          .setUntil(opening.until())
+          .addAllFindings(opening.findings().stream().map(each -> encode(each).build()).toList());
       case Findings findings -> {
         IncidentEntry.Findings.Builder found = out.getFindingsBuilder().addAllReopened(findings.reopened());
         findings.added().forEach(each -> found.addAdded(encode(each)));
@@ -56,7 +57,8 @@ public final class IncidentCodec {
       case OPENING -> {
         IncidentEntry.Opening opening = in.getOpening();
         yield new Opening(SubjectType.valueOf(opening.getType().name()), opening.getName(), opening.getEntry(),
-            opening.getPathLength(), opening.getSince(), opening.getUntil());
+            opening.getPathLength(), opening.getSince(), opening.getUntil(),
+            opening.getFindingsList().stream().map(IncidentCodec::decode).toList());
       }
       case FINDINGS -> {
         Map<Long, Evidence> evidence = new LinkedHashMap<>();

@@ -206,6 +206,11 @@ public final class ExposedValues {
     comparison.fingerprints.forEachCredential(entry, each);
   }
 
+  /** Starts a search for the values in a text. */
+  public LeakedText leaked(String text) {
+    return new LeakedText(comparison, text);
+  }
+
   /** Whether the caller may read the values of the secret at a full path. */
   public boolean mayRead(String path) {
     return comparison.rules.mayRead(path);

@@ -9,6 +9,7 @@ import io.spike.store.SecretValueAccess;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogReads.StoredValue;
 import io.spike.store.secret.Secret;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,12 @@ final class ValueFingerprints {
 
   private VersionValues hash(byte[] json) {
     return VersionValues.of(hash, each -> splitter.forEach(json, each), false);
+  }
+
+  /** Of a text that is not stored, as if it were a version's only key. */
+  VersionValues ofText(String key, String text) {
+    return applyAndWipe(text.getBytes(StandardCharsets.UTF_8),
+        bytes -> VersionValues.withFields(hash, each -> each.accept(key, key, bytes), Set.of()));
   }
 
   /** Of only these keys in several versions, as credentials whatever their names are. */

@@ -18,6 +18,7 @@ public final class IncidentRoutes {
     return List.of(
         route(IncidentEndpoints.OPEN_INCIDENT, incidents::open),
         route(IncidentEndpoints.PREVIEW_INCIDENT, incidents::preview),
+        route(IncidentEndpoints.OPEN_VALUE_INCIDENT, services.leaks::open).auditedAs(_ -> Routes.INCIDENTS + "?value"),
         route(IncidentEndpoints.LIST_INCIDENTS, incidents::list),
         route(IncidentEndpoints.GET_INCIDENT, incidents::get).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.RESOLVE_INCIDENT, incidents::resolve).auditedAs(request -> subject(request.id())),
