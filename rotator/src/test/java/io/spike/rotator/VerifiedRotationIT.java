@@ -254,8 +254,7 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.settle(path);
     Values leaked = spike.read(path);
     spike.admin.deletePolicy("ann", OptionalLong.empty());
-    String id = spike.admin.call(IncidentEndpoints.OPEN_INCIDENT, new OpenIncidentRequest(path, "", null, null, "", ""))
-        .id();
+    String id = openAbout(path);
 
     spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
     spike.settle(path);
@@ -263,6 +262,56 @@ class VerifiedRotationIT extends DatabaseFixture {
     String[] published = URI.create(spike.read(env).get("URL")).getUserInfo().split(":", 2);
     assertThat(database.accepts(leaked)).isFalse();
     assertThat(database.accepts(DatabaseAdminCases.credential(published[0], published[1]))).isTrue();
+  }
+
+  @Test
+  void incidentRotationUpdatesCopiesWithTheirUser() throws Exception {
+    String path = create("copied-4711", "copied_a", "copied_b");
+    String env = "tenants/copied-4711/env";
+    spike.settle(path);
+    String old = spike.read(path).get("password");
+    spike.put(env,
+        Map.of(".env", "PORT=1\nURL=postgres://copied_a:" + old + "@db/shop\n", "DB_USER", "copied_a", "DB_PASSWORD",
+            old,
+            "no-user", "{\"password\":\"" + old + "\"}"));
+    String id = openAbout(env);
+
+    spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
+    spike.settle(path);
+    assertThat(spike.cli("incident", "rotate", id, "--yes", "--wait", "0").toString()).contains("--replace-copies");
+    assertThat(spike.read(env).get("DB_PASSWORD")).isEqualTo(old);
+    var result = spike.cli("incident", "rotate", id, "--replace-copies", "--wait", "0");
+
+    assertThat(result.toString()).contains("no-user:password: the rule has switched users");
+    assertThat(result.status()).isEqualTo(10);
+    Values copy = spike.read(env);
+    assertThat(database.accepts(DatabaseAdminCases.credential(copy.get("DB_USER"), copy.get("DB_PASSWORD")))).isTrue();
+    assertThat(copy.get(".env")).isEqualTo("PORT=1\nURL=postgres://copied_b:" + copy.get("DB_PASSWORD") + "@db/shop\n");
+  }
+
+  @Test
+  void copiesDoNotFollowPlantedRule() throws Exception {
+    String path = "tenants/planted/api";
+    String planted = "tenants/planted/rule";
+    Map<String, String> leaked = Map.of("password", "Zq8vK2mXw4Lp9RtY");
+    spike.put(path, leaked);
+    String id = openAbout(path);
+    spike.put(planted, leaked);
+    spike.setRule(planted, "", 0);
+    spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
+    spike.settle(planted);
+
+    assertThat(spike.cli("incident", "rotate", id, "--replace-copies", "--wait", "0").toString())
+        .contains("confirm the rule to follow");
+    assertThat(spike.read(path).byKey()).isEqualTo(leaked);
+
+    spike.cli("incident", "rotate", id, "--replace-copies", "--place", planted, "--wait", "0").orFail();
+    assertThat(spike.read(path)).isEqualTo(spike.read(planted));
+  }
+
+  private String openAbout(String path) {
+    return spike.admin.call(IncidentEndpoints.OPEN_INCIDENT, new OpenIncidentRequest(path, "", null, null, "", ""))
+        .id();
   }
 
   @Test

@@ -11,6 +11,8 @@ import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
+import io.spike.api.ReplacementPlanRequest;
+import io.spike.api.ReplacementPlanResponse;
 import io.spike.api.ResolveIncidentRequest;
 import io.spike.api.Routes;
 
@@ -45,6 +47,14 @@ public final class IncidentEndpoints {
   public static final Endpoint<ListIncidentsRequest, ListIncidentsResponse> LIST_INCIDENTS = Endpoint
       .read(Routes.INCIDENTS, ListIncidentsRequest.class, ListIncidentsResponse.class, "incident read")
       .withAction(Routes.ACTION_LIST);
+
+  /**
+   * Scan an incident, and plan where a credential's new value may be written. Changes no secret. Returns 404 unless the caller
+   * is an administrator who may read the credential.
+   */
+  public static final Endpoint<ReplacementPlanRequest, ReplacementPlanResponse> PLAN_REPLACEMENT = Endpoint
+      .read(Routes.INCIDENTS, ReplacementPlanRequest.class, ReplacementPlanResponse.class, "incident read")
+      .withAction("replacement");
 
   /** Resolve items, all or none. Returns 409 if one has changed or needs {@code force}. The subject is denied. */
   public static final Endpoint<ResolveIncidentRequest, EmptyAnswer> RESOLVE_INCIDENT = Endpoint

@@ -5,6 +5,9 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentRequest;
 import io.spike.api.IncidentResponse;
 import io.spike.api.OpenIncidentRequest;
+import io.spike.api.ReplacementPlan;
+import io.spike.api.ReplacementPlanRequest;
+import io.spike.api.ReplacementPlanResponse;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.command.Console;
 import io.spike.client.SpikeClient;
@@ -33,6 +36,14 @@ record IncidentCalls(SpikeClient client, Console console) {
 
   Scan close(String id, String reason) {
     return scan(after -> client.call(IncidentEndpoints.CLOSE_INCIDENT, new IncidentRequest(id, reason, after)));
+  }
+
+  /** See {@link ReplacementPlanRequest}. */
+  List<ReplacementPlan> planReplacement(String id, String credential, String value) {
+    return await(
+        after -> client.call(IncidentEndpoints.PLAN_REPLACEMENT,
+            new ReplacementPlanRequest(id, credential, value, after)),
+        ReplacementPlanResponse::next).plans();
   }
 
   private Scan scan(Function<String, IncidentResponse> send) {

@@ -14,6 +14,7 @@ public final class IncidentCommands {
         .add("list", () -> new IncidentList())
         .add("get", () -> new IncidentGet())
         .add("rotate", () -> new IncidentRotate())
+        .add("replace", () -> new IncidentReplace())
         .add("mark", () -> new IncidentMark())
         .add("resolve", () -> new IncidentResolve())
         .add("close", () -> new IncidentClose())

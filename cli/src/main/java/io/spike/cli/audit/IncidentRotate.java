@@ -1,5 +1,6 @@
 package io.spike.cli.audit;
 
+import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.Position;
 import io.spike.api.SecretUse;
@@ -12,6 +13,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -28,11 +30,12 @@ final class IncidentRotate extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return DebtRotation.addPlanFlagsTo(Command.named("rotate", "<id>",
+    return RotatedCopies.addTo(DebtRotation.addPlanFlagsTo(Command.named("rotate", "<id>",
         "Rotate an incident's exposed secrets that have a rule, and revoke their old credentials.",
         "It takes over the derived keys whose author has lost access, and names the copies that stop working.",
-        "On a terminal, it prints its plan and prompts first. It then shows what is left, and exits with 10",
-        "if a secret is still exposed."), "print the plan and change nothing; exits with 10 if a secret is exposed");
+        "On a terminal, it prints its plan and prompts first, and afterwards offers to update those copies.",
+        "It then shows what is left, and exits with 10 if a secret is still exposed."),
+        "print the plan and change nothing; exits with 10 if a secret is exposed"));
   }
 
   @Override
@@ -43,6 +46,7 @@ final class IncidentRotate extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String id = parsed.arguments(1, 1).getFirst();
+    parsed.rejectDependentsWithout(RotatedCopies.REPLACE_COPIES, PlaceSelection.PLACE);
     DebtRotation rotation = new DebtRotation(parsed, console, RotationWaiter.of(parsed));
     return client -> {
       IncidentCalls calls = new IncidentCalls(client, console);
@@ -50,12 +54,17 @@ final class IncidentRotate extends ClusterVerb {
       scan.items().stream().filter(item -> ACCESS.contains(item.kind()) && item.state() != State.RESOLVED)
           .forEach(item -> console.notice("warning: " + item.kind() + " " + item.name()
               + " is not resolved; a new value that the subject reads with it is exposed again"));
+      RotatedCopies copies = new RotatedCopies(calls, id, parsed);
+      copies.requireValidSelection(scan);
       boolean isDone = true;
       if (rotation.isDryRun()) {
         rotation.printPlan(client, exposedSecrets(scan), Format.HUMAN, "no secret is exposed", new AuditGapCollector());
+        copies.offer(scan, true);
       } else {
         isDone = rotation.run(client, exposedSecrets(scan));
         scan = calls.get(id);
+        if (copies.offer(scan, false))
+          scan = calls.get(id);
         new IncidentPrinter(console, Format.HUMAN).print(scan, false);
       }
       return isDone && exposedSecrets(scan).isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
@@ -64,13 +73,20 @@ final class IncidentRotate extends ClusterVerb {
 
   /** As rows of the rotation debt, from which rotations are planned. */
   private static List<SecretUse> exposedSecrets(IncidentCalls.Scan scan) {
-    return scan.items().stream().filter(item -> item.isSecret() && item.state() == State.EXPOSED)
-        .map(item -> new SecretUse(item.name(), item.actor(), true, false, item.version(), item.count(), Instant.EPOCH,
-            Instant.EPOCH, "", NO_POSITION, SecretUse.State.CURRENT, false,
-            item.keys().isEmpty()
-                ? null
-                : new SecretUse.Carried(item.version(), item.keys().size(), item.keys(), false),
-            ""))
-        .toList();
+    List<SecretUse> uses = new ArrayList<>();
+    scan.items().stream().filter(item -> item.isSecret() && item.state() == State.EXPOSED)
+        .forEach(item -> uses.add(useOf(item, item.name(), item.version(), item.keys())));
+    // Once the version that the subject read is removed, only its credentials lead to some secrets.
+    scan.response().credentials().stream().filter(row -> row.state() == State.EXPOSED || row.state() == State.UNKNOWN)
+        .forEach(row -> row.places()
+            .forEach(place -> uses.add(useOf(row, place.path(), place.version(), List.of(place.key())))));
+    return uses;
+  }
+
+  private static SecretUse useOf(IncidentItem item, String path, long version, List<String> keys) {
+    return new SecretUse(path, item.actor(), true, false, version, item.count(), Instant.EPOCH, Instant.EPOCH, "",
+        NO_POSITION,
+        SecretUse.State.CURRENT, false,
+        keys.isEmpty() ? null : new SecretUse.Carried(version, keys.size(), keys, false), "");
   }
 }

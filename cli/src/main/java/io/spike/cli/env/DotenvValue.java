@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * Writes a value so that Node's dotenv, python-dotenv and {@link EnvFile} all read it back unchanged. The two libraries share no escape
  * for quotes, backslashes or dollar signs, so each form is used only for values that need none.
  */
-final class DotenvValue {
+public final class DotenvValue {
 
   /** python-dotenv expands these inside any kind of quotes. */
   private static final Pattern EXPANDED = Pattern.compile("\\$\\{[^}:]*+(?::-[^}]*+)?}");
@@ -24,7 +24,7 @@ final class DotenvValue {
   private DotenvValue() {}
 
   /** The text after {@code KEY=}; empty if no quoting is safe. */
-  static Optional<String> of(String value) {
+  public static Optional<String> of(String value) {
     if (EXPANDED.matcher(value).find())
       return Optional.empty();
     List<String> forms = new ArrayList<>();

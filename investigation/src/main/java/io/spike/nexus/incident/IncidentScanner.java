@@ -78,8 +78,18 @@ final class IncidentScanner {
 
   /** @param depth at least that of records, so that evidence is never stored without what follows from it */
   Outcome update(IncidentId id, Principal viewer, IncidentScan.Depth depth) throws Exception {
+    return update(id, viewer, depth, _ -> {});
+  }
+
+  /** Can add facts to a scan's incident before they are stored. Runs again if the scan is repeated. */
+  interface Amendment {
+    void apply(IncidentScan.Result scan) throws Exception;
+  }
+
+  Outcome update(IncidentId id, Principal viewer, IncidentScan.Depth depth, Amendment amendment) throws Exception {
     for (int attempt = 1;; attempt++) {
       IncidentScan.Result scan = view(() -> records.load(id), viewer, depth);
+      amendment.apply(scan);
       try {
         return new Outcome(scan, writer.write(scan));
       } catch (RefusedException e) {

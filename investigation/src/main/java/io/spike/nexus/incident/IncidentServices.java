@@ -33,6 +33,7 @@ public final class IncidentServices implements AutoCloseable {
   public final Incidents incidents;
   public final LeakIncidents leaks;
   public final IncidentReports reports;
+  public final ReplacementPlans replacements;
   public final GapAcknowledgments acknowledgments;
   public final IncidentDebt debt;
   public final IncidentMonitor monitor;
@@ -62,6 +63,7 @@ public final class IncidentServices implements AutoCloseable {
         new AuditSubjectLookup(trail, rules));
     leaks = new LeakIncidents(services, incidents, node.writer(), scanner, jobs, journalFlush);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
+    replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader());
     monitor = new IncidentMonitor(services, scanner, debt,

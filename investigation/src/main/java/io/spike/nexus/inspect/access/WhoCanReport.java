@@ -42,9 +42,14 @@ public final class WhoCanReport {
   /** At the call's point in time: the identities seen so far, and the patterns and login roles that admit others. */
   public Result<WhoCanAnswer> find(Call call, String path, Permission permission) throws Exception {
     call.permissions().requireWithinScope(path);
+    return trail.runAsOf(call, query(call, path, permission));
+  }
+
+  /** The same inside another query, for a path within the caller's scope. */
+  public AuditTrail.Query<WhoCanAnswer> query(Call call, String path, Permission permission) {
     List<AccessRequest> requests = Stream.concat(Stream.of(permission), reportedParts(permission))
         .flatMap(each -> AccessRequest.exercising(each, path).stream()).toList();
-    return trail.runAsOf(call, (indexReader, view) -> {
+    return (indexReader, view) -> {
       AuditFilter secret = AuditFilter.SUCCESSFUL.inTenant(trail.visibleTenant(call, null)).onPath(path)
           .withOperation("secret");
       long epoch = view.position().clusterEpoch();
@@ -90,7 +95,7 @@ public final class WhoCanReport {
       }
       return new WhoCanAnswer(identities, List.copyOf(patterns), null, gaps,
           List.copyOf(grants), evaluator.unavailable(requests.getFirst()));
-    });
+    };
   }
 
   /** The answer to who can write includes everyone who can delete or undelete. */

@@ -155,6 +155,11 @@ public final class ExposedValues {
     return comparison.comparer.withFields(secrets.writtenAt(entry)).map(VersionValues::fields);
   }
 
+  /** Of a credential that the caller has given. Compare them only with what it may read. */
+  public VersionFields fieldsOfValue(String credential) {
+    return comparison.fingerprints.withFields(credential).fields();
+  }
+
   public boolean hasOnlyMarkedValues(long entry) {
     return comparison.comparer.hasOnlyMarkedValues(secrets.writtenAt(entry));
   }

@@ -42,6 +42,12 @@ final class ValueFingerprints {
     return decrypt(entry, json -> VersionValues.withFields(hash, each -> splitter.forEach(json, each), marks));
   }
 
+  /** Of a credential that is not stored. */
+  VersionValues withFields(String credential) {
+    return applyAndWipe(credential.getBytes(StandardCharsets.UTF_8),
+        text -> VersionValues.withFields(hash, each -> each.accept("password", "password", text), Set.of()));
+  }
+
   private VersionValues hash(byte[] json) {
     return VersionValues.of(hash, each -> splitter.forEach(json, each), false);
   }

@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.value;
 
+import io.spike.api.ByteRange;
 import java.util.List;
 import java.util.Set;
 
@@ -12,9 +13,11 @@ import java.util.Set;
  * @param hashes of its exact bytes, in each encoding in which the version has it
  * @param isDoubtful whether it is an ordinary word under an unknown name
  * @param isMarked whether its name or key is marked as not secret
+ * @param isDistinctive whether no setting or common word equals it by chance
+ * @param levels its range at each level of decoding
  */
 public record ValueField(String key, String name, Naming naming, List<Integer> position, Range range, Set<Long> hashes,
-    boolean isDoubtful, boolean isMarked) {
+    boolean isDoubtful, boolean isMarked, boolean isDistinctive, List<ByteRange> levels) {
 
   /** How well its name identifies it, from best to worst. */
   public enum Naming {

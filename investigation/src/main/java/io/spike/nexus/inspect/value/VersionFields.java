@@ -2,6 +2,7 @@ package io.spike.nexus.inspect.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.ByteRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -119,7 +120,9 @@ public final class VersionFields {
         new ValueField.Range(member, levels.getFirst().from, levels.getFirst().length(), isNested),
         field.forms().stream().map(Text.Term::range).map(form -> hash.of(form.bytes, form.from, form.to))
             .collect(Collectors.toSet()),
-        !field.sensitivity().isSensitive(), marks.contains(outer.key) || isMarked(field, name));
+        !field.sensitivity().isSensitive(), marks.contains(outer.key) || isMarked(field, name),
+        field.forms().stream().allMatch(form -> form.sensitivity() == Sensitivity.DISTINCTIVE),
+        levels.stream().map(level -> new ByteRange(level.from, level.length())).toList());
   }
 
   /** Tenants have marked keys such as {@code url}, without meaning the password in every URL of that name in a file. */

@@ -21,6 +21,8 @@ public final class IncidentRoutes {
         route(IncidentEndpoints.OPEN_VALUE_INCIDENT, services.leaks::open).auditedAs(_ -> Routes.INCIDENTS + "?value"),
         route(IncidentEndpoints.LIST_INCIDENTS, incidents::list),
         route(IncidentEndpoints.GET_INCIDENT, incidents::get).auditedAs(request -> subject(request.id())),
+        route(IncidentEndpoints.PLAN_REPLACEMENT, services.replacements::plan)
+            .auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.RESOLVE_INCIDENT, incidents::resolve).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.CLOSE_INCIDENT, incidents::close).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.REPORT_INCIDENT, services.reports::create).auditedAs(request -> subject(request.id())),

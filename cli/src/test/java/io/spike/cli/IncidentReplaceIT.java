@@ -1,0 +1,299 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.ReplacementPlanRequest;
+import io.spike.api.WriteJsonRequest;
+import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test has its own tenant, leaver and values, for which T/, LEAVER and OLD stand in commands. */
+@SuppressWarnings("NullAway.Init")
+class IncidentReplaceIT {
+
+  private static RealNexus nexus;
+  private static int tests;
+
+  private String tenant;
+  private String leaver;
+  private String old;
+  private String fresh;
+  private String id;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    nexus = new RealNexus(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    nexus.close();
+  }
+
+  @BeforeEach
+  void chooseNames() {
+    tenant = "team" + ++tests;
+    leaver = "leaver" + tests;
+    old = "Zq8vK2mX" + tests + "w4Lp9RtY";
+    fresh = "Hn3cB7sD" + tests + "e6Gj5UaF";
+  }
+
+  private String expand(String text) {
+    return text.replace("T/", "tenants/" + tenant + "/").replace("LEAVER", "spiffe://spike.ist/" + leaver)
+        .replace("OLD", old);
+  }
+
+  private String run(String... commands) {
+    return nexus.run(Stream.of(commands).map(this::expand).toArray(String[]::new)).out();
+  }
+
+  private void runAsLeaver(String command) {
+    Shell.Result result = nexus.shell(leaver).run(expand(command));
+    assertThat(result.exitCode()).as(result.err()).isZero();
+  }
+
+  private String get(String pathAndKey) {
+    return run("secret get " + pathAndKey + " --raw");
+  }
+
+  private void allow(String identity, String path, String permission) {
+    nexus.admin.putPolicy(new PutPolicyRequest(tenant + "-" + permission, "^spiffe://spike\\.ist/" + identity + "$",
+        "^" + expand(path) + "$", List.of(permission), OptionalLong.empty()));
+  }
+
+  private void open() {
+    id = run("incident open LEAVER").split(" ", 3)[1];
+  }
+
+  private void leak(String path) {
+    nexus.expose(leaver, expand(path));
+    open();
+  }
+
+  private String replace(int exitCode, String value, String arguments) {
+    return replace(nexus.shell(), exitCode, value, arguments + " --yes");
+  }
+
+  private String replace(Shell shell, int exitCode, String input, String arguments) {
+    shell.input = (input + "\r\n").getBytes(UTF_8);
+    Shell.Result result = shell.run("incident replace " + id + " " + expand(arguments));
+    assertThat(result.exitCode()).as(result.toString()).isEqualTo(exitCode);
+    assertThat(result.toString()).doesNotContain(old, fresh);
+    return result.out() + result.err();
+  }
+
+  @Test
+  void oneCommandReplacesEveryPlace() {
+    String json = "{\"z\":1.50,\"db\":{\"port\":5432,\"user\":\"\",\"tls\":true,\"password\":\"%s\"}}";
+    nexus.admin.writeJson(
+        new WriteJsonRequest(expand("T/typed"), json.formatted(old).getBytes(UTF_8), false, OptionalLong.empty()));
+    run("secret put T/db DB_PASSWORD=OLD", "secret put T/web .env=PW_SECRET=OLD\r\nURL=postgres://app:OLD@db/shop\r\n",
+        "secret put T/k8s password=" + Base64.getEncoder().encodeToString(old.getBytes(UTF_8)));
+    allow("web", "T/web", "read");
+    leak("T/db");
+    String value = fresh + "#@";
+
+    assertThat(replace(0, "", "DB_PASSWORD --dry-run")).contains("5 places", "writer:  spiffe://", "ist/web$");
+    assertThat(get("T/db DB_PASSWORD")).isEqualTo(old);
+    assertThat(replace(0, value, "DB_PASSWORD")).contains("is replaced", "spike incident resolve");
+
+    assertThat(get("T/web .env"))
+        .isEqualTo("PW_SECRET='" + value + "'\r\nURL=postgres://app:" + fresh + "%23%40@db/shop\r\n");
+    assertThat(Base64.getDecoder().decode(get("T/k8s password"))).asString(UTF_8).isEqualTo(value);
+    try (ReadJsonResponse typed = nexus.admin.readJson(expand("T/typed"), 2)) {
+      assertThat(typed.data()).asString(UTF_8).isEqualTo(json.formatted(value));
+    }
+    assertThat(replace(0, value, "DB_PASSWORD")).contains("nothing was written");
+    assertThat(replace(ExitCode.CONFLICT, fresh, "DB_PASSWORD")).contains("different new value");
+    assertThat(run("audit query --limit 1000 -f json")).doesNotContain(fresh);
+  }
+
+  @Test
+  void plantedPlacesNeedSelection() {
+    run("secret put T/db token=OLD", "secret put tenants/other/db token=OLD", "secret put T/web .env=A_TOKEN=OLD\n");
+    leak("T/db");
+    run("secret put T/late token=OLD", "secret put T/web .env=A_TOKEN=OLD\nHOOK=https://x:OLD@other.example.org/\n");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("other/db#token: it is in another tenant",
+        "late#token: it got the value after", "HOOK: it got the value after");
+    assertThat(List.of(get("T/late token"), get("tenants/other/db token"))).containsOnly(old);
+    assertThat(get("T/web .env")).contains("A_TOKEN=" + fresh, "x:" + old);
+
+    replace(ExitCode.USAGE, fresh, "token --place T/typo");
+    replace(0, fresh, "token --place T/late --place tenants/other/db#token --place T/web#.env:HOOK");
+  }
+
+  @Test
+  void colleaguesEditDoesNotClearSubjectsWrite() {
+    run("secret put T/db token=OLD", "secret put T/web url=https://x:OLD@api.example.org/");
+    leak("T/db");
+    allow(leaver, "T/web", "write");
+    runAsLeaver("secret put T/web url=https://x:OLD@other.example.org/");
+    run("secret patch T/web port=1");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("wrote version 2");
+    assertThat(get("T/web url")).contains(old);
+  }
+
+  @Test
+  void commonWordNeedsSelectionOutsideItsSource() {
+    run("secret put T/db password=postgres", "secret put T/dev url=postgres://postgres:postgres@db/postgres");
+    leak("T/db");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "password")).contains("coincidence");
+    replace(0, fresh, "password --place T/dev");
+    assertThat(get("T/dev url")).isEqualTo("postgres://postgres:" + fresh + "@db/postgres");
+  }
+
+  @Test
+  void selectionOverridesNeitherSubjectsAccessNorRuleNorFormat() {
+    run("secret put T/db token=OLD", "secret put T/ruled password=OLD", "secret rotation set T/ruled --key password",
+        "secret put T/xml config=<db><password>OLD</password></db>");
+    allow(leaver, "T/db", "read");
+    leak("T/db");
+    String all = "token --place T/db --place T/ruled --place T/xml";
+
+    assertThat(replace(ExitCode.CHANGES, fresh, all)).contains("through svid", "rule writes this key", "known format");
+    assertThat(get("T/db token")).isEqualTo(old);
+
+    run("auth block LEAVER");
+    replace(ExitCode.CHANGES, fresh, all);
+    assertThat(List.of(get("T/db token"), get("T/ruled password"))).containsExactly(fresh, old);
+  }
+
+  @Test
+  void subjectsGrantsAndSecretIdsRefuseUntilResolved() {
+    leaver = "spike/pilot/scope/tenants/" + tenant + "/role/pilot/lead";
+    String app = "tenant/" + tenant + "/app";
+    run("secret put T/db token=OLD", "auth issuer create machines --approle --tenant " + tenant);
+    runAsLeaver("secret get T/db");
+    runAsLeaver(
+        "policy create --name door --permissions read --path-pattern ^T/db$ --spiffe-id-pattern ^spiffe://spike\\.ist/"
+            + app + "$");
+    runAsLeaver("auth role put machines app --spiffe-id /" + app);
+    runAsLeaver("auth secret-id create machines app");
+    open();
+    run("auth block LEAVER");
+
+    for (String kind : List.of("secret-ids", "role", "policy")) {
+      assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through " + kind);
+      run("incident resolve " + id + " --kind " + kind + " --force --reason legitimate");
+    }
+    replace(nexus.shell("spike/pilot/role/auditor"), ExitCode.NOT_FOUND, "", "token --dry-run");
+    replace(0, fresh, "token");
+  }
+
+  @Test
+  void acceptedLoginStillRefuses() {
+    run("secret put T/db token=OLD", "auth issuer create approle --approle",
+        "auth role put approle job --spiffe-id /job --role-id job");
+    allow("job", "T/db", "read");
+    String token = nexus.sendVault("POST", "auth/approle/login",
+        "{'role_id':'job','secret_id':'" + run("auth secret-id create approle job").strip() + "'}", "").body()
+        .replaceFirst("(?s).*\"client_token\":\"([^\"]+).*", "$1");
+    assertThat(nexus.shellWithToken(token).run(expand("secret get T/db")).exitCode()).isZero();
+    id = run("incident open approle:job").split(" ", 3)[1];
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("through login");
+    run("incident resolve " + id + " --kind login --force --reason needed");
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("end that access");
+    run("auth block approle:job");
+    replace(0, fresh, "token");
+  }
+
+  @Test
+  void auditorAndOtherPilotGetNoPlan() {
+    run("secret put T/db token=OLD", "secret put tenants/outside/a port=1");
+    leak("T/db");
+    String credential = replace(0, fresh, "token").replaceFirst("(?s).*resolve \\d+ (\\w+).*", "$1");
+
+    for (String caller : List.of("spike/pilot/role/auditor", "spike/pilot/scope/tenants/outside")) {
+      try (SpikeClient client = nexus.client(caller)) {
+        assertThatThrownBy(() -> {
+          String after = "";
+          do {
+            after = client
+                .call(IncidentEndpoints.PLAN_REPLACEMENT, new ReplacementPlanRequest(id, credential, old, after))
+                .next();
+          } while (!after.isEmpty());
+        }).isInstanceOfSatisfying(SpikeException.class, e -> assertThat(e.status()).isEqualTo(404));
+      }
+    }
+  }
+
+  @Test
+  void unusableValueChangesNothing() {
+    run("secret put T/db token=OLD api_key=2OLD2");
+    leak("T/db");
+
+    Map.of("", "is empty", old, "is the old one", "2" + old + "2", "as api_key", fresh + " ", "white space", "a\nb",
+        "several lines",
+        "https://" + fresh, "is a URL")
+        .forEach((value, error) -> assertThat(replace(ExitCode.USAGE, value, "token")).contains(error));
+    replace(ExitCode.USAGE, "", "token " + fresh);
+    assertThat(replace(nexus.shell(), ExitCode.USAGE, fresh, "token")).contains("needs --yes");
+    assertThat(get("T/db token")).isEqualTo(old);
+  }
+
+  @Test
+  void concurrentEditSurvivesAndResumeNeedsSameValue() {
+    run("secret put T/a token=OLD", "secret put T/b token=OLD");
+    leak("T/a");
+    Shell person = nexus.shell();
+    person.terminal = true;
+    person.beforeInput = () -> run("secret patch T/b port=1");
+
+    assertThat(replace(person, ExitCode.CHANGES, "y\n" + fresh, "token")).contains("has changed since the plan");
+    assertThat(replace(ExitCode.CHANGES, fresh + "x", "token")).contains("different new value");
+    replace(0, fresh, "token");
+    assertThat(List.of(get("T/b token"), get("T/b port"))).containsExactly(fresh, "1");
+  }
+
+  @Test
+  void pruningByEarlierReplacementsRaisesNoDoubt() {
+    String env = IntStream.range(0, 5).mapToObj(i -> "TOKEN_" + i + "=OLD" + i + "\n").collect(Collectors.joining());
+    for (String path : List.of("T/web", "T/worker")) {
+      run("secret put " + path + " .env=" + env, "secret metadata put " + path + " --max-versions 2");
+    }
+    nexus.expose(leaver, expand("T/web"));
+    run("secret patch T/worker port=1");
+    open();
+
+    IntStream.range(0, 5).forEach(i -> replace(0, fresh + i, "TOKEN_" + i));
+
+    assertThat(List.of(get("T/web .env"), get("T/worker .env"))).containsOnly(env.replace("OLD", fresh));
+  }
+
+  @Test
+  void assumedCredentialIsReplacedAndUnknownHistoryNeedsSelection() {
+    run("secret put T/db token=OLD", "secret put T/copy token=OLD");
+    nexus.expose(leaver, expand("T/db"));
+    for (String path : List.of("T/db", "T/copy")) {
+      run("secret patch " + path + " port=1");
+      nexus.admin.destroy(expand(path), List.of(1L));
+    }
+    open();
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("copy#token: it may have got the value after");
+    replace(0, fresh, "token --place T/copy");
+  }
+}
