@@ -259,6 +259,10 @@ class IncidentGapsIT {
       cluster.restart(2);
       cluster.awaitServing();
       Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> t.responder.close(id) == 200);
+
+      cluster.stop(2);
+      cluster.leader();
+      assertThat(t.responder.unresolved(id)).as("the same gap after the closing").isEmpty();
     }
   }
 

@@ -236,9 +236,9 @@ class IncidentReopeningIT {
         .replace("\"roles\"", "'subjectClaim':'email','roles'"));
 
     assertThat(Responder.unresolved(new Responder(t.admin).preview("eve@example.org")))
-        .contains("exposed login corp:eve@example.org", "exposed login " + t.login("same:eve@example.org"),
+        .contains("exposed login corp:eve@example.org", 
             "unknown gap provider_unverified providers")
-        .noneMatch(item -> item.contains("foreign"));
+        .noneMatch(item -> item.contains("foreign") || item.contains("same:"));
     assertThat(t.responder.preview("corp:eve@example.org").items())
         .as("a system issuer's accounts are not the tenant's")
         .noneMatch(item -> item.kind().equals("login"));

@@ -46,6 +46,11 @@ public final class StoredIssuers {
         .toList();
   }
 
+  /** The entries that deleted a tenant's issuers, unless their names are in use again. Needs no keys. */
+  public List<Long> deletionSequences(int tenant) {
+    return log.issuers(tenant).stream().filter(head -> !head.exists()).map(IssuerHead::lastSequence).toList();
+  }
+
   /** The definition in the entry at {@code sequence}: JSON text. */
   byte[] definition(long sequence) {
     byte[] stored = metadata.decrypt(sequence);

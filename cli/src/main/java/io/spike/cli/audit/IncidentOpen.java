@@ -124,7 +124,7 @@ final class IncidentOpen extends ClusterVerb {
           .forEach(item -> console
               .notice("its certificates still work; a superuser can run 'spike auth block " + item.name() + "'"));
     List<String> logins = scan.items().stream()
-        .filter(item -> kinds.contains(item.kind()) && item.state() == IncidentItem.State.EXPOSED)
+        .filter(item -> kinds.contains(item.kind()) && item.state() == IncidentItem.State.EXPOSED && !item.covered())
         .map(IncidentItem::name).toList();
     if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> kinds.contains(item.kind())))
       console.notice("nothing was blocked, because the subject has no login");

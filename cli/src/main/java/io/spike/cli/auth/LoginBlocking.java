@@ -39,6 +39,7 @@ final class LoginBlocking extends ClusterVerb {
             "Block a login or SPIFFE ID, revoke its tokens, and open an incident that lists what it took.",
             """
                 A login is ISSUER:SUBJECT, or tenants/TENANT/ISSUER:SUBJECT, as audit records show it. Case is ignored.
+                A person's block also holds at the provider's other issuers: in all tenants for a system issuer, else in its tenant.
                 For a certificate, name its exact SPIFFE ID, or person:NAME. Only a superuser can block those.
 
                 Examples:

@@ -262,7 +262,10 @@ record AccessStatus(ScanContext scan) {
         .orElse(0L);
   }
 
-  private static Optional<LoginBlock> blockOf(Issuer issuer, IssuerScopedName login) {
+  private Optional<LoginBlock> blockOf(Issuer issuer, IssuerScopedName login) {
+    if (new PersonLogins(scan).isBlocked(login)) {
+      return Optional.of(new LoginBlock(login.name(), null));
+    }
     return issuer.blocks().stream().filter(block -> block.subject().equalsIgnoreCase(login.name())).findFirst();
   }
 

@@ -1,11 +1,8 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.EscapedIds;
-import io.spike.api.Issuer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.issuer.IssuerHistory;
-import io.spike.nexus.issuer.KeySourceIds;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
@@ -20,8 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds to an incident what its subject did, and what the credentials that it created or found then did. Not thread-safe. */
@@ -76,7 +71,7 @@ final class Discovery {
   /** Adds the access that colleagues have given back to the subject, as far as that shows without its records. */
   void findRestoredAccess(boolean searchesValues) {
     if (scan.opening().type() == SubjectType.ADDRESS) {
-      addPossibleLogins(scan.opening().name(), incident.items(Kind.LOGIN).stream().map(item -> item.finding.name()));
+      addPossibleLogins(scan.opening().name(), Stream.empty());
     }
     new ReusedSigningKeys(scan).addIssuers();
     if (searchesValues) {
@@ -112,31 +107,19 @@ final class Discovery {
         .forEach(each -> incident.add(Item.newFinding(Kind.LOGIN, each).addOrigin(Finding.DIRECT)));
   }
 
-  /**
-   * An issuer for people admits the address even if it has never logged in there. Other tenants' providers are left out,
-   * because a block would tell each of them the address.
-   */
-  private void addPossibleLogins(String address, Stream<String> knownLogins) {
-    List<Issuer> issuers = names.tenantsIn(incident.id.scope()).stream().map(scan.issuers()::list).flatMap(List::stream)
-        .filter(IssuerHistory::hasPersonalSubjects).toList();
-    Function<Issuer, String> loginAt = issuer -> new IssuerScopedName(issuer.tenant(), issuer.name(), address)
-        .toString();
-    Set<String> used = knownLogins.map(login -> login.toLowerCase(Locale.ROOT))
-        .collect(Collectors.toSet());
-    Set<List<String>> providers = issuers.stream().filter(issuer -> issuer.tenant().equals(incident.id.tenantName())
-        || used.contains(loginAt.apply(issuer).toLowerCase(Locale.ROOT))).flatMap(Discovery::providersOf)
-        .collect(Collectors.toSet());
-    issuers.stream().filter(issuer -> providersOf(issuer).anyMatch(providers::contains)).map(loginAt)
-        .forEach(this::addLogin);
-  }
-
-  /** Includes the key source, because a tenant's pilot can pair any {@code iss} with its own keys. */
-  private static Stream<List<String>> providersOf(Issuer issuer) {
-    return KeySourceIds.of(issuer).stream().map(source -> List.of(issuer.issuer(), source));
+  private void addPossibleLogins(String address, Stream<String> recordedLogins) {
+    PersonLogins logins = new PersonLogins(scan);
+    for (IssuerScopedName login : logins.possibleLogins(address, recordedLogins)) {
+      if (!logins.isCovered(login)) {
+        addLogin(login.toString());
+      }
+    }
   }
 
   private void addLoginsOf(String address) {
-    addPossibleLogins(address, activity.identities().stream().map(record -> record.access().login()));
+    List<String> recorded = activity.identities().stream().map(record -> record.access().login()).toList();
+    addPossibleLogins(address, recorded.stream());
+    new PersonLogins(scan).loginsOfAccount(address, recorded.stream()).forEach(login -> addLogin(login.toString()));
     activity.identities().stream().map(IndexedRecord::access).filter(access -> hasAddressInId(access, address))
         .forEach(access -> addLogin(access.login()));
   }
@@ -144,8 +127,8 @@ final class Discovery {
   /** Where a login's subject is an opaque ID, only the SPIFFE ID has the address. */
   static boolean hasAddressInId(AccessRecord access, String address) {
     return !access.login().isEmpty() && address.contains("@")
-        && EscapedIds.toReadable(access.actor()).toLowerCase(Locale.ROOT)
-            .endsWith("/" + address.toLowerCase(Locale.ROOT));
+        && (EscapedIds.toReadable(access.actor()) + "/").toLowerCase(Locale.ROOT)
+            .contains("/" + address.toLowerCase(Locale.ROOT) + "/");
   }
 
   private void addLoginsSeen() {

@@ -126,6 +126,7 @@ final class GapSearch {
         .isPresent();
     Set<String> providers = issuers.stream().filter(hasItem).map(Issuer::issuer).collect(Collectors.toSet());
     issuers.stream().filter(hasItem.negate()).filter(issuer -> providers.contains(issuer.issuer()))
+        .filter(issuer -> !new PersonLogins(scan).isCovered(PersonLogins.loginAt(issuer, address)))
         .collect(Collectors.groupingBy(Issuer::tenant, Collectors.mapping(loginAt, Collectors.joining(", "))))
         .forEach((tenant, logins) -> add(PROVIDER_UNVERIFIED, tenant,
             "this tenant names the subject's provider with other keys; if they are"
@@ -159,14 +160,18 @@ final class GapSearch {
     Finding finding = Item.newFinding(Kind.GAP, scan.store().tenants().number(gap.tenant()).orElse(0),
         GapIds.identityOf(gap), gap.reason(), 0);
     present.put(finding.id(), gap);
-    // A later erasure or lost node says nothing about an incident that had ended, but a new way to log in does.
-    if (!scan.incident().isClosed() || gap.reason().equals(PROVIDER_UNVERIFIED)) {
+    if (isRelevant(gap.reason())) {
       scan.incident().add(finding);
     }
   }
 
+  /** A later erasure or lost node says nothing about an incident that had ended, but a new way to log in does. */
+  private boolean isRelevant(String reason) {
+    return !scan.incident().isClosed() || reason.equals(PROVIDER_UNVERIFIED);
+  }
+
   boolean isPresent(Item item) {
-    return present.containsKey(item.finding.id());
+    return present.containsKey(item.finding.id()) && isRelevant(item.finding.name());
   }
 
   Status statusOf(Item item) {

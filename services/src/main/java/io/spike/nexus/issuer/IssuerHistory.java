@@ -71,6 +71,17 @@ public final class IssuerHistory {
     return registry.findReadable(tenant, name, GroupDirectory.LATEST).map(TrustedIssuer::definition);
   }
 
+  /** The current definition, or the last one of an issuer that is deleted. */
+  public Optional<Issuer> latest(String tenant, String name) {
+    return registry.readableTenant(tenant).map(number -> store.issuers().head(number, name).lastSequence())
+        .filter(entry -> entry != 0)
+        .flatMap(entry -> at(entry).or(() -> at(store.log().requireEntry(entry).header().previousSequence())));
+  }
+
+  public ProviderBlocks blocks() {
+    return new ProviderBlocks(store, registry);
+  }
+
   public List<Issuer> list(int tenant) {
     return registry.list(tenant);
   }

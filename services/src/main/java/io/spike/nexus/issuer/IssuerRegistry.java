@@ -12,6 +12,7 @@ import io.spike.store.EventStore;
 import io.spike.store.IssuerAccess;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.issuer.IssuerHead;
+import io.spike.store.log.LogState;
 import io.spike.store.tenant.Tenant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -39,6 +40,11 @@ public final class IssuerRegistry {
   /** Separate from the definitions, so that changing a role during an outage does not lose the keys. */
   private final Map<KeyLocation, RemoteKeys> remoteKeysByLocation = new ConcurrentHashMap<>();
 
+  private final Map<Long, Inheriting> inheritingByLogEntry = new ConcurrentHashMap<>();
+
+  /** @param revision the last entry that can have changed what the issuer inherits */
+  private record Inheriting(long revision, TrustedIssuer issuer) {}
+
   public IssuerRegistry(EventStore store, Roles trustRoots, InstantSource clock) {
     this.store = store;
     this.trustRoots = trustRoots;
@@ -59,7 +65,7 @@ public final class IssuerRegistry {
     }
     TenantClosedException.requireKeys(record.state());
     IssuerHead head = store.issuers().head(number.orElseThrow(), name);
-    return head.exists() ? Optional.of(loadFromEntry(head.lastSequence())) : Optional.empty();
+    return head.exists() ? Optional.of(loadWithInheritedBlocks(number.orElseThrow(), head.lastSequence(), GroupDirectory.LATEST)) : Optional.empty();
   }
 
   /** The issuers of a suspended tenant give tokens only to its pilots and auditors, who need them to revoke access. */
@@ -77,14 +83,15 @@ public final class IssuerRegistry {
 
   /** The issuer as of the entry at {@code upTo}; empty also if its tenant is sealed or erased. */
   Optional<TrustedIssuer> findReadable(String tenant, String name, long upTo) {
-    return readableTenant(tenant).map(number -> store.issuers().definitionSequence(number, name, upTo))
-        .filter(sequence -> sequence != 0).map(this::loadFromEntry);
+    return readableTenant(tenant).flatMap(number -> Optional.of(store.issuers().definitionSequence(number, name, upTo))
+        .filter(sequence -> sequence != 0).map(sequence -> loadWithInheritedBlocks(number, sequence, upTo)));
   }
 
   /** A tenant's issuers as of the entry at {@code upTo}, sorted by name; none if it is sealed or erased. */
   List<TrustedIssuer> listReadable(String tenant, long upTo) {
-    return readableTenant(tenant).stream().flatMap(number -> store.issuers().definitionSequences(number, upTo).stream())
-        .map(this::loadFromEntry).sorted(Comparator.comparing(issuer -> issuer.definition().name())).toList();
+    return readableTenant(tenant).stream().flatMap(number -> store.issuers().definitionSequences(number, upTo).stream()
+        .map(sequence -> loadWithInheritedBlocks(number, sequence, upTo)))
+        .sorted(Comparator.comparing(issuer -> issuer.definition().name())).toList();
   }
 
   /** The number of a tenant whose keys this node has. */
@@ -118,7 +125,25 @@ public final class IssuerRegistry {
         : !store.issuers().definitionSequences(tenant).isEmpty();
   }
 
-  /** The issuer as the entry at {@code sequence} wrote it. */
+  /** With the blocks that other issuers have as of the entry at {@code upTo}. */
+  TrustedIssuer loadWithInheritedBlocks(int tenant, long sequence, long upTo) {
+    TrustedIssuer stored = loadFromEntry(sequence);
+    if (stored.definition().isAppRole()) {
+      return stored;
+    }
+    LogState state = store.state();
+    long revision = Math.min(upTo, Math.max(state.requireCluster().lastSequence(),
+        Math.max(state.authorizationSequence(SYSTEM), state.authorizationSequence(tenant))));
+    Inheriting cached = inheritingByLogEntry.get(sequence);
+    if (cached == null || cached.revision != revision) {
+      cached = new Inheriting(revision,
+          new TrustedIssuer(stored, InheritedBlocks.load(store, this, tenant, stored.definition(), revision)));
+      inheritingByLogEntry.put(sequence, cached);
+    }
+    return cached.issuer;
+  }
+
+  /** The issuer as the entry at {@code sequence} wrote it, with only its own blocks. */
   TrustedIssuer loadFromEntry(long sequence) {
     return issuersByLogEntry.computeIfAbsent(sequence, _ -> {
       Issuer stored = decode(IssuerAccess.of(store).definition(sequence));
@@ -176,6 +201,7 @@ public final class IssuerRegistry {
     }
     remoteKeysByLocation.keySet().retainAll(locations);
     issuersByLogEntry.keySet().retainAll(current);
+    inheritingByLogEntry.keySet().retainAll(current);
     try (ExecutorService fetches = Executors.newVirtualThreadPerTaskExecutor()) {
       locations.forEach(location -> fetches.execute(remoteKeys(location)::refresh));
     }

@@ -68,7 +68,7 @@ public final class IssuerView {
   }
 
   public boolean isBlocked(String subject) {
-    return issuer.isBlocked(subject);
+    return issuer.isVisiblyBlocked(subject);
   }
 
   /** Whether the subject has the group that a role binds; empty if it binds none, or no login has shown that. */

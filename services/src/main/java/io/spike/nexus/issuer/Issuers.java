@@ -10,6 +10,7 @@ import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import io.spike.api.LoginBlock;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.TenantClosedException;
@@ -61,6 +62,7 @@ public final class Issuers {
   private final RecordUpdater updater;
   private final IssuerRegistry registry;
   private final AccountDirectory accounts;
+  private final ProviderBlocks providerBlocks;
   private final IssuerRules rules;
   private final InstantSource clock;
 
@@ -73,6 +75,7 @@ public final class Issuers {
     this.updater = new RecordUpdater(store, writer);
     this.registry = registry;
     this.accounts = new AccountDirectory(store, writer, registry);
+    this.providerBlocks = new ProviderBlocks(store, registry);
     this.rules = rules;
     this.clock = clock;
   }
@@ -140,7 +143,7 @@ public final class Issuers {
       return planWrite(requested, call, tenant, head, old, next.with(requested));
     });
     for (String subject : blockedSubjects) {
-      if (before.filter(issuer -> !issuer.isBlocked(subject)).isPresent()
+      if (before.filter(issuer -> !issuer.ownBlocks().isBlocked(subject)).isPresent()
           && !accounts.otherSubjects(result.value(), subject).isEmpty()) {
         completeBlock(call, tenant, new BlockLoginRequest(tenantName, name, subject), true);
       }
@@ -219,8 +222,12 @@ public final class Issuers {
       throw issuerNotFound();
     }
     TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
+    Optional<String> elsewhere = isBlocked
+        ? providerBlocks.describeExemptions(current.definition(), login.subject())
+        : providerBlocks.describeOtherBlocks(new IssuerScopedName(login.tenant(), login.issuer(), login.subject()),
+            call.principal().scope().isPresent());
     if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
-      throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
+      throw Failure.notFound(elsewhere.orElse("this login was never blocked; 'spike auth issuer get' lists the blocked ones"));
     }
     if (isBlocked && !current.canHaveSubject(login.subject())) {
       throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
@@ -232,8 +239,9 @@ public final class Issuers {
         .filter(subject -> current.isBlocked(subject) != isBlocked)
         .map(subject -> new LoginBlock(subject, isBlocked ? null : clock.instant())).toList();
     if (changes.isEmpty() || !mayWrite) {
+      Optional<String> evasion = isBlocked ? accounts.warningAbout(old, List.of(login.subject())) : Optional.empty();
       return Plan.unchanged(Optional.of(new BlockLoginResponse(others.stream().filter(current::isBlocked).toList(),
-          isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), "", null)));
+          Stream.concat(evasion.stream(), elsewhere.stream()).toList(), "", null)));
     }
     Issuer requested = BlockedLogins.with(old.with(old.roles(), 0), changes);
     if (!isBlocked) {
@@ -401,6 +409,10 @@ public final class Issuers {
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
     reader.catchUp(call.deadline());
     int number = requireTenantWithKeys(tenantOf(call, tenant));
+    Optional<TrustedIssuer> deleted = registry.find(tenantOf(call, tenant), name);
+    if (deleted.isPresent()) {
+      copyInheritedBlocks(call, number, deleted.get().definition());
+    }
     try {
       Outcome.Accepted accepted = writer.write(call, call.requestId(),
           List.of(Mutation.of(name, new IssuerCommand.DeleteIssuer())),
@@ -408,6 +420,25 @@ public final class Issuers {
       return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.VersionConflict ? issuerNotFound() : e;
+    }
+  }
+
+  /** So that replacing an issuer lets nobody back in. Other tenants get no copy, because they would learn the addresses. */
+  private void copyInheritedBlocks(Call call, int tenant, Issuer source) throws Exception {
+    for (InheritedBlocks inherited : providerBlocks.inheritedIn(source.tenant(), source).toList()) {
+      updater.update(Cause.sideEffect(call), () -> {
+        IssuerHead head = store.issuers().head(tenant, inherited.target().name());
+        if (!head.exists()) {
+          return Plan.unchanged(false);
+        }
+        TrustedIssuer target = registry.loadWithInheritedBlocks(tenant, head.lastSequence(), GroupDirectory.LATEST);
+        List<LoginBlock> added = providerBlocks.blocksToCopy(source, target);
+        Issuer old = target.definition();
+        return added.isEmpty()
+            ? Plan.unchanged(false)
+            : planWrite(true, call, tenant, head, old,
+                withVaultFields(old).with(BlockedLogins.with(old.with(old.roles(), 0), added)));
+      });
     }
   }
 

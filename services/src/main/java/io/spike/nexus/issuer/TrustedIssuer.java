@@ -5,6 +5,7 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.policy.IdShape;
@@ -26,6 +27,7 @@ public final class TrustedIssuer {
   private final Issuer definition;
   private final KeySource keys;
   private final BlockedLogins blocks;
+  private final List<InheritedBlocks> inherited;
   private final List<IssuerRoleBinding> bindings;
   private final List<EnabledRole> enabledRoles;
   private final GroupConditions groupConditions;
@@ -54,7 +56,18 @@ public final class TrustedIssuer {
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
     this.enabledRoles = bindings.stream().filter(binding -> !PublicIdentityProvider.isRoleDisabled(definition, binding))
         .map(binding -> new EnabledRole(binding, binding.shape(definition.boundClaims()))).toList();
+    this.inherited = List.of();
     this.groupConditions = new GroupConditions(definition, bindings);
+  }
+
+  TrustedIssuer(TrustedIssuer issuer, List<InheritedBlocks> inherited) {
+    this.definition = issuer.definition;
+    this.keys = issuer.keys;
+    this.blocks = issuer.blocks;
+    this.bindings = issuer.bindings;
+    this.enabledRoles = issuer.enabledRoles;
+    this.inherited = inherited;
+    this.groupConditions = issuer.groupConditions;
   }
 
   public Issuer definition() {
@@ -73,7 +86,7 @@ public final class TrustedIssuer {
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
       claims.requireBoundClaims(definition.boundClaims());
-      if (isBlocked(subject)) {
+      if (isBlocked(subject) || inherited.stream().anyMatch(each -> each.rejects(claims))) {
         throw new InvalidJwtException("this login is blocked; an administrator can run 'spike auth unblock'");
       }
       // Only now, so that outsiders cannot probe for role names.
@@ -121,7 +134,7 @@ public final class TrustedIssuer {
             "claim '" + selector + "' must be " + IssuerNames.CLAIMED_NAME_RULE));
   }
 
-  private String subjectClaim() {
+  String subjectClaim() {
     return definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
   }
 
@@ -219,17 +232,39 @@ public final class TrustedIssuer {
   }
 
   boolean isBlocked(String subject) {
-    return blocks.isBlocked(subject);
+    return blocks.isBlocked(subject)
+        || inherited.stream().anyMatch(each -> each.blockedLogins(subject).findAny().isPresent());
+  }
+
+  /** For a subject that a member of the issuer's tenant may have guessed. */
+  boolean isVisiblyBlocked(String subject) {
+    return blocks.isBlocked(subject) || !blockedElsewhere(subject, true).isEmpty();
+  }
+
+  /** The logins at other issuers whose blocks keep this subject out. */
+  List<IssuerScopedName> blockedElsewhere(String subject, boolean isForTenant) {
+    return inherited.stream().filter(each -> !isForTenant || each.isVisibleToTenant(subject))
+        .flatMap(each -> each.blockedLogins(subject)).toList();
+  }
+
+  BlockedLogins ownBlocks() {
+    return blocks;
+  }
+
+  List<InheritedBlocks> inheritedBlocks() {
+    return inherited;
   }
 
   /** Whether a block, current or lifted, has revoked the subject's token from that time. */
   public boolean isRevoked(String subject, Instant issuedAt) {
-    return blocks.isRevoked(subject, issuedAt);
+    return blocks.isRevoked(subject, issuedAt) || inherited.stream().anyMatch(each -> each.isRevoked(subject, issuedAt));
   }
 
   /** Whether a role can give this ID to several subjects, while some subject is blocked. */
   boolean mayShareWithBlocked(SpiffeId id) {
-    return !definition.blockedSubjects().isEmpty() && enabledRoles.stream()
+    boolean hasBlocks = Stream.concat(Stream.of(this), inherited.stream().map(InheritedBlocks::source))
+        .anyMatch(issuer -> !issuer.definition.blockedSubjects().isEmpty());
+    return hasBlocks && enabledRoles.stream()
         .anyMatch(role -> role.canYield(id) && !role.binding.identifiesSubject(subjectClaim()));
   }
 

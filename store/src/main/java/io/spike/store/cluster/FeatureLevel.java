@@ -51,6 +51,8 @@ public final class FeatureLevel {
 
   /** From this level on, all nodes reject a blocked SPIFFE ID. */
   public static final int ID_BLOCKS = 7;
+  /** From this level on, the block of a person also holds at other issuers of the same provider. */
+  public static final int PROVIDER_BLOCKS = 7;
   /** From this level on, page cursors have a key of their own. */
   public static final int CURSOR_KEY = 7;
   /** From this level on, the result of a login test says where the credential was rejected. */

@@ -1,0 +1,100 @@
+package io.spike.nexus.incident;
+
+import io.spike.api.Issuer;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.issuer.KeySourceIds;
+import io.spike.store.incident.Finding.Kind;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the logins that a person has or could have, and those for which the block of another is enough. Not thread-safe. */
+record PersonLogins(ScanContext scan) {
+
+  /**
+   * An issuer for people admits the address even if it has never logged in there. Other tenants' providers are left out,
+   * because a block would tell each of them the address. Logins whose block reaches further come first.
+   */
+  List<IssuerScopedName> possibleLogins(String address, Stream<String> recordedLogins) {
+    List<IssuerScopedName> known = Stream
+        .concat(recordedLogins, scan.incident().items(Kind.LOGIN).stream().map(item -> item.finding.name()))
+        .flatMap(login -> IssuerScopedName.parse(login).stream()).filter(login -> login.name().equalsIgnoreCase(address))
+        .map(login -> new IssuerScopedName(login.tenant(), login.issuer(), address)).distinct().toList();
+    List<Issuer> issuers = issuers().stream().filter(IssuerHistory::hasPersonalSubjects).toList();
+    Set<List<String>> providers = Stream
+        .concat(issuers.stream().filter(issuer -> issuer.tenant().equals(scan.incident().id.tenantName())),
+            known.stream().flatMap(login -> scan.issuers().latest(login.tenant(), login.issuer()).stream()))
+        .flatMap(PersonLogins::providersOf).collect(Collectors.toSet());
+    return issuers.stream().filter(issuer -> providersOf(issuer).anyMatch(providers::contains))
+        .map(issuer -> loginAt(issuer, address))
+        .sorted(Comparator.comparing(IssuerScopedName::tenant).thenComparing(login -> !known.contains(login))).toList();
+  }
+
+  /** Includes the key source, because a tenant's pilot can pair any {@code iss} with its own keys. */
+  private static Stream<List<String>> providersOf(Issuer issuer) {
+    return KeySourceIds.of(issuer).stream().map(source -> List.of(issuer.issuer(), source));
+  }
+
+  /**
+   * The logins of the address's account under other subjects, such as an opaque {@code sub}, at the issuers that have been
+   * used. Records cannot narrow that further, because they show only the newest login of a shared SPIFFE ID.
+   */
+  List<IssuerScopedName> loginsOfAccount(String address, Stream<String> recordedLogins) {
+    Set<String> used = recordedLogins.flatMap(login -> IssuerScopedName.parse(login).stream())
+        .map(IssuerScopedName::qualifiedIssuer).collect(Collectors.toSet());
+    List<Issuer> issuers = issuers();
+    return issuers.stream().filter(other -> used.contains(loginAt(other, "").qualifiedIssuer()))
+        .flatMap(other -> issuers.stream().filter(IssuerHistory::hasPersonalSubjects)
+            .flatMap(issuer -> scan.issuers().blocks().subjectsOfAccount(issuer, address, other).stream())
+            .map(subject -> loginAt(other, subject)))
+        .distinct().toList();
+  }
+
+  /** Whether another login of the incident stands for this one, so that it needs no item unless it was used. */
+  boolean isCovered(IssuerScopedName login) {
+    return coveringItems(login).findAny().isPresent();
+  }
+
+  /** The IDs of the login items that need no row, because another has the same state and its block covers them. */
+  Set<Long> coveredItems() {
+    Set<Long> rows = new HashSet<>();
+    Set<Long> covered = new HashSet<>();
+    for (Item item : scan.incident().items(Kind.LOGIN).stream()
+        .sorted(Comparator.comparing(each -> loginOf(each).tenant())).toList()) {
+      boolean isCovered = item.decision().isEmpty() && coveringItems(loginOf(item))
+          .anyMatch(other -> rows.contains(other.finding.id()) && other.isResolved() == item.isResolved());
+      (isCovered ? covered : rows).add(item.finding.id());
+    }
+    return covered;
+  }
+
+  /** A block is inherited only once, so a login that is blocked need not cover this one. */
+  private Stream<Item> coveringItems(IssuerScopedName login) {
+    return scan.issuers().blocks().coveringLogins(login).stream()
+        .filter(other -> scan.incident().id.scope() == null || other.tenant().equals(login.tenant()))
+        .filter(other -> !isBlocked(other) || scan.issuers().blocks().isBlocked(login, false))
+        .flatMap(other -> scan.incident().item(Item.newFinding(Kind.LOGIN, other.toString()).id()).stream());
+  }
+
+  /** As far as the incident's readers may know. */
+  boolean isBlocked(IssuerScopedName login) {
+    return scan.issuers().blocks().isBlocked(login, scan.incident().id.scope() != null);
+  }
+
+  private List<Issuer> issuers() {
+    return scan.names().tenantsIn(scan.incident().id.scope()).stream().map(scan.issuers()::list).flatMap(List::stream)
+        .toList();
+  }
+
+  static IssuerScopedName loginAt(Issuer issuer, String subject) {
+    return new IssuerScopedName(issuer.tenant(), issuer.name(), subject);
+  }
+
+  private static IssuerScopedName loginOf(Item item) {
+    return IssuerScopedName.parse(item.finding.name()).orElseThrow();
+  }
+}

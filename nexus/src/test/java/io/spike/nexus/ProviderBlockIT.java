@@ -1,0 +1,187 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.IncidentResponse;
+import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.store.cluster.FeatureLevel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One block for all issuers of a provider, checked by logging in. */
+@ExtendWith(SharedCluster.class)
+class ProviderBlockIT {
+  private final TestCluster cluster;
+  private final String name = "p" + UUID.randomUUID().toString().substring(0, 8);
+  private final String iss = "https://" + name + ".example.org";
+  private final String ann = "ann@" + name + ".example.org";
+  private final IncidentTenant t;
+  private final Responder superuser;
+
+  ProviderBlockIT(TestCluster cluster) throws Exception {
+    this.cluster = cluster;
+    t = new IncidentTenant(cluster, name);
+    superuser = new Responder(t.admin);
+    t.put("shared/key");
+    create("", name, "email", t.provider);
+  }
+
+  /** It would add a login to the incidents of other tests. */
+  @AfterEach
+  void deleteSystemIssuer() throws Exception {
+    t.admin.post(Routes.ISSUERS + "?action=delete", "{'name':'" + name + "'}");
+  }
+
+  private void create(String tenant, String issuer, String claim, TestIssuer keys) throws Exception {
+    t.admin.ok(Routes.ISSUERS,
+        keys.definition(tenant, issuer, "{'name':'default','spiffeId':'/tenant/" + name + "/people/{sub}'}")
+            .replace("\"roles\"", "'subjectClaim':'" + claim + "','roles'").replace(TestIssuer.ISSUER, iss));
+  }
+
+  private String jwt(TestIssuer keys, String account, String address) throws Exception {
+    return keys.sign(TestIssuer.claims(account).issuer(iss).claim("email", address));
+  }
+
+  private AuditCaller logIn(String issuer) throws Exception {
+    return t.logIn(issuer, "", jwt(t.provider, "u1", ann));
+  }
+
+  private boolean canLogIn(String issuer, String jwt) throws Exception {
+    return TestIssuer.login(cluster.tokenClient(0, ""), name, issuer, "", jwt).status() == 200;
+  }
+
+  private boolean canLogIn(String issuer) throws Exception {
+    return canLogIn(issuer, jwt(t.provider, "u1", ann));
+  }
+
+  @Test
+  void newIssuerRejectsLeaverUntilSourceIsDeleted() throws Exception {
+    logIn(name);
+    String id = superuser.open(ann);
+    superuser.get(id);
+    superuser.block("", name, ann);
+    superuser.resolve(id, _ -> true, true);
+    assertThat(superuser.close(id)).isEqualTo(200);
+
+    create(name, "team", "email", t.provider);
+    create(name, "opaque", "sub", t.provider);
+
+    for (String issuer : List.of("team", "opaque")) {
+      assertThat(canLogIn(issuer)).isFalse();
+      assertThat(canLogIn(issuer, jwt(t.provider, "u1", "renamed@example.org"))).isFalse();
+      assertThat(canLogIn(issuer, jwt(t.provider, "u2", "colleague@example.org"))).isTrue();
+    }
+    assertThat(superuser.unresolved(id)).isEmpty();
+
+    deleteSystemIssuer();
+
+    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
+    assertThat(canLogIn("team")).isTrue();
+  }
+
+  @Test
+  void tokensStayRevokedAfterUnblockAndDeletion() throws Exception {
+    create(name, "team", "email", t.provider);
+    AuditCaller token = logIn("team");
+    assertThat(t.read(token, "shared/key")).isEqualTo(200);
+
+    superuser.block("", name, ann);
+    assertThat(t.read(token, "shared/key")).isIn(401, 403);
+    assertThat(t.responder.debt()).contains(t.path("shared/key"));
+    t.responder.block(name, "team", ann);
+    assertThat(t.responder.unblock(name, "team", ann).warnings()).anyMatch(text -> text.contains("have a superuser"));
+    assertThat(canLogIn("team")).isFalse();
+
+    superuser.unblock("", name, ann);
+    AuditCaller later = logIn("team");
+    assertThat(t.read(later, "shared/key")).isEqualTo(200);
+    superuser.block("", name, ann);
+    superuser.unblock("", name, ann);
+    assertThat(t.read(later, "shared/key")).isIn(401, 403);
+    deleteSystemIssuer();
+    assertThat(t.read(later, "shared/key")).isIn(401, 403);
+  }
+
+  @Test
+  void pilotsBlockStaysInTenantAndOutlivesIssuer() throws Exception {
+    create(name, "old", "email", t.provider);
+    t.responder.block(name, "old", ann);
+    create(name, "new", "email", t.provider);
+    assertThat(canLogIn("new")).isFalse();
+    assertThat(canLogIn(name)).isTrue();
+
+    t.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + name + "','name':'old'}");
+
+    assertThat(canLogIn("new")).isFalse();
+    t.responder.unblock(name, "new", ann);
+    assertThat(canLogIn("new")).isTrue();
+  }
+
+  @Test
+  void tenantCannotTestWhoIsBlocked() throws Exception {
+    superuser.block("", name, ann);
+    TestIssuer own = new TestIssuer();
+    create(name, "team", "email", t.provider);
+    create(name, "own", "email", own);
+
+    assertThat(Responder.unresolved(t.responder.preview(ann))).contains("exposed login " + t.login("team:" + ann));
+    assertThat(canLogIn("own", jwt(own, "u1", ann))).isTrue();
+  }
+
+  @Test
+  void workloadsBlockStaysAtItsIssuer() throws Exception {
+    create(name, "deploy", "sub", t.provider);
+    create(name, "build", "sub", t.provider);
+
+    t.responder.block(name, "deploy", "u1");
+
+    assertThat(canLogIn("build")).isTrue();
+  }
+
+  @Test
+  void addressFindsLoginUnderOpaqueSubject() throws Exception {
+    create(name, "opaque", "sub", t.provider);
+    logIn(name);
+    AuditCaller token = logIn("opaque");
+    assertThat(t.read(token, "shared/key")).isEqualTo(200);
+
+    IncidentResponse scan = superuser.preview(ann);
+
+    assertThat(Responder.unresolved(scan)).contains("exposed login " + t.login("opaque:u1"),
+        "exposed secret " + t.path("shared/key"));
+    superuser.block("", name, ann);
+    assertThat(t.read(token, "shared/key")).isIn(401, 403);
+  }
+
+  @Test
+  @Tag("slow")
+  void blockFromBeforeUpgradeCoversOnlyNewIssuers(@TempDir Path directory) throws Exception {
+    try (TestCluster old = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.PROVIDER_BLOCKS - 1)) {
+      old.upgrade(0, true);
+      old.awaitServing();
+      new ProviderBlockIT(old).blockAndFinalize();
+    }
+  }
+
+  private void blockAndFinalize() throws Exception {
+    create(name, "old", "email", t.provider);
+    superuser.block("", name, ann);
+    assertThat(canLogIn("old")).isTrue();
+
+    t.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
+    create(name, "new", "email", t.provider);
+
+    assertThat(canLogIn("old")).isTrue();
+    assertThat(canLogIn("new")).isFalse();
+    assertThat(Responder.unresolved(superuser.preview(ann))).contains("exposed login " + t.login("old:" + ann));
+    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.BLOCK, "{'issuer':'" + name + "','subject':'" + ann + "'}").warnings())
+        .anyMatch(text -> text.contains("does not cover " + t.login("old")));
+  }
+}

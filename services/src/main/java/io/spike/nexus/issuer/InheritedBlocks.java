@@ -1,0 +1,118 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Header;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The blocks that one issuer, the target, inherits from another issuer of its provider. They are not copied, so that a
+ * tenant stores no address of a system issuer. Thread-safe.
+ *
+ * @param exempt the blocks from before the upgrade, if the target existed then: their author chose to leave it open
+ * @param deletedAt when the source was deleted, which lifted its blocks; null if it exists
+ */
+record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer target, BlockedLogins exempt,
+    @Nullable Instant deletedAt) {
+
+  /** As of the entry at {@code upTo}. */
+  static List<InheritedBlocks> load(EventStore store, IssuerRegistry registry, int tenant, Issuer target, long upTo) {
+    long upgrade = upgradeEntry(store);
+    if (upgrade == 0 || upgrade > upTo) {
+      return List.of();
+    }
+    boolean predatesUpgrade = store.issuers().definitionSequence(tenant, target.name(), upgrade) != 0;
+    List<InheritedBlocks> found = new ArrayList<>();
+    for (int owner : IntStream.of(0, tenant).distinct().toArray()) {
+      List<Long> entries = new ArrayList<>(store.issuers().definitionSequences(owner, upTo));
+      store.issuers().deletionSequences(owner).stream().filter(entry -> entry > upgrade && entry <= upTo)
+          .forEach(entries::add);
+      for (long entry : entries) {
+        Header header = store.log().requireEntry(entry).header();
+        boolean isDeleted = header.kind() == EntryKind.ISSUER_DELETED;
+        TrustedIssuer source = registry.loadFromEntry(isDeleted ? header.previousSequence() : entry);
+        if (ProviderAccounts.reaches(source.definition(), target)) {
+          long old = predatesUpgrade ? store.issuers().definitionSequence(owner, source.definition().name(), upgrade) : 0;
+          found.add(new InheritedBlocks(new ProviderAccounts(store), source, target,
+              old == 0 ? new BlockedLogins(List.of()) : registry.loadFromEntry(old).ownBlocks(),
+              isDeleted ? Clocks.instant(header.logTime()) : null));
+        }
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  /** 0 below that level. */
+  private static long upgradeEntry(EventStore store) {
+    Cluster cluster = store.state().requireCluster();
+    long at = cluster.featureLevel() < FeatureLevel.PROVIDER_BLOCKS ? 0 : cluster.lastSequence();
+    while (at != 0 && !(store.log().requireEntry(at).event() instanceof ClusterEvent.FeatureLevelRaised raised
+        && raised.level() == FeatureLevel.PROVIDER_BLOCKS)) {
+      at = store.log().requireEntry(at).header().previousSequence();
+    }
+    return at;
+  }
+
+  /** The source's logins whose block would cover this subject of the target. */
+  Stream<IssuerScopedName> coveringLogins(String subject) {
+    Issuer issuer = source.definition();
+    return deletedAt != null
+        ? Stream.empty()
+        : subjectsAtSource(subject).map(name -> new IssuerScopedName(issuer.tenant(), issuer.name(), name));
+  }
+
+  /** Those that are blocked. */
+  Stream<IssuerScopedName> blockedLogins(String subject) {
+    return hasBlocks() ? coveringLogins(subject).filter(login -> source.isBlocked(login.name())) : Stream.empty();
+  }
+
+  boolean isRevoked(String subject, Instant issuedAt) {
+    return hasBlocks() && (deletedAt == null || !issuedAt.isAfter(deletedAt))
+        && subjectsAtSource(subject).anyMatch(name -> source.isRevoked(name, issuedAt));
+  }
+
+  /** Also recognizes a person who has never logged in at the target. */
+  boolean rejects(JwtClaims claims) {
+    Stream<String> recorded = nameIn(claims, "sub")
+        .flatMap(account -> accounts.subjectsOf(source.definition(), account));
+    return deletedAt == null && hasBlocks() && Stream.concat(nameIn(claims, source.subjectClaim()), recorded)
+        .anyMatch(name -> source.isBlocked(name) && !exempt.isBlocked(name));
+  }
+
+  private static Stream<String> nameIn(JwtClaims claims, String selector) {
+    try {
+      return claims.text(selector).filter(IssuerNames::isValidClaimedName).stream();
+    } catch (InvalidJwtException _) {
+      // An unverified address names nobody, and the target may not need it.
+      return Stream.empty();
+    }
+  }
+
+  /** A tenant may learn of a system issuer's block only for a person who has logged in at its own issuer. */
+  boolean isVisibleToTenant(String subject) {
+    return source.definition().tenant().equals(target.tenant()) || accounts.accountOf(target, subject).isPresent();
+  }
+
+  boolean isFrom(Issuer issuer) {
+    return source.definition().version() == issuer.version();
+  }
+
+  private boolean hasBlocks() {
+    return !source.definition().blocks().isEmpty();
+  }
+
+  private Stream<String> subjectsAtSource(String subject) {
+    return accounts.translate(target, subject, source.definition()).stream().filter(name -> !exempt.isBlocked(name));
+  }
+}
