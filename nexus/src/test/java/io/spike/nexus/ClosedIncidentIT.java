@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.spike.api.Incident;
 import io.spike.api.IncidentItem;
+import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.IncidentEndpoints;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -21,6 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClosedIncidentIT {
   private static final String CUSTOM_SECRET_ID = "POST auth/approle/role/web/custom-secret-id";
 
+  /** The rotation debt then remembers it as closed. */
+  private static void close(IncidentTenant t, String id) throws Exception {
+    assertThat(t.responder.close(id)).isEqualTo(200);
+    assertThat(t.responder.uses("").getLast().openIncidents()).doesNotContain(id);
+  }
+
   private static void assertReopened(IncidentTenant t, String id, String item) throws Exception {
     assertThat(t.responder.uses("").getLast().openIncidents()).as("before a scan has stored it").contains(id);
     assertThat(t.responder.unresolved(id)).contains(item);
@@ -34,7 +44,7 @@ class ClosedIncidentIT {
     String id = t.block("sam");
     t.vault(t.pilot, "POST auth/approle/role/web/secret-id/destroy", secretId);
     t.createSecretId(t.pilot);
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
 
     t.vault(t.pilot, CUSTOM_SECRET_ID, secretId);
 
@@ -49,7 +59,7 @@ class ClosedIncidentIT {
     String id = t.leak("shared/notes", text.formatted(value));
     t.put("shared/notes");
     t.responder.confirm(id, IncidentItem.State.REPLACED);
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
 
     t.vault(t.pilot, CUSTOM_SECRET_ID, "{'secret_id':'" + value + (text.contains("#") ? "#x;y@z=" : "") + "'}");
 
@@ -63,7 +73,7 @@ class ClosedIncidentIT {
     String id = t.leak("shared/key", value);
     t.put("shared/key");
     t.responder.confirm(id, IncidentItem.State.REPLACED);
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
 
     t.put("compose", "PW=${PW:-" + value + "}");
 
@@ -99,7 +109,7 @@ class ClosedIncidentIT {
     t.logIn("pilot", "sam").ok(Routes.ISSUERS, TestIssuer.definition(t.name, "ci", "'keys':'" + jwks + "'", role));
     String id = t.block("sam");
     t.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + t.name + "','name':'ci'}");
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
 
     t.pilot.ok(Routes.ISSUERS,
         TestIssuer.definition(t.name, name, "'keys':'" + pem(t.provider) + pem(own) + "'", role));
@@ -120,7 +130,7 @@ class ClosedIncidentIT {
     Callable<String> block = () -> PeopleFixture.call(t.pilot, AuthEndpoints.BLOCK,
         "{'tenant':'again-block','issuer':'sso','subject':'ann','incident':'" + id + "'}").incident();
     assertThat(block.call()).isEqualTo(id);
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
     assertThat(block.call()).as("a repeated block").isEqualTo(id);
     new Responder(t.admin).unblock(t.name, "sso", "ann");
     t.responder.resolve(id, item -> item.kind().equals("login"), true);
@@ -133,7 +143,7 @@ class ClosedIncidentIT {
     IncidentTenant t = new IncidentTenant(cluster, "again-login");
     String id = t.responder.open("eve@example.org");
     t.responder.confirm(id, IncidentItem.State.UNKNOWN);
-    assertThat(t.responder.close(id)).isEqualTo(200);
+    close(t, id);
 
     t.pilot.ok(Routes.ISSUERS,
         t.provider.definition(t.name, "new", "{'name':'default','spiffeId':'/tenant/again-login/new/{sub}'}")
@@ -141,5 +151,58 @@ class ClosedIncidentIT {
 
     assertThat(t.responder.list().incidents()).singleElement().matches(Incident::isOpen);
     assertReopened(t, id, "exposed login " + t.login("new:eve@example.org"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"undelete", "rewrite", "unblock"})
+  void remedyIsUndone(String action, TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "again-" + action);
+    String value = IncidentTenant.newValue();
+    t.put("deleted", value);
+    t.vault(t.pilot, "DELETE secret/data/deleted", "");
+    String id = t.leak("shared/key", value);
+    t.put("shared/key");
+    t.responder.confirm(id, IncidentItem.State.REPLACED);
+    close(t, id);
+
+    switch (action) {
+      case "undelete" -> t.vault(t.pilot, "POST secret/undelete/deleted", "{'versions':[1]}");
+      case "rewrite" -> t.put("shared/key", value);
+      default -> new Responder(t.admin).unblock(t.name, "sso", "ann");
+    }
+
+    assertThat(t.responder.uses("").getLast().openIncidents()).contains(id);
+  }
+
+  @Test
+  void debtOmitsOnlyAcceptedCredential(TestCluster cluster) throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "accepted-debt");
+    String accepted = IncidentTenant.newValue();
+    String key = IncidentTenant.newValue();
+    String both = "{'dev_password':'" + accepted + "','api_key':'%s'}";
+    t.pilot.put(t.path("shared/app"), both.formatted(key));
+    t.put("dev", accepted);
+    t.read(t.logIn("default", "ann"), "shared/app");
+    String id = t.block("ann");
+    IncidentResponse scan = t.responder.get(id);
+    t.pilot.ok(IncidentEndpoints.RESOLVE_INCIDENT.target(),
+        "{'id':'%s','items':['%s'],'reason':'local','seen':'%s','force':true}".formatted(id,
+            scan.credentials().stream().filter(each -> each.name().equals("dev_password")).findFirst().orElseThrow().id(),
+            scan.scanned()));
+
+    assertThat(t.responder.uses("")).flatMap(SecretUsesAnswer::uses).extracting(SecretUse::carried)
+        .containsExactly(new SecretUse.Carried(1, 1, List.of("api_key"), false));
+    t.pilot.put(t.path("shared/app"), both.formatted(IncidentTenant.newValue()));
+    assertThat(t.responder.debt()).isEmpty();
+
+    t.pilot.ok(IncidentEndpoints.RESOLVE_INCIDENT.target(),
+        "{'id':'%s','items':['%s'],'reason':'revoked','seen':'%s'}".formatted(id,
+            scan.credentials().stream().filter(each -> each.name().equals("api_key")).findFirst().orElseThrow().id(),
+            t.responder.get(id).scanned()));
+    close(t, id);
+    t.put("other-dev", accepted);
+    assertThat(t.responder.debt()).isEmpty();
+    t.put("copy", key);
+    assertThat(t.responder.debt()).contains(t.path("copy")).doesNotContain(t.path("dev"), t.path("other-dev"));
   }
 }

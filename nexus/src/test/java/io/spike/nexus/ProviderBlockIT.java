@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
@@ -156,6 +157,8 @@ class ProviderBlockIT {
 
     assertThat(Responder.unresolved(scan)).contains("exposed login " + t.login("opaque:u1"),
         "exposed secret " + t.path("shared/key"));
+    assertThat(scan.items()).filteredOn(item -> item.kind().equals("login") && !item.covered())
+        .extracting(IncidentItem::name).contains(name + ":" + ann).doesNotContain(t.login("opaque:u1"));
     superuser.block("", name, ann);
     assertThat(t.read(token, "shared/key")).isIn(401, 403);
   }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
@@ -31,6 +32,10 @@ final class DebtReview {
   /** A version whose item is resolved, in an incident that covers the paths under {@code root}. */
   private record Resolved(String root, boolean isAccepted, String actor) {}
 
+  /** An identity knows values of the secret at {@code path} from a version of that or another secret. */
+  private record Knowledge(String path, String actor, SecretUse.Source source) {}
+
+  private final Map<Knowledge, UnacceptedKeys> unaccepted = new HashMap<>();
   /** By path and identity. */
   private final Map<List<String>, SecretUse> rows = new LinkedHashMap<>();
   private final List<String> openIncidents = new ArrayList<>();
@@ -50,17 +55,43 @@ final class DebtReview {
       boolean hasAccess = !scan.incident()
           .items(Finding.Kind.LOGIN, Finding.Kind.SVID, Finding.Kind.SECRET_IDS, Finding.Kind.TOKENS).stream()
           .allMatch(Item::isResolved);
+      Map<String, UnacceptedKeys> unaccepted = UnacceptedKeys.of(scan);
       scan.items().forEach((id, item) -> {
         Finding finding = scan.incident().item(id).orElseThrow().finding;
         if (item.state() == State.EXPOSED) {
           SecretUse row = row(scan.summary(), item, finding, hasAccess);
-          review.rows.putIfAbsent(List.of(row.path(), row.actor()), row);
+          UnacceptedKeys keys = unaccepted.get(row.path());
+          if (keys != null) {
+            review.addUnaccepted(item, finding, keys, names);
+          }
+          (keys == null ? Optional.of(row) : keys.narrow(row))
+              .ifPresent(left -> review.rows.putIfAbsent(List.of(left.path(), left.actor()), left));
         } else if (item.state() == State.RESOLVED && item.isSecret() && names.hasKeys(finding.tenant())) {
           review.settle(scan.incident().id, item, finding, names, coversAllTenants);
         }
       });
     });
     return review;
+  }
+
+  /** Leaves its arguments unchanged, so that they can be used again. */
+  static DebtReview merge(List<DebtReview> reviews) {
+    DebtReview all = new DebtReview();
+    for (DebtReview review : reviews) {
+      review.rows.forEach(all.rows::putIfAbsent);
+      review.resolved.forEach((version, its) -> all.resolved.computeIfAbsent(version, _ -> new HashSet<>()).addAll(its));
+      all.unaccepted.putAll(review.unaccepted);
+      all.openIncidents.addAll(review.openIncidents);
+      all.settledGaps.addAll(review.settledGaps);
+    }
+    return all;
+  }
+
+  private void addUnaccepted(IncidentItem item, Finding finding, UnacceptedKeys keys, EntryNames names) {
+    Stream.concat(finding.entries().stream(), finding.copies().stream().map(Finding.Copy::source))
+        .filter(entry -> names.hasKeys(names.header(entry).tenant()))
+        .map(entry -> new SecretUse.Source(names.fullPath(entry), names.header(entry).version()))
+        .forEach(source -> unaccepted.put(new Knowledge(item.name(), item.actor(), source), keys));
   }
 
   private void settle(IncidentId incident, IncidentItem item, Finding finding, EntryNames names,
@@ -100,6 +131,13 @@ final class DebtReview {
         .flatMap(version -> resolved.getOrDefault(version, Set.of()).stream())
         .anyMatch(
             each -> use.path().startsWith(each.root) && (each.isAccepted ? use.actor().equals(each.actor) : isAssumed));
+  }
+
+  /** The row without the credentials that an incident has accepted for its identity; empty if it has no others. */
+  Optional<SecretUse> withoutAccepted(SecretUse use) {
+    UnacceptedKeys keys = unaccepted.get(new Knowledge(use.path(), use.actor(),
+        Objects.requireNonNullElse(use.source(), new SecretUse.Source(use.path(), use.version()))));
+    return keys == null ? Optional.of(use) : keys.narrow(use);
   }
 
   boolean isSettled(String gapId) {

@@ -44,9 +44,10 @@ public final class IncidentDebt {
   private final GapAcknowledgments acknowledgments;
   private final SharedFlush journalFlush;
   private final LogReader reader;
+  private final ClosedIncidentCache closed;
 
   IncidentDebt(ScanContext.Services services, IncidentScanner scanner, ScanJobs jobs,
-      GapAcknowledgments acknowledgments, SharedFlush journalFlush, LogReader reader) {
+      GapAcknowledgments acknowledgments, SharedFlush journalFlush, LogReader reader, ClosedIncidentCache closed) {
     this.services = services;
     this.records = new IncidentRecords(services.store());
     this.names = new EntryNames(services.store());
@@ -55,6 +56,7 @@ public final class IncidentDebt {
     this.acknowledgments = acknowledgments;
     this.journalFlush = journalFlush;
     this.reader = reader;
+    this.closed = closed;
   }
 
   /** Returns a page as {@link ExposureReports#find} does. */
@@ -101,6 +103,9 @@ public final class IncidentDebt {
   /** Each secret in the rotation debt, as far as this viewer's comparisons reach. */
   Set<String> pathsInDebt(Principal viewer) throws Exception {
     SecretUsesRequest request = new SecretUsesRequest("", "", null, null, "");
+    if (!records.list(null).isEmpty()) {
+      scanner.flushJournals();
+    }
     DebtReview review = review(viewer, null, request);
     Set<String> paths = new HashSet<>();
     String next = "";
@@ -116,8 +121,12 @@ public final class IncidentDebt {
   }
 
   private DebtReview review(Principal viewer, @Nullable Integer scope, SecretUsesRequest request) throws Exception {
-    return scanner.viewAll(scope, incident -> isDebt(request) || isAbout(incident, request), viewer,
-        request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE,
+    IncidentScan.Depth depth = request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE;
+    if (isDebt(request)) {
+      return services.trail()
+          .runAsNode((indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(closed, depth));
+    }
+    return scanner.viewAll(scope, incident -> isAbout(incident, request), viewer, depth,
         scans -> DebtReview.of(scans, names, scope == null));
   }
 
@@ -140,7 +149,9 @@ public final class IncidentDebt {
   /** The blast radius shows what an identity knows, whatever has been decided since. */
   private SecretUsesAnswer combine(SecretUsesAnswer found, SecretUsesRequest request, @Nullable Integer scope,
       DebtReview review, String next) {
-    List<SecretUse> uses = found.uses().stream().filter(use -> !isDebt(request) || !review.isSettled(use)).toList();
+    List<SecretUse> uses = !isDebt(request)
+        ? found.uses()
+        : found.uses().stream().filter(use -> !review.isSettled(use)).flatMap(use -> review.withoutAccepted(use).stream()).toList();
     List<AuditGap> gaps = new ArrayList<>();
     Set<String> notes = new LinkedHashSet<>(found.notes());
     Map<String, Long> acknowledged = isDebt(request) && !found.gaps().isEmpty()

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads incidents from the log. Nothing is cached, so nothing outlasts a tenant's keys. Thread-safe. */
+/** Reads incidents from the log. Thread-safe. */
 record IncidentRecords(EventStore store) {
 
   /** In one tenant or, for null, in all whose keys this node has. */

@@ -39,7 +39,7 @@ public final class IncidentServices implements AutoCloseable {
   public final IncidentMonitor monitor;
   private final SharedFlush journalFlush;
   private final ScanJobs jobs = new ScanJobs();
-  private final RunningTask expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, jobs::expire).start();
+  private final RunningTask expiry;
 
   /** @param id its SPIFFE ID */
   public record Node(String name, String id, Roles roles, EventStore store, LogReader reader, LogWriter writer,
@@ -65,9 +65,14 @@ public final class IncidentServices implements AutoCloseable {
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
-    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader());
+    ClosedIncidentCache closed = new ClosedIncidentCache(store);
+    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader(), closed);
     monitor = new IncidentMonitor(services, scanner, debt,
         authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
+    expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, () -> {
+      jobs.expire();
+      closed.expire();
+    }).start();
   }
 
   /** Makes all nodes commit their pending audit records, and returns those that could not. */

@@ -70,6 +70,11 @@ final class CopyLocator {
     return Set.copyOf(credentials.stored().rule().keys());
   }
 
+  /** The entry of the version to which a removed one was probably moved. */
+  Optional<Long> destinationOf(VersionAt removed) {
+    return moves.findDestination(removed);
+  }
+
   /** The destination of a move stands in for the removed version. */
   private List<CopyFinder.Copy> copiesAfterMove(VersionAt removed) {
     List<CopyFinder.Copy> copies = new ArrayList<>();

@@ -51,7 +51,7 @@ public final class ExposedValues {
    */
   public record Shared(String path, long version, long entry, boolean isCurrent, Map<Long, Set<String>> matches) {}
 
-  private final ValueComparison comparison;
+  final ValueComparison comparison;
   private final SecretLookup secrets;
 
   ExposedValues(ValueComparison comparison) {
