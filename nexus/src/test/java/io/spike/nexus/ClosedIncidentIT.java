@@ -187,7 +187,8 @@ class ClosedIncidentIT {
     IncidentResponse scan = t.responder.get(id);
     t.pilot.ok(IncidentEndpoints.RESOLVE_INCIDENT.target(),
         "{'id':'%s','items':['%s'],'reason':'local','seen':'%s','force':true}".formatted(id,
-            scan.credentials().stream().filter(each -> each.name().equals("dev_password")).findFirst().orElseThrow().id(),
+            scan.credentials().stream().filter(each -> each.name().equals("dev_password")).findFirst().orElseThrow()
+                .id(),
             scan.scanned()));
 
     assertThat(t.responder.uses("")).flatMap(SecretUsesAnswer::uses).extracting(SecretUse::carried)

@@ -236,7 +236,7 @@ class IncidentReopeningIT {
         .replace("\"roles\"", "'subjectClaim':'email','roles'"));
 
     assertThat(Responder.unresolved(new Responder(t.admin).preview("eve@example.org")))
-        .contains("exposed login corp:eve@example.org", 
+        .contains("exposed login corp:eve@example.org",
             "unknown gap provider_unverified providers")
         .noneMatch(item -> item.contains("foreign") || item.contains("same:"));
     assertThat(t.responder.preview("corp:eve@example.org").items())

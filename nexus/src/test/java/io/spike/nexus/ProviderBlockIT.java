@@ -184,7 +184,8 @@ class ProviderBlockIT {
     assertThat(canLogIn("old")).isTrue();
     assertThat(canLogIn("new")).isFalse();
     assertThat(Responder.unresolved(superuser.preview(ann))).contains("exposed login " + t.login("old:" + ann));
-    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.BLOCK, "{'issuer':'" + name + "','subject':'" + ann + "'}").warnings())
+    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.BLOCK, "{'issuer':'" + name + "','subject':'" + ann + "'}")
+        .warnings())
         .anyMatch(text -> text.contains("does not cover " + t.login("old")));
   }
 }

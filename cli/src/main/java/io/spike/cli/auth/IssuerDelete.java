@@ -33,8 +33,9 @@ final class IssuerDelete extends ClusterVerb {
         console.notice(
             "warning: this also deletes the issuer's blocks; to create it again with them, first save 'spike auth issuer get -f yaml'");
       if (!issuer.blockedSubjects().isEmpty() && issuer.tenant().isEmpty() && !issuer.isAppRole())
-        console.notice("warning: blocked people can then log in at tenants' issuers of this provider, unless another system"
-            + " issuer has it; create that one first, and it takes over the blocks");
+        console.notice(
+            "warning: blocked people can then log in at tenants' issuers of this provider, unless another system"
+                + " issuer has it; create that one first, and it takes over the blocks");
       if (Confirmation.confirm(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
         client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
         console.out().println("Issuer '" + name + "' deleted.");

@@ -76,7 +76,8 @@ final class ClosedIncidentCache {
   private boolean hasKeysOf(@Nullable Snapshot snapshot) {
     try {
       return snapshot != null && store.sealManager().isUnsealed() && snapshot.tenants.entrySet().stream()
-          .allMatch(tenant -> tenant.getValue() == TenantAccess.NO_KEYS || store.keys().isTenantLoaded(tenant.getKey()));
+          .allMatch(
+              tenant -> tenant.getValue() == TenantAccess.NO_KEYS || store.keys().isTenantLoaded(tenant.getKey()));
     } catch (SealedException _) {
       return false;
     }

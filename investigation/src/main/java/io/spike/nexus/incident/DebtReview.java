@@ -79,7 +79,8 @@ final class DebtReview {
     DebtReview all = new DebtReview();
     for (DebtReview review : reviews) {
       review.rows.forEach(all.rows::putIfAbsent);
-      review.resolved.forEach((version, its) -> all.resolved.computeIfAbsent(version, _ -> new HashSet<>()).addAll(its));
+      review.resolved
+          .forEach((version, its) -> all.resolved.computeIfAbsent(version, _ -> new HashSet<>()).addAll(its));
       all.unaccepted.putAll(review.unaccepted);
       all.openIncidents.addAll(review.openIncidents);
       all.settledGaps.addAll(review.settledGaps);

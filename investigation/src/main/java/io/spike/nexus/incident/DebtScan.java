@@ -102,7 +102,9 @@ final class DebtScan {
       return Map.of();
     }
     Predicate<Long> isCopied = new ChangedValues(values, changes.secrets())::mayServeValueOf;
-    Predicate<Long> isLive = changes.has(Effect.SECRET_IDS) && viewer.isAdministrator() ? isCopied.or(secretIdTest()) : isCopied;
+    Predicate<Long> isLive = changes.has(Effect.SECRET_IDS) && viewer.isAdministrator()
+        ? isCopied.or(secretIdTest())
+        : isCopied;
     Map<IncidentId, Closed> unaffected = new HashMap<>();
     last.incidents().forEach((id, closed) -> {
       if (records.head(id) == closed.head() && Collections.disjoint(changes.secrets(), closed.dependencies().paths())
@@ -128,14 +130,16 @@ final class DebtScan {
 
   /** Compares no values. */
   private boolean hasRegainedAccess(IncidentId id, Closed closed, LogChanges changes) {
-    boolean isAffected = changes.has(Effect.ACCESS) || (changes.has(Effect.POLICIES) && closed.kinds().contains(Kind.POLICY))
+    boolean isAffected = changes.has(Effect.ACCESS)
+        || (changes.has(Effect.POLICIES) && closed.kinds().contains(Kind.POLICY))
         || (changes.has(Effect.SECRET_IDS) && closed.kinds().contains(Kind.SECRET_IDS));
     return isAffected && scan(records.load(id), IncidentScan.Depth.STATE,
         item -> !VALUE_KINDS.contains(item.kind()) && item.kind() != Kind.EXPORT).summary().isOpen();
   }
 
   private IncidentScan.Result scan(StoredIncident incident, IncidentScan.Depth depth, Predicate<Item> selection) {
-    return IncidentScan.run(services, incident, new IncidentScan.Request(viewer, depth, List.of(), selection), indexReader,
+    return IncidentScan.run(services, incident, new IncidentScan.Request(viewer, depth, List.of(), selection),
+        indexReader,
         view);
   }
 

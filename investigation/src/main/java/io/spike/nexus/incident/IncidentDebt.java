@@ -124,7 +124,8 @@ public final class IncidentDebt {
     IncidentScan.Depth depth = request.followsCopies() ? IncidentScan.Depth.COPIES : IncidentScan.Depth.STATE;
     if (isDebt(request)) {
       return services.trail()
-          .runAsNode((indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(closed, depth));
+          .runAsNode(
+              (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(closed, depth));
     }
     return scanner.viewAll(scope, incident -> isAbout(incident, request), viewer, depth,
         scans -> DebtReview.of(scans, names, scope == null));
@@ -151,7 +152,8 @@ public final class IncidentDebt {
       DebtReview review, String next) {
     List<SecretUse> uses = !isDebt(request)
         ? found.uses()
-        : found.uses().stream().filter(use -> !review.isSettled(use)).flatMap(use -> review.withoutAccepted(use).stream()).toList();
+        : found.uses().stream().filter(use -> !review.isSettled(use))
+            .flatMap(use -> review.withoutAccepted(use).stream()).toList();
     List<AuditGap> gaps = new ArrayList<>();
     Set<String> notes = new LinkedHashSet<>(found.notes());
     Map<String, Long> acknowledged = isDebt(request) && !found.gaps().isEmpty()

@@ -90,12 +90,10 @@ final class LogChanges {
       case RecordKind.RotationTest _ -> addSecret(entry, kind.keyOf(name).orElseThrow());
       case RecordKind.TenantDefaults _ -> Effect.ANYTHING;
       case RecordKind.SecretIds _ -> Effect.SECRET_IDS;
-      case RecordKind.IdCutoff _, RecordKind.LoginCutoff _, RecordKind.JwtCutoff _, RecordKind.IdBlocks _,
-          RecordKind.AccountSubjects _, RecordKind.SubjectAccounts _, RecordKind.ShardHolders _,
-          RecordKind.TransitKeys _ -> Effect.ACCESS;
-      case RecordKind.Mounts _, RecordKind.TransitKeyNames _, RecordKind.Token _, RecordKind.LoginRoles _,
-          RecordKind.SecretIdCreator _, RecordKind.Groups _, RecordKind.NewestLogin _, RecordKind.Incident _,
-          RecordKind.AcknowledgedGaps _, RecordKind.ImportReceipts _, RecordKind.Pruning _ -> Effect.NONE;
+      case RecordKind.IdCutoff _,RecordKind.LoginCutoff _,RecordKind.JwtCutoff _,RecordKind.IdBlocks _,RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.ShardHolders _,RecordKind.TransitKeys _ ->
+        Effect.ACCESS;
+      case RecordKind.Mounts _,RecordKind.TransitKeyNames _,RecordKind.Token _,RecordKind.LoginRoles _,RecordKind.SecretIdCreator _,RecordKind.Groups _,RecordKind.NewestLogin _,RecordKind.Incident _,RecordKind.AcknowledgedGaps _,RecordKind.ImportReceipts _,RecordKind.Pruning _ ->
+        Effect.NONE;
     };
   }
 }

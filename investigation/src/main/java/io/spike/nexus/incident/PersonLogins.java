@@ -22,7 +22,8 @@ record PersonLogins(ScanContext scan) {
   List<IssuerScopedName> possibleLogins(String address, Stream<String> recordedLogins) {
     List<IssuerScopedName> known = Stream
         .concat(recordedLogins, scan.incident().items(Kind.LOGIN).stream().map(item -> item.finding.name()))
-        .flatMap(login -> IssuerScopedName.parse(login).stream()).filter(login -> login.name().equalsIgnoreCase(address))
+        .flatMap(login -> IssuerScopedName.parse(login).stream())
+        .filter(login -> login.name().equalsIgnoreCase(address))
         .map(login -> new IssuerScopedName(login.tenant(), login.issuer(), address)).distinct().toList();
     List<Issuer> issuers = issuers().stream().filter(IssuerHistory::hasPersonalSubjects).toList();
     Set<List<String>> providers = Stream

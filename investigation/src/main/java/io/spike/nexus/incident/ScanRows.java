@@ -48,7 +48,8 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
     statuses.forEach((item, status) -> {
       IncidentItem row = assessor.describe(item, status);
       boolean needsReview = listsValues && item.kind() == Kind.SECRET && row.needsForce() && !review.covers(item);
-      items.put(item.finding.id(), row.with(needsReview ? unlisted.placesIn(item) : List.of(), review.covers(item) || coveredLogins.contains(item.finding.id())));
+      items.put(item.finding.id(), row.with(needsReview ? unlisted.placesIn(item) : List.of(),
+          review.covers(item) || coveredLogins.contains(item.finding.id())));
     });
     return new ScanRows(sort(incident, items), review.describe(selection), listsValues
         ? unlisted.noteAbout(incident.items(Kind.SECRET).stream().filter(review::covers).toList()).stream().toList()

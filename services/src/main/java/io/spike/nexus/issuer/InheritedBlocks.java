@@ -43,7 +43,9 @@ record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer t
         boolean isDeleted = header.kind() == EntryKind.ISSUER_DELETED;
         TrustedIssuer source = registry.loadFromEntry(isDeleted ? header.previousSequence() : entry);
         if (ProviderAccounts.reaches(source.definition(), target)) {
-          long old = predatesUpgrade ? store.issuers().definitionSequence(owner, source.definition().name(), upgrade) : 0;
+          long old = predatesUpgrade
+              ? store.issuers().definitionSequence(owner, source.definition().name(), upgrade)
+              : 0;
           found.add(new InheritedBlocks(new ProviderAccounts(store), source, target,
               old == 0 ? new BlockedLogins(List.of()) : registry.loadFromEntry(old).ownBlocks(),
               isDeleted ? Clocks.instant(header.logTime()) : null));

@@ -65,7 +65,9 @@ public final class IssuerRegistry {
     }
     TenantClosedException.requireKeys(record.state());
     IssuerHead head = store.issuers().head(number.orElseThrow(), name);
-    return head.exists() ? Optional.of(loadWithInheritedBlocks(number.orElseThrow(), head.lastSequence(), GroupDirectory.LATEST)) : Optional.empty();
+    return head.exists()
+        ? Optional.of(loadWithInheritedBlocks(number.orElseThrow(), head.lastSequence(), GroupDirectory.LATEST))
+        : Optional.empty();
   }
 
   /** The issuers of a suspended tenant give tokens only to its pilots and auditors, who need them to revoke access. */

@@ -227,7 +227,8 @@ public final class Issuers {
         : providerBlocks.describeOtherBlocks(new IssuerScopedName(login.tenant(), login.issuer(), login.subject()),
             call.principal().scope().isPresent());
     if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
-      throw Failure.notFound(elsewhere.orElse("this login was never blocked; 'spike auth issuer get' lists the blocked ones"));
+      throw Failure
+          .notFound(elsewhere.orElse("this login was never blocked; 'spike auth issuer get' lists the blocked ones"));
     }
     if (isBlocked && !current.canHaveSubject(login.subject())) {
       throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"

@@ -139,7 +139,8 @@ public final class KnownCallers {
   }
 
   private Stream<TrustedIssuer> issuersOf(int tenant) {
-    return issuers.list(tenant).stream().map(issuer -> issuers.loadWithInheritedBlocks(tenant, issuer.version(), GroupDirectory.LATEST));
+    return issuers.list(tenant).stream()
+        .map(issuer -> issuers.loadWithInheritedBlocks(tenant, issuer.version(), GroupDirectory.LATEST));
   }
 
   private Optional<TrustedIssuer> issuerOf(IssuerScopedName name) {

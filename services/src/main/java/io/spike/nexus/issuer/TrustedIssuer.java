@@ -257,7 +257,8 @@ public final class TrustedIssuer {
 
   /** Whether a block, current or lifted, has revoked the subject's token from that time. */
   public boolean isRevoked(String subject, Instant issuedAt) {
-    return blocks.isRevoked(subject, issuedAt) || inherited.stream().anyMatch(each -> each.isRevoked(subject, issuedAt));
+    return blocks.isRevoked(subject, issuedAt)
+        || inherited.stream().anyMatch(each -> each.isRevoked(subject, issuedAt));
   }
 
   /** Whether a role can give this ID to several subjects, while some subject is blocked. */

@@ -31,7 +31,8 @@ public final class ChangedValues {
     SecretLookup secrets = comparison.secrets;
     served = paths.stream()
         .flatMap(path -> secrets.find(path).stream()
-            .flatMap(secret -> secret.versions().stream().map(each -> new VersionAt(path, secret, each.number(), each.sequence()))))
+            .flatMap(secret -> secret.versions().stream()
+                .map(each -> new VersionAt(path, secret, each.number(), each.sequence()))))
         .filter(secrets::isServed).toList();
     for (int id = 0; id < served.size(); id++) {
       Optional<VersionValues> version = comparison.comparer.valuesOf(served.get(id).sequence());

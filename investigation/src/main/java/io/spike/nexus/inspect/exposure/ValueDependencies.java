@@ -34,7 +34,8 @@ public record ValueDependencies(Set<String> paths, Set<Long> versions) {
   }
 
   public static ValueDependencies union(List<ValueDependencies> all) {
-    return new ValueDependencies(all.stream().flatMap(each -> each.paths.stream()).collect(Collectors.toUnmodifiableSet()),
+    return new ValueDependencies(
+        all.stream().flatMap(each -> each.paths.stream()).collect(Collectors.toUnmodifiableSet()),
         all.stream().flatMap(each -> each.versions.stream()).collect(Collectors.toUnmodifiableSet()));
   }
 }
