@@ -17,10 +17,12 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +97,15 @@ class LeakedValueCommandIT {
     return result;
   }
 
+  private void replace(int exitCode) {
+    pilot.input = newKey().getBytes(UTF_8);
+    run("incident replace 1 STRIPE_KEY --yes", exitCode);
+  }
+
+  private List<String> withOldKey(String... secrets) {
+    return Stream.of(secrets).filter(each -> nexus.run("secret get " + root + each).out().contains(key)).toList();
+  }
+
   private void assertNoIncident() {
     run("incident get 1", ExitCode.NOT_FOUND);
   }
@@ -121,7 +132,7 @@ class LeakedValueCommandIT {
     assertThat(run("audit rotation-debt --check", ExitCode.CHANGES).out()).contains("STRIPE_KEY");
     run("incident close 1", ExitCode.CONFLICT);
 
-    nexus.run("secret patch " + root + "stripe STRIPE_KEY=" + newKey());
+    replace(ExitCode.OK);
     run("incident close 1", ExitCode.CONFLICT);
     run("incident resolve 1 --replaced --reason revoked", ExitCode.OK);
     run("incident close 1", ExitCode.OK);
@@ -129,6 +140,29 @@ class LeakedValueCommandIT {
     nexus.run("secret put " + root + "again key=" + key);
     run("audit rotation-debt --check", ExitCode.CHANGES);
     run("incident get 1 --check", ExitCode.CHANGES);
+  }
+
+  @Test
+  void copyFromAfterLeakGetsNoNewValue() {
+    nexus.run("secret put " + root + "web .env=PORT=80\nSTRIPE_KEY=" + key + "\n");
+    Instant leaked = Instant.now();
+    nexus.run("secret put " + root + "planted key=" + key);
+    search(key, "--since " + leaked, ExitCode.OK);
+
+    replace(ExitCode.CHANGES);
+
+    assertThat(withOldKey("stripe", "web", "planted")).containsExactly("planted");
+  }
+
+  @Test
+  void removedOriginalDoesNotMakePlantedCopyTrusted() {
+    nexus.run("secret put " + root + "planted key=" + key, "secret patch " + root + "stripe port=1",
+        "secret destroy " + root + "stripe --versions 1 --yes");
+    search(key, "", ExitCode.INCOMPLETE);
+
+    replace(ExitCode.CHANGES);
+
+    assertThat(withOldKey("stripe", "planted")).hasSize(2);
   }
 
   @Test

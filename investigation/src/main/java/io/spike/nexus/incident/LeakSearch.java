@@ -151,7 +151,7 @@ final class LeakSearch {
 
   private void searchSecret(int tenant, String path, Secret secret) {
     if (text.search(path, secret)) {
-      hasRemovedVersions |= secret.versions().stream().filter(Secret.Version::hasValue).count() < secret.highest();
+      hasRemovedVersions |= LeakSource.hasRemovedVersions(secret);
     } else {
       scan.incident().add(LeakGap.UNSEARCHED_CLOSED_TENANT.newFinding(tenant));
     }

@@ -43,7 +43,7 @@ final class PlaceDoubts {
     List<Long> sources = sourcesOf(occurrence.credential());
     List<String> doubts = new ArrayList<>();
     int tenant = names.header(occurrence.entry()).tenant();
-    if (sources.stream().noneMatch(source -> names.header(source).tenant() == tenant)) {
+    if (!sources.isEmpty() && sources.stream().noneMatch(source -> names.header(source).tenant() == tenant)) {
       doubts.add("it is in another tenant than the exposed secret");
     }
     PlaceHistory.Arrival arrival = history.arrivalOf(occurrence);
@@ -72,6 +72,11 @@ final class PlaceDoubts {
 
   /** The versions from which the subject has the value, first exposure first. Its own copies are none. */
   private List<Long> sourcesOf(Credential credential) {
+    LeakSource leak = new LeakSource(scan);
+    List<Long> matches = leak.matchesOf(credential);
+    if (!matches.isEmpty()) {
+      return leak.isOldestOriginal(matches) ? matches.subList(0, 1) : List.of();
+    }
     List<Long> all = credential.item.finding.entries().stream().sorted(Comparator.comparingLong(this::exposedAt))
         .toList();
     return Stream.concat(all.stream().limit(1), all.stream().skip(1)
@@ -91,7 +96,8 @@ final class PlaceDoubts {
   private long exposedAt(long source) {
     long written = names.timeOf(source);
     Finding secret = scan.incident().item(names.secretOf(source)).map(item -> item.finding).orElse(null);
-    if (secret == null || secret.first() == 0) {
+    // A leaked token's later read does not date the leak of the values beside it.
+    if (secret == null || secret.first() == 0 || new LeakSource(scan).isMatch(source)) {
       return Math.max(written, scan.opening().since());
     }
     if (!scan.isKnown(source)) {
@@ -124,7 +130,8 @@ final class PlaceDoubts {
     long secret = names.secretOf(occurrence.entry());
     List<Long> entries = finding.references().stream().map(Finding.Reference::entry)
         .filter(entry -> names.secretOf(entry) == secret).toList();
-    return finding.entries().stream().allMatch(source -> names.secretOf(source) == secret)
+    return Stream.concat(finding.entries().stream(), new LeakSource(scan).matchesOf(occurrence.credential()).stream())
+        .allMatch(source -> names.secretOf(source) == secret)
         && Set.copyOf(entries).size() == entries.size();
   }
 }

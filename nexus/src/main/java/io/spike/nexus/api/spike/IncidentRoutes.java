@@ -19,7 +19,7 @@ public final class IncidentRoutes {
         route(IncidentEndpoints.OPEN_INCIDENT, incidents::open),
         route(IncidentEndpoints.PREVIEW_INCIDENT, incidents::preview),
         route(IncidentEndpoints.OPEN_VALUE_INCIDENT, services.leaks::open).authorizedBeforeBodyOn(Routes.INCIDENTS)
-.auditedAs(_ -> Routes.INCIDENTS + "?value"),
+            .auditedAs(_ -> Routes.INCIDENTS + "?value"),
         route(IncidentEndpoints.LIST_INCIDENTS, incidents::list),
         route(IncidentEndpoints.GET_INCIDENT, incidents::get).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.PLAN_REPLACEMENT, services.replacements::plan)
