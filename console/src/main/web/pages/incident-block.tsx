@@ -40,7 +40,7 @@ export function BlockLogins({ scan, reload }: { scan: Scan; reload(): void }) {
   const { subject, subjectType } = scan.incident;
   const name = ["path", "value"].includes(subjectType) ? "Whoever has the leaked value" : toReadable(subject);
   const logins = scan.items
-    .filter(({ kind, state }) => kind === "login" && state === "exposed")
+    .filter(({ kind, state, covered }) => kind === "login" && state === "exposed" && !covered)
     .map(({ name }) => name);
   const run = async () => {
     const found: string[] = [];
