@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeIncidentIT {
 
   /** They differ in every run. */
-  private static final String ITEM_ID = "(?m)^[0-9a-f]{12}(?=  )";
+  private static final String ITEM_ID = "(?m)(?<=^  )[0-9a-f]{12}(?=  )";
 
   @Test
   void commandsPrintDocumentedOutput(@TempDir Path home) throws Exception {

@@ -49,7 +49,7 @@ class IncidentCommandsIT {
 
     Shell.Result refused = nexus.shell().run("incident close " + id);
     assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(refused.out()).contains("spike secret patch " + path + " key=@FILE",
+    assertThat(refused.out()).contains("in " + path + "#key", "spike incident replace " + id + " key",
         "spike auth block spiffe://spike.ist/ann");
     assertThat(exitCode("incident resolve " + id + " --kind secret --reason done")).isEqualTo(ExitCode.CONFLICT);
     assertThat(exitCode("incident rotate " + id + " --wait 0")).isEqualTo(ExitCode.CHANGES);
