@@ -222,4 +222,79 @@ class IncidentCredentialsIT {
 
     assertThat(tasks(t, t.block("sam"))).containsExactly("exposed API_KEY web#.env:API_KEY");
   }
+
+  @Test
+  void markDoesNotResolveReplacedValueOfSameName() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-same-name");
+    putEnv(t, "shared/web", "HOOK=" + IncidentTenant.newValue());
+    String id = offboardReader(t, "shared/web");
+    putEnv(t, "shared/web", "HOOK=" + IncidentTenant.newValue());
+    t.responder.get(id);
+
+    mark(t, t.pilot, "add", "HOOK");
+
+    assertThat(tasks(t, id)).containsExactly("replaced HOOK");
+  }
+
+  @Test
+  void markOnUrlDoesNotClearCurrentVersion() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-url");
+    mark(t, t.pilot, "add", "url");
+    t.pilot.put(t.path("shared/db"), "{'url':'postgres://app:" + IncidentTenant.newValue() + "@db/shop'}");
+    putEnv(t, "shared/git", "url=https://" + IncidentTenant.newValue() + "@git.example.org/shop");
+    t.read(t.logIn("default", "ann"), "shared/db");
+
+    assertThat(t.responder.unresolved(offboardReader(t, "shared/git"))).hasSize(2);
+  }
+
+  @Test
+  void acceptedValueDoesNotCoverUnnamedLine() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-unnamed");
+    putEnv(t, "shared/web", "DEV_PASSWORD=changeme", "correct horse battery staple");
+    String id = offboardReader(t, "shared/web");
+
+    decide(t, id, "DEV_PASSWORD", true);
+
+    assertThat(tasks(t, id)).containsExactly("exposed shared/web");
+  }
+
+  @Test
+  void tokenIsNeverShownAsName() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-name");
+    String token = IncidentTenant.newValue();
+    t.pilot.put(t.path("shared/web"), "{'api_keys':{'" + token + "':'alice'}}");
+
+    assertThat(t.responder.get(offboardReader(t, "shared/web")).toString()).doesNotContain(token);
+  }
+
+  @Test
+  void acceptedCopyDoesNotCoverValueThatItGetsLater() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-later");
+    String key = "API_KEY=" + IncidentTenant.newValue();
+    putEnv(t, "shared/web", key, "DEV_PASSWORD=changeme");
+    putEnv(t, "copy", "DEV_PASSWORD=changeme");
+    String id = offboardReader(t, "shared/web");
+    t.responder.resolve(id, item -> item.kind().equals("copy"), true);
+
+    putEnv(t, "copy", key);
+    putEnv(t, "shared/web");
+
+    assertThat(tasks(t, id)).contains("exposed API_KEY copy#.env:API_KEY");
+  }
+
+  @Test
+  void markedValueStaysResolvedAfterItsSourceIsRemoved() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-marked-source");
+    putEnv(t, "shared/web", PRICE);
+    putEnv(t, "copy", "OTHER_" + PRICE);
+    String id = offboardReader(t, "shared/web");
+    t.responder.get(id);
+    mark(t, t.pilot, "add", "PRICE");
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    putEnv(t, "shared/web", PRICE);
+    t.pilot.ok("/v1/secrets/destroy", "{'path':'" + t.path("shared/web") + "','versions':[1]}");
+
+    assertClosedForEveryone(t, id);
+  }
 }

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The non-secret marks that cover some rows of an incident, and none of its other credentials. */
 final class MarkPlan {
@@ -26,6 +27,9 @@ final class MarkPlan {
   MarkPlan(IncidentCalls.Scan scan, Set<IncidentItem> rows) throws CommandException {
     List<CredentialPlace> others = scan.response().credentials().stream().filter(row -> !rows.contains(row))
         .flatMap(row -> row.places().stream()).toList();
+    // A replaced credential has no places, but its new value has the same name.
+    Set<String> replaced = scan.response().credentials().stream()
+        .filter(row -> row.places().isEmpty() && !row.basis().equals(IncidentItem.EVIDENCE)).map(IncidentItem::name).collect(Collectors.toSet());
     for (IncidentItem row : rows) {
       List<CredentialPlace> places = row.places().stream().filter(place -> !place.mark().isEmpty()).toList();
       if (places.isEmpty())
@@ -37,8 +41,7 @@ final class MarkPlan {
             .map(CredentialPlace::path).toList();
         if (sameName.contains(place.path()))
           throw refusal(scan, row, "has the same name as another credential in " + place.path());
-        boolean isLocal = place.localMark()
-            || sameName.stream().map(MarkPlan::tenantOf).anyMatch(tenant::equals);
+        boolean isLocal = place.localMark() || replaced.contains(place.mark()) || sameName.stream().map(MarkPlan::tenantOf).anyMatch(tenant::equals);
         (isLocal ? namesBySecret : namesByTenant).computeIfAbsent(isLocal ? place.path() : tenant, _ -> new TreeSet<>())
             .add(place.mark());
       }

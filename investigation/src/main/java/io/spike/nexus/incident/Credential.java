@@ -59,6 +59,17 @@ final class Credential {
     return !item.finding.entries().isEmpty() && item.finding.entries().stream().noneMatch(scan::isKnown);
   }
 
+  /** Whether it was marked as not secret in versions that have since been removed. */
+  boolean wasMarkedInRemovedVersions(EntryNames names) {
+    Set<Long> sources = item.finding.entries();
+    return item.evidence().isPresent() && (fields.isEmpty() || (!sources.isEmpty() && sources.stream().noneMatch(names::hasValue)));
+  }
+
+  /** Whether it had no row yet when a decision on one of its secrets was made. */
+  boolean isNewerThan(Item.Decision decision) {
+    return item.changedAt() == 0 || item.changedAt() > decision.entry();
+  }
+
   static CredentialPlace placeOf(String path, long version, ValueField field) {
     ValueField.Range range = field.range();
     return new CredentialPlace(path, version, field.key(), field.name().equals(field.key()) ? "" : field.name(),

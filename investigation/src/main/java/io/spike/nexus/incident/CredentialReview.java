@@ -4,6 +4,7 @@ import io.spike.api.CredentialPlace;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.nexus.incident.CredentialSearch.Coverage;
+import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding.Kind;
 import java.util.Comparator;
@@ -67,7 +68,7 @@ final class CredentialReview {
     Item item = credential.item;
     statuses.put(credential, found);
     // Its mark was removed, or has turned out to be the subject's.
-    if (item.evidence().isPresent() && found.evidence() == null && !credential.fields.isEmpty()) {
+    if (item.evidence().isPresent() && found.evidence() == null && !credential.wasMarkedInRemovedVersions(scan.names())) {
       item.reopen();
     }
     assessor.assess(item, found);
@@ -76,10 +77,20 @@ final class CredentialReview {
       item.finding.addAbsence(scan.store().state().sequence());
     }
     List<Item> secrets = credential.secretItems(scan);
-    if (!item.isResolved() && credential.servedBy.isEmpty() && !secrets.isEmpty()
-        && secrets.stream().allMatch(Item::isResolved)) {
+    if (!item.isResolved() && credential.servedBy.isEmpty() && secrets.stream().allMatch(Item::isResolved) && secrets.stream().anyMatch(secret -> vouchesFor(secret, credential))) {
       item.resolveThrough(weakest(secrets));
     }
+  }
+
+  /** Neither a mark nor a confirmation from before the replacement says that the old value is revoked. */
+  private static boolean vouchesFor(Item secret, Credential credential) {
+    long absentAt = credential.item.finding.absentAt();
+    return secret.decision().map(decision -> decision.isAccepted() || decision.entry() > absentAt || credential.isNewerThan(decision))
+        .orElseGet(() -> absentAt == 0 || secret.evidence().filter(each -> each.entry() != 0).isPresent());
+  }
+
+  private boolean hasUnlistedValues(Item secret) {
+    return secret.finding.entries().stream().flatMap(entry -> index.fieldsOf(entry).stream()).anyMatch(VersionFields::hasUnlistedValues);
   }
 
   private void reconcile(Item item, Status own, Coverage coverage) {
@@ -92,7 +103,7 @@ final class CredentialReview {
     boolean isServed = credentials.stream().anyMatch(each -> each.servedBy.contains(secret));
     boolean isDone = rows.stream().allMatch(Item::isResolved);
     if (!item.isResolved() && own.state() == State.EXPOSED
-        && ((coverage == Coverage.COMPARED && !isServed)
+        && ((coverage == Coverage.COMPARED && !isServed) || (isDone && hasUnlistedValues(item))
             || ((isDone || !isServed) && assessor.secrets.needsRotation(item)))) {
       return;
     }
@@ -123,7 +134,7 @@ final class CredentialReview {
   /** Those for which no item stands, so that the items alone never look finished too early. */
   Map<Long, IncidentItem> describeAsItems(Predicate<Item> selection) {
     return describe(each -> selection.test(each.item) && (each.secretItems(scan).isEmpty()
-        || (!each.item.isResolved() && status.isVisible(each)
+        || (!each.item.isResolved() && scan.isAuthoritative()
             && each.secretItems(scan).stream().allMatch(Item::isResolved))),
         true);
   }

@@ -119,12 +119,12 @@ final class CredentialSearch {
   void followReferences(Credential credential, boolean searchesCopies) {
     Finding finding = credential.item.finding;
     boolean isWaived = !finding.entries().isEmpty()
-        && finding.entries().stream().allMatch(source -> isSettled(credential, source));
+        && finding.entries().stream().allMatch(source -> decisionsOn(credential, source).anyMatch(decision -> finding.absentAt() == 0 || wasServed(credential, source, decision.entry())));
     boolean isFollowed = !uncompared.contains(credential) && finding.entries().stream()
         .anyMatch(source -> names.hasValue(source) && scan.isKnown(source)
             && scan.itemsOfSecret(source).noneMatch(Item::isAccepted));
     credential.hasAcceptedPlace |= isWaived;
-    if (isWaived || isFollowed) {
+    if (isWaived || isFollowed || credential.wasMarkedInRemovedVersions(names)) {
       return;
     }
     List<Finding.Reference> kept = credential.fields.reversed().keySet().stream()
@@ -198,13 +198,16 @@ final class CredentialSearch {
 
   /** A decision on a whole secret covers the credentials that it served then, and not those that were replaced. */
   private boolean isSettled(Credential credential, long entry) {
-    return scan.itemsOfSecret(entry).flatMap(item -> item.decision().stream())
-        .filter(decision -> decision.isAccepted() || credential.isAssumed(scan))
-        .anyMatch(
-            decision -> credential.item.finding.absentAt() == 0 || wasServed(credential, entry, decision.entry()));
+    return decisionsOn(credential, entry).anyMatch(decision -> wasServed(credential, entry, decision.entry())
+        || (credential.item.finding.absentAt() == 0 && credential.isNewerThan(decision)));
   }
 
-  /** Whether the secret got the credential again between its absence and a decision. */
+  private Stream<Item.Decision> decisionsOn(Credential credential, long entry) {
+    return scan.itemsOfSecret(entry).flatMap(item -> item.decision().stream())
+        .filter(decision -> decision.isAccepted() || credential.isAssumed(scan));
+  }
+
+  /** Whether the secret had the credential before a decision, and after any absence. */
   private boolean wasServed(Credential credential, long entry, long decision) {
     Finding finding = credential.item.finding;
     return finding.references().stream().map(Finding.Reference::entry)

@@ -9,6 +9,7 @@ import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class ItemAssessor {
     if (found == null || item.decision().isPresent()) {
       return status;
     }
-    if (!scan.isAuthoritative() && (item.kind() == Kind.SECRET || item.kind() == Kind.COPY)) {
+    if (!scan.isAuthoritative() && Set.of(Kind.SECRET, Kind.COPY, Kind.CREDENTIAL).contains(item.kind())) {
       // A value may still be inside a longer text, which this viewer's scan does not search.
       return Status
           .of(State.REPLACED, status.name(), status.detail() + "; resolved, but not yet seen by an administrator",

@@ -130,11 +130,15 @@ final class SecretLookup {
 
   /** The keys whose values do not count: those that the request names, and those that the secret and its tenant store. */
   Set<String> ignoredKeys(String path) {
-    return ignoredKeysByPath.computeIfAbsent(path, this::loadIgnoredKeys);
+    return ignoredKeysByPath.computeIfAbsent(path, _ -> {
+      Set<String> keys = storedMarks(path);
+      keys.addAll(options.ignoredKeys());
+      return keys;
+    });
   }
 
-  private Set<String> loadIgnoredKeys(String path) {
-    Set<String> keys = new HashSet<>(options.ignoredKeys());
+  Set<String> storedMarks(String path) {
+    Set<String> keys = new HashSet<>();
     TenantPath at = TenantPath.parse(path);
     settings(at).ifPresent(secret -> {
       String root = DerivedKey.tenantRoot(path);

@@ -42,8 +42,9 @@ final class VersionComparer {
 
   /** The same with its fields and marks, which costs more. */
   Optional<VersionValues> withFields(VersionAt version) {
-    return load(new Cached(version.sequence(), true),
-        () -> fingerprints.withFields(version.sequence(), secrets.ignoredKeys(version.path())));
+    // The keys of a request would let others test guesses of the names inside a text.
+    return load(new Cached(version.sequence(), true), () -> fingerprints.withFields(version.sequence(),
+        rules.mayRead(version) ? secrets.ignoredKeys(version.path()) : secrets.storedMarks(version.path())));
   }
 
   boolean hasOnlyMarkedValues(VersionAt version) {

@@ -24,6 +24,9 @@ public final class VersionFields {
   private static final int MAX_FIELDS = 1000;
   private static final Set<String> GENERAL_NAMES = Set.of("value", "key", "data", "id");
 
+  /** Whoever marks such a name does not mean a token in every address of that name. */
+  private static final Set<String> ADDRESS_NAMES = Set.of("url", "uri", "endpoint", "host", "server", "address");
+
   private final KeyedHash hash;
   private final Set<String> marks;
   private final Map<List<Integer>, ValueField> byPosition = new LinkedHashMap<>();
@@ -32,7 +35,7 @@ public final class VersionFields {
   private final Set<Name> names = new LinkedHashSet<>();
   private int strings;
   private boolean hasMark;
-  private boolean hasUnnamedText;
+  private boolean hasUnlistedValues;
   private boolean isComplete = true;
   private boolean countsDoubtful;
 
@@ -91,7 +94,7 @@ public final class VersionFields {
     strings++;
     addNames(key, name, text);
     if (!marks.contains(key)) {
-      hasUnnamedText |= scanner.hasBareLines();
+      hasUnlistedValues |= scanner.hasBareLines();
       isComplete &= scanner.isComplete()
           && (!sensitivity.isSensitive() || added.all.stream().anyMatch(field -> !field.isDoubtful()));
     }
@@ -103,7 +106,7 @@ public final class VersionFields {
     boolean isFile = text.content.contains("\n") || text.content.at(0) == '{';
     for (String each : isFile ? text.labels.stream().map(label -> textOf(label.name())).toList() : List.of(name)) {
       hasMark |= marks.contains(each);
-      if (names.size() < MAX_FIELDS) {
+      if (names.size() < MAX_FIELDS && !mayBeToken(each)) {
         names.add(new Name(key, each));
       }
     }
@@ -111,23 +114,29 @@ public final class VersionFields {
 
   private ValueField describe(TermTree.Field field, Name outer, int member, long fieldsUnderName) {
     Slice label = field.context().name();
-    String name = label == null ? outer.name : textOf(label);
+    String given = label == null ? outer.name : textOf(label);
+    String name = mayBeToken(given) ? outer.key : given;
     List<Slice> levels = Stream.concat(field.context().encodings().stream(), Stream.of(field.range())).toList();
-    ValueField.Naming naming = namingOf(field, name, fieldsUnderName);
+    boolean fillsName = fieldsUnderName == 1 && field.fillsName();
+    boolean isInUrl = isUrlPassword(field.range())
+        || (!fillsName && field.sensitivity().isSensitive() && ADDRESS_NAMES.contains(name.toLowerCase(Locale.ROOT)));
+    hasUnlistedValues |= isInUrl && marks.contains(outer.key);
+    ValueField.Naming naming = isInUrl || fieldsUnderName > 1 || !name.equals(given) ? ValueField.Naming.SHARED : namingOf(field, name, fillsName);
     boolean isNested = levels.size() > 1 && field.range().length() < field.range().bytes.length;
     return new ValueField(outer.key, name, naming,
         Stream.concat(Stream.of(strings), levels.stream().map(level -> level.from)).toList(),
         new ValueField.Range(member, levels.getFirst().from, levels.getFirst().length(), isNested),
         field.forms().stream().map(Text.Term::range).map(form -> hash.of(form.bytes, form.from, form.to))
             .collect(Collectors.toSet()),
-        !field.sensitivity().isSensitive(), marks.contains(outer.key) || isMarked(field, name),
+        !field.sensitivity().isSensitive(), marks.contains(outer.key) || (marks.contains(name) && !isInUrl),
         field.forms().stream().allMatch(form -> form.sensitivity() == Sensitivity.DISTINCTIVE),
         levels.stream().map(level -> new ByteRange(level.from, level.length())).toList());
   }
 
-  /** Tenants have marked keys such as {@code url}, without meaning the password in every URL of that name in a file. */
-  private boolean isMarked(TermTree.Field field, String name) {
-    return marks.contains(name) && !isUrlPassword(field.range());
+  /** In a map from API keys to their owners, the name is the secret. */
+  private static boolean mayBeToken(String name) {
+    Slice word = new Slice(name.getBytes(UTF_8));
+    return Shapes.isRandom(word) && (word.hasAny(ByteSet.DIGITS) || Names.ofField(word) == NameKind.OTHER);
   }
 
   private static boolean isUrlPassword(Slice field) {
@@ -135,13 +144,13 @@ public final class VersionFields {
     return text.at(field.from - 1) == ':' && text.at(field.to) == '@';
   }
 
-  private static ValueField.Naming namingOf(TermTree.Field field, String name, long fieldsUnderName) {
-    if (field.fillsName()) {
+  private static ValueField.Naming namingOf(TermTree.Field field, String name, boolean fillsName) {
+ if (fillsName) {
       return Names.ofKey(name, name) == NameKind.CREDENTIAL || GENERAL_NAMES.contains(name.toLowerCase(Locale.ROOT))
           ? ValueField.Naming.GENERAL
           : ValueField.Naming.SPECIFIC;
     }
-    return fieldsUnderName > 1 || isUrlPassword(field.range()) || field.context().named().contains("\n")
+    return field.context().named().contains("\n")
         ? ValueField.Naming.SHARED
         : ValueField.Naming.PART;
   }
@@ -172,6 +181,11 @@ public final class VersionFields {
     return !field.isMarked() && (countsDoubtful || !field.isDoubtful());
   }
 
+  /** Whether it has a line without a name, or a URL with a credential under a marked key. */
+  public boolean hasUnlistedValues() {
+    return hasUnlistedValues;
+  }
+
   public List<Name> names() {
     return List.copyOf(names);
   }
@@ -183,6 +197,6 @@ public final class VersionFields {
 
   /** Whether a person has marked some of it, and the rest are recognized settings. */
   public boolean hasOnlyMarkedValues() {
-    return hasMark && isComplete && !hasUnnamedText && all().stream().allMatch(ValueField::isMarked);
+    return hasMark && isComplete && !hasUnlistedValues && all().stream().allMatch(ValueField::isMarked);
   }
 }
