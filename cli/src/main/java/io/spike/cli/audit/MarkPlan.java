@@ -29,7 +29,8 @@ final class MarkPlan {
         .flatMap(row -> row.places().stream()).toList();
     // A replaced credential has no places, but its new value has the same name.
     Set<String> replaced = scan.response().credentials().stream()
-        .filter(row -> row.places().isEmpty() && !row.basis().equals(IncidentItem.EVIDENCE)).map(IncidentItem::name).collect(Collectors.toSet());
+        .filter(row -> row.places().isEmpty() && !row.basis().equals(IncidentItem.EVIDENCE)).map(IncidentItem::name)
+        .collect(Collectors.toSet());
     for (IncidentItem row : rows) {
       List<CredentialPlace> places = row.places().stream().filter(place -> !place.mark().isEmpty()).toList();
       if (places.isEmpty())
@@ -41,7 +42,8 @@ final class MarkPlan {
             .map(CredentialPlace::path).toList();
         if (sameName.contains(place.path()))
           throw refusal(scan, row, "has the same name as another credential in " + place.path());
-        boolean isLocal = place.localMark() || replaced.contains(place.mark()) || sameName.stream().map(MarkPlan::tenantOf).anyMatch(tenant::equals);
+        boolean isLocal = place.localMark() || replaced.contains(place.mark())
+            || sameName.stream().map(MarkPlan::tenantOf).anyMatch(tenant::equals);
         (isLocal ? namesBySecret : namesByTenant).computeIfAbsent(isLocal ? place.path() : tenant, _ -> new TreeSet<>())
             .add(place.mark());
       }

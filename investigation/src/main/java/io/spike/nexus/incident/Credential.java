@@ -62,7 +62,8 @@ final class Credential {
   /** Whether it was marked as not secret in versions that have since been removed. */
   boolean wasMarkedInRemovedVersions(EntryNames names) {
     Set<Long> sources = item.finding.entries();
-    return item.evidence().isPresent() && (fields.isEmpty() || (!sources.isEmpty() && sources.stream().noneMatch(names::hasValue)));
+    return item.evidence().isPresent()
+        && (fields.isEmpty() || (!sources.isEmpty() && sources.stream().noneMatch(names::hasValue)));
   }
 
   /** Whether it had no row yet when a decision on one of its secrets was made. */

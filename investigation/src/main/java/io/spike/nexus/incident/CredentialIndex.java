@@ -33,8 +33,10 @@ final class CredentialIndex {
     this.names = scan.names();
     // In the order of the entries, because large versions displace each other from the cache.
     Map<Finding.Reference, ValueField> found = new HashMap<>();
-    stored.stream().flatMap(item -> item.finding.references().stream()).sorted(Comparator.comparingLong(Finding.Reference::entry))
-        .forEach(each -> fieldsOf(each.entry()).flatMap(fields -> fields.at(each.position())).ifPresent(field -> found.put(each, field)));
+    stored.stream().flatMap(item -> item.finding.references().stream())
+        .sorted(Comparator.comparingLong(Finding.Reference::entry))
+        .forEach(each -> fieldsOf(each.entry()).flatMap(fields -> fields.at(each.position()))
+            .ifPresent(field -> found.put(each, field)));
     for (Item item : stored) {
       Credential credential = new Credential(item);
       all.add(credential);

@@ -68,7 +68,8 @@ final class CredentialReview {
     Item item = credential.item;
     statuses.put(credential, found);
     // Its mark was removed, or has turned out to be the subject's.
-    if (item.evidence().isPresent() && found.evidence() == null && !credential.wasMarkedInRemovedVersions(scan.names())) {
+    if (item.evidence().isPresent() && found.evidence() == null
+        && !credential.wasMarkedInRemovedVersions(scan.names())) {
       item.reopen();
     }
     assessor.assess(item, found);
@@ -77,7 +78,8 @@ final class CredentialReview {
       item.finding.addAbsence(scan.store().state().sequence());
     }
     List<Item> secrets = credential.secretItems(scan);
-    if (!item.isResolved() && credential.servedBy.isEmpty() && secrets.stream().allMatch(Item::isResolved) && secrets.stream().anyMatch(secret -> vouchesFor(secret, credential))) {
+    if (!item.isResolved() && credential.servedBy.isEmpty() && secrets.stream().allMatch(Item::isResolved)
+        && secrets.stream().anyMatch(secret -> vouchesFor(secret, credential))) {
       item.resolveThrough(weakest(secrets));
     }
   }
@@ -85,12 +87,14 @@ final class CredentialReview {
   /** Neither a mark nor a confirmation from before the replacement says that the old value is revoked. */
   private static boolean vouchesFor(Item secret, Credential credential) {
     long absentAt = credential.item.finding.absentAt();
-    return secret.decision().map(decision -> decision.isAccepted() || decision.entry() > absentAt || credential.isNewerThan(decision))
+    return secret.decision()
+        .map(decision -> decision.isAccepted() || decision.entry() > absentAt || credential.isNewerThan(decision))
         .orElseGet(() -> absentAt == 0 || secret.evidence().filter(each -> each.entry() != 0).isPresent());
   }
 
   private boolean hasUnlistedValues(Item secret) {
-    return secret.finding.entries().stream().flatMap(entry -> index.fieldsOf(entry).stream()).anyMatch(VersionFields::hasUnlistedValues);
+    return secret.finding.entries().stream().flatMap(entry -> index.fieldsOf(entry).stream())
+        .anyMatch(VersionFields::hasUnlistedValues);
   }
 
   private void reconcile(Item item, Status own, Coverage coverage) {

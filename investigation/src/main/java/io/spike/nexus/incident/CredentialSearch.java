@@ -119,7 +119,8 @@ final class CredentialSearch {
   void followReferences(Credential credential, boolean searchesCopies) {
     Finding finding = credential.item.finding;
     boolean isWaived = !finding.entries().isEmpty()
-        && finding.entries().stream().allMatch(source -> decisionsOn(credential, source).anyMatch(decision -> finding.absentAt() == 0 || wasServed(credential, source, decision.entry())));
+        && finding.entries().stream().allMatch(source -> decisionsOn(credential, source)
+            .anyMatch(decision -> finding.absentAt() == 0 || wasServed(credential, source, decision.entry())));
     boolean isFollowed = !uncompared.contains(credential) && finding.entries().stream()
         .anyMatch(source -> names.hasValue(source) && scan.isKnown(source)
             && scan.itemsOfSecret(source).noneMatch(Item::isAccepted));

@@ -52,7 +52,8 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
           credential.places.isEmpty() ? List.of() : List.of(command(credential, argument)));
     }
     // Whoever replaced it took it for a credential, so a later mark was meant for another value of that name.
- if (credential.item.finding.absentAt() == 0 && !credential.fields.isEmpty() && credential.knownFields().values().stream().allMatch(ValueField::isMarked)) {
+    if (credential.item.finding.absentAt() == 0 && !credential.fields.isEmpty()
+        && credential.knownFields().values().stream().allMatch(ValueField::isMarked)) {
       return Status.resolved(name, detail, scan.evidence(SecretStatus.MARKED, 0));
     }
     if (!Credential.wasReplaced(credential.item.finding)

@@ -16,7 +16,8 @@ record UnlistedValues(ScanContext scan) {
   /** Of an exposed secret in which nothing looks like a credential; otherwise none. */
   List<CredentialPlace> placesIn(Item secret) {
     long entry = secret.secretEntry();
-    VersionFields fields = fieldsOf(entry).filter(each -> !each.hasUnlistedValues() && each.all().stream().noneMatch(each::isCredential))
+    VersionFields fields = fieldsOf(entry)
+        .filter(each -> !each.hasUnlistedValues() && each.all().stream().noneMatch(each::isCredential))
         .orElse(null);
     if (fields == null) {
       return List.of();

@@ -47,4 +47,9 @@ public final class ComposeMachine implements Machine {
   public void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected) throws IOException {
     Ownership.giveTo(Path.of(server.dataDirectory()), user(server));
   }
+
+  @Override
+  public boolean isReady(Server server) {
+    return false;
+  }
 }

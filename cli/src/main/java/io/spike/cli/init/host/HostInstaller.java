@@ -47,8 +47,11 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     if (!files.spec().usesSpire())
       publish(files.directory().resolve(Server.NEXUS.command()).resolve(ContextDirectory.BUNDLE));
     boolean changed = false;
+    // 'finish' takes new certificates as proof of new settings, so servers that work get them after their restart.
+    boolean restartsFirst = staysConnected && machine.isReady(Server.KEEPER) && machine.isReady(Server.NEXUS);
     for (Map.Entry<Server, Map<String, byte[]>> each : settings.entrySet()) {
-      changed |= copyFiles(each.getKey(), each.getValue());
+      copySettings(each.getKey(), each.getValue());
+      changed |= !restartsFirst && copyCertificates(each.getKey());
     }
     // Only now, because a server is not ready while the other has the files of another CA.
     for (Server server : Server.values()) {
@@ -56,6 +59,9 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
       machine.start(server, files, Files.exists(restartDue), staysConnected);
       console.out().flush();
       changed |= Files.deleteIfExists(restartDue);
+    }
+    for (Server server : Server.values()) {
+      changed |= copyCertificates(server);
     }
     console.out().println(
         changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
@@ -98,7 +104,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
         Files.readAllBytes(source), Ownership::publish);
   }
 
-  private boolean copyFiles(Server server, Map<String, byte[]> settings) throws IOException {
+  private void copySettings(Server server, Map<String, byte[]> settings) throws IOException {
     Path target = Path.of(server.configDirectory());
     PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
     for (Map.Entry<String, byte[]> file : settings.entrySet()) {
@@ -110,6 +116,11 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
       if (!settings.containsKey(name))
         Files.deleteIfExists(target.resolve(name));
     }
+  }
+
+  private boolean copyCertificates(Server server) throws IOException {
+    Path target = Path.of(server.configDirectory());
+    PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
     boolean changed = false;
     if (!files.spec().usesSpire()) {
       for (String name : List.of(ContextDirectory.BUNDLE, ContextDirectory.KEY, ContextDirectory.CERTIFICATE)) {

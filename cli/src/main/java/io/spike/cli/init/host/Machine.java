@@ -32,4 +32,7 @@ public interface Machine {
    */
   void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected)
       throws IOException, InterruptedException, CommandException;
+
+  /** Whether a server is known to serve with the files that it has now. */
+  boolean isReady(Server server) throws CommandException;
 }

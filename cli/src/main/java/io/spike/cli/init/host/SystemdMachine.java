@@ -88,7 +88,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     Path readinessDue = Path.of("/run", server.service() + ".readiness-due");
     if (!staysConnected)
       Files.deleteIfExists(readinessDue);
-    else if (hasNewSettings && wasRunning && healthStatus(server, "/ready") == 200)
+    else if (hasNewSettings && wasRunning && isReady(server))
       PrivateFiles.write(readinessDue, "");
     if (hasNewSettings || !wasRunning) {
       Programs.run("systemctl", "reset-failed", server.service());
@@ -98,6 +98,11 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     Files.deleteIfExists(readinessDue);
     if (hasNewSettings || !wasRunning)
       console.out().println((wasRunning ? "Restarted " : "Started ") + server.service() + ".");
+  }
+
+  @Override
+  public boolean isReady(Server server) throws CommandException {
+    return healthStatus(server, "/ready") == 200;
   }
 
   private String dropIn(Server server, BackupLocation backup) {

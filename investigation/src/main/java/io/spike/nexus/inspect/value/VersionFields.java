@@ -121,7 +121,9 @@ public final class VersionFields {
     boolean isInUrl = isUrlPassword(field.range())
         || (!fillsName && field.sensitivity().isSensitive() && ADDRESS_NAMES.contains(name.toLowerCase(Locale.ROOT)));
     hasUnlistedValues |= isInUrl && marks.contains(outer.key);
-    ValueField.Naming naming = isInUrl || fieldsUnderName > 1 || !name.equals(given) ? ValueField.Naming.SHARED : namingOf(field, name, fillsName);
+    ValueField.Naming naming = isInUrl || fieldsUnderName > 1 || !name.equals(given)
+        ? ValueField.Naming.SHARED
+        : namingOf(field, name, fillsName);
     boolean isNested = levels.size() > 1 && field.range().length() < field.range().bytes.length;
     return new ValueField(outer.key, name, naming,
         Stream.concat(Stream.of(strings), levels.stream().map(level -> level.from)).toList(),
@@ -145,7 +147,7 @@ public final class VersionFields {
   }
 
   private static ValueField.Naming namingOf(TermTree.Field field, String name, boolean fillsName) {
- if (fillsName) {
+    if (fillsName) {
       return Names.ofKey(name, name) == NameKind.CREDENTIAL || GENERAL_NAMES.contains(name.toLowerCase(Locale.ROOT))
           ? ValueField.Naming.GENERAL
           : ValueField.Naming.SPECIFIC;
