@@ -66,7 +66,8 @@ class AccessCommandsIT {
   void personIsGrantedAuditedAndBlockedByName() {
     String id = "spiffe://spike.ist/person/alice";
     String path = "tenants/personal/db";
-    access.put(path);
+    // Former readers of the other tests know the usual value.
+    access.run(0, "secret put " + path + " password=k3Jx9QmZ2pLw0");
     Shell alice = access.nexus.shell("person/alice");
     assertThat(access.run(0, "access grant person:alice tenants/personal/ --as reader"))
         .contains("person:alice is now reader");
