@@ -262,7 +262,7 @@ class IncidentCredentialsIT {
   void tokenIsNeverShownAsName() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "cred-name");
     String token = IncidentTenant.newValue();
-    t.pilot.put(t.path("shared/web"), "{'api_keys':{'" + token + "':'alice'}}");
+    t.vault(t.pilot, "POST secret/data/shared/web", "{'data':{'api_keys':{'" + token + "':'alice'}}}");
 
     assertThat(t.responder.get(offboardReader(t, "shared/web")).toString()).doesNotContain(token);
   }
