@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the formats that are sequences of {@code name=value}. Each pattern matches one statement, with its name and its
- * value as the first groups. A text with anything else has no values.
+ * value as the first groups. A text with anything else has no values. A statement that is commented out counts too.
  */
 final class Assignments {
 
@@ -31,6 +31,9 @@ final class Assignments {
           "\\s++\\z| *+([A-Za-z][\\w ]*+)= *+(\"[^\"]*+\"|'[^']*+'|\\{[^}]*+}|(?![\"'{])[^;\\r\\n]*+)(?:;|\\s*+\\z)");
   private static final Pattern LIBPQ = Pattern
       .compile("([A-Za-z_]++) *+= *+('(?:[^'\\\\]++|\\\\.)*+'|(?!')(?:[^\\s\\\\]++|\\\\.)++)(?:\\s*+\\z| ++)");
+  private static final Pattern COMMENT_START = Pattern.compile("[#;!][#;! \\t]*+");
+  /** Starts the section of a commented-out statement, so that it is never paired with an active user name. */
+  private static final String COMMENTED = "#";
   private static final Pattern ENV_NAME = Pattern.compile("(?i)(?:.*[._-]|dot)?env(?:rc|[._-].*)?");
   private static final Pattern OTHER_FILE_NAME = Pattern.compile(".*(?:properties|\\.ini|\\.toml|\\.cnf|npmrc)");
 
@@ -40,9 +43,10 @@ final class Assignments {
   static List<Scalar> parseDotenv(String name, String text) {
     List<Scalar> scalars = parse(DOTENV, text, 0, Quoting.ENV_BARE,
         Map.of('\'', Quoting.ENV_SINGLE, '"', Quoting.ENV_DOUBLE));
-    long upperCase = scalars.stream().filter(each -> each.path.getLast().matches("[A-Z0-9_]++")).count();
+    List<Scalar> active = scalars.stream().filter(each -> !each.path.getFirst().equals(COMMENTED)).toList();
+    long upperCase = active.stream().filter(each -> each.path.getLast().matches("[A-Z0-9_]++")).count();
     return !OTHER_FILE_NAME.matcher(name).matches()
-        && (ENV_NAME.matcher(name).matches() || 2 * upperCase > scalars.size())
+        && (ENV_NAME.matcher(name).matches() || 2 * upperCase > active.size())
             ? scalars
             : List.of();
   }
@@ -77,13 +81,23 @@ final class Assignments {
       if (!match.region(at, text.length()).lookingAt())
         return List.of();
       if (match.start(2) >= 0) {
-        Quoting quoted = match.group(2).isEmpty() ? null : byQuote.get(text.charAt(match.start(2)));
-        scalars.add(new Scalar(List.of(section, match.group(1)), text, match.start(2), match.end(2), quoted != null,
-            quoted == null ? bare : quoted));
+        scalars.add(valueOf(match, section, text, bare, byQuote));
       } else if (match.groupCount() > 2 && match.start(3) >= 0) {
         section = match.group(3);
+      } else {
+        Matcher comment = COMMENT_START.matcher(text).region(at, match.end());
+        Matcher inside = statement.matcher(text);
+        if (comment.lookingAt() && inside.region(comment.end(), match.end()).matches() && inside.start(2) >= 0)
+          scalars.add(valueOf(inside, COMMENTED + section, text, bare, byQuote));
       }
     }
     return scalars;
+  }
+
+  private static Scalar valueOf(Matcher match, String section, String text, Quoting bare,
+      Map<Character, Quoting> byQuote) {
+    Quoting quoted = match.group(2).isEmpty() ? null : byQuote.get(text.charAt(match.start(2)));
+    return new Scalar(List.of(section, match.group(1)), text, match.start(2), match.end(2), quoted != null,
+        quoted == null ? bare : quoted);
   }
 }

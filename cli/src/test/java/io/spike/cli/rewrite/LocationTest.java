@@ -17,7 +17,11 @@ class LocationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"OLD", "OLD\n", "Bearer OLD", "redis://:OLD@cache:6379/0",
+  @ValueSource(strings = {"A=1\n# API_KEY=OLD\n", "A=1\r\n#export API_KEY='OLD' # retired\r\n",
+      "[db]\n; password = OLD\n",
+      "preview:OLD", "https://OLD:x-oauth-basic@git.example.org/a.git",
+      "A=1\nHEADERS=\"dd-api-key=OLD\"\n",
+      "OLD", "OLD\n", "Bearer OLD", "redis://:OLD@cache:6379/0",
       "https://OLD@o1.ingest.sentry.io/42",
       "mongodb://app:OLD@a:27017,b:27017/shop?replicaSet=rs0", "https://hooks.example.org/services/T01/OLD",
       "app:OLD@tcp(db:3306)/shop?parseTime=true", "jdbc:sqlserver://db:1433;user=app;password=OLD;encrypt=true",
@@ -36,7 +40,7 @@ class LocationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"A=1\n# API_KEY=OLD\n", "<db><password>OLD</password></db>", "mysql -u app -pOLD shop",
+  @ValueSource(strings = {"A=1\n# the key was OLD\n", "<db><password>OLD</password></db>", "mysql -u app -pOLD shop",
       "#!/bin/sh\ncurl --token OLD\n", "A=\"unclosed\nAPI_KEY=OLD\n", "password: |\n  OLD\n"})
   void otherTextIsNotRewritten(String text) {
     assertThat(new Sample("config", text).locate(OLD)).isEmpty();
@@ -56,6 +60,7 @@ class LocationTest {
 
   @Test
   void valueCannotAddSettings() {
+    assertThat(new Sample(".env", "# TOKEN='OLD'\n").replace(OLD, "x\nHOST=other").orElse("")).doesNotContain("\nHOST");
     assertThat(new Sample("dsn", "Server=db;Password=OLD").replace(OLD, "x;Server=other")).isEmpty();
     assertThat(new Sample("dsn", "host=db password=OLD").replace(OLD, "x' host=other"))
         .hasValue("host=db password='x\\' host=other'");
