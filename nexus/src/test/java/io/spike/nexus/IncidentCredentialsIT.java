@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Incident;
 import io.spike.api.IncidentCounts;
+import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.IncidentResponse;
@@ -193,6 +194,8 @@ class IncidentCredentialsIT {
     assertThat(t.responder.close(id)).isEqualTo(200);
     assertClosedForEveryone(t, id);
     assertThat(t.responder.debt()).isEmpty();
+    assertThat(t.responder.get(id).credentials()).extracting(IncidentItem::resolution).extracting(IncidentEvent::actor)
+        .containsExactly(AuditCaller.SCOPED + t.name);
 
     mark(t, t.pilot, "remove", "PRICE");
     assertThat(tasks(t, id)).containsExactly("exposed PRICE copy#.env:PRICE shared/web#.env:PRICE");
@@ -296,5 +299,14 @@ class IncidentCredentialsIT {
     t.pilot.ok("/v1/secrets/destroy", "{'path':'" + t.path("shared/web") + "','versions':[1]}");
 
     assertClosedForEveryone(t, id);
+  }
+
+  @Test
+  void machinesReadIsNotAttributedToPerson() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-machine");
+    t.read(t.logInWith(t.createSecretId(t.logIn("pilot", "sam"))), "db");
+
+    assertThat(t.responder.item(t.block("sam"), "secret", t.path("db")).detail())
+        .endsWith("/approle/web read version 1");
   }
 }

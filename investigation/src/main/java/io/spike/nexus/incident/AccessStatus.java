@@ -84,7 +84,7 @@ record AccessStatus(ScanContext scan) {
   Status ofSecretIds(Item item) {
     SecretIdRole then = SecretIdRole.of(item.finding, scan.issuers());
     String name = then.login().toString();
-    String detail = scan.subjectName() + " " + (creations(item).isEmpty() ? "read" : "created")
+    String detail = scan.actorName(item) + " " + (creations(item).isEmpty() ? "read" : "created")
         + " secret IDs of this role";
     Issuer issuer = scan.issuers().current(then.issuer().tenant(), then.issuer().name()).filter(then::isIn)
         .orElse(null);

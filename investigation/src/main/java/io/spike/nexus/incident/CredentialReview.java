@@ -89,7 +89,8 @@ final class CredentialReview {
     long absentAt = credential.item.finding.absentAt();
     return secret.decision()
         .map(decision -> decision.isAccepted() || decision.entry() > absentAt || credential.isNewerThan(decision))
-        .orElseGet(() -> absentAt == 0 || secret.evidence().filter(each -> each.entry() != 0).isPresent());
+        .orElseGet(() -> absentAt == 0
+            || secret.evidence().filter(each -> !each.text().equals(MarkHistory.EVIDENCE)).isPresent());
   }
 
   private boolean hasUnlistedValues(Item secret) {

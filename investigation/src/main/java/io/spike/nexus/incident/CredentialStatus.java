@@ -54,7 +54,10 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     // Whoever replaced it took it for a credential, so a later mark was meant for another value of that name.
     if (credential.item.finding.absentAt() == 0 && !credential.fields.isEmpty()
         && credential.knownFields().values().stream().allMatch(ValueField::isMarked)) {
-      return Status.resolved(name, detail, scan.evidence(SecretStatus.MARKED, 0));
+      Map.Entry<Finding.Reference, ValueField> marked = credential.knownFields().entrySet().iterator().next();
+      return Status.resolved(name, detail,
+          new MarkHistory(scan.store()).evidenceFor(scan.names().fullPath(marked.getKey().entry()),
+              List.of(marked.getValue().key(), marked.getValue().name()), scan.now()));
     }
     if (!Credential.wasReplaced(credential.item.finding)
         && (credential.hasUncheckedPlace || !credential.secrets.values().stream().allMatch(index::isVisible))) {
@@ -78,7 +81,9 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     if (credential.isAssumed(scan)) {
       return "may have been in a removed version of " + sources;
     }
-    return (credential.item.finding.actor().isEmpty() ? "leaked from " : scan.subjectName() + " knows it from ")
+    return (credential.item.finding.actor().isEmpty()
+        ? "leaked from "
+        : scan.actorName(credential.item) + " knows it from ")
         + sources;
   }
 

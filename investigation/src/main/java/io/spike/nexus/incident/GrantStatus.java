@@ -25,7 +25,7 @@ record GrantStatus(ScanContext scan) {
     String name = qualifiedName(newest);
     Map<Issuer, List<String>> changes = written.stream().collect(Collectors.toMap(each -> each, each -> IssuerTrust
         .changedFields(each, scan.issuers().previous(each))));
-    String detail = scan.subjectName() + " chose this issuer's "
+    String detail = scan.actorName(item) + " chose this issuer's "
         + changes.values().stream().flatMap(List::stream).distinct().sorted().collect(Collectors.joining(", "));
     OptionalLong removal = firstEntryWithout(newest, _ -> true);
     boolean isBack = scan.issuers().current(newest.tenant(), newest.name())
@@ -48,13 +48,13 @@ record GrantStatus(ScanContext scan) {
     Issuer newest = written(item).getLast();
     IssuerRole role = WrittenRole.of(item.finding, newest.version(), scan.issuers());
     String name = qualifiedName(newest) + "/" + role.name();
-    String detail = scan.subjectName() + " wrote this role, which yields " + role.spiffeId();
+    String detail = scan.actorName(item) + " wrote this role, which yields " + role.spiffeId();
     Optional<IssuerRole> current = scan.issuers().current(newest.tenant(), newest.name())
         .flatMap(issuer -> WrittenRole.named(role.name(), issuer));
     // A role keeps its ID as long as it admits the same logins.
     if (current.isPresent() && written(item).stream().allMatch(each -> keptId(role.name(), each))) {
       return Status.exposed(name,
-          scan.subjectName() + " changed this role's settings, but not whom it admits; review them, then confirm",
+          scan.actorName(item) + " changed this role's settings, but not whom it admits; review them, then confirm",
           reviewCommand(newest), scan.resolveCommand(item));
     }
     OptionalLong removal = current.filter(each -> each.id() == role.id()).isPresent()
@@ -79,7 +79,7 @@ record GrantStatus(ScanContext scan) {
     int tenant = item.finding.tenant();
     String policy = scan.names().descriptor(entry).path();
     String name = tenant == 0 ? policy : scan.names().tenantName(tenant) + "/" + policy;
-    String detail = scan.subjectName() + " wrote this policy";
+    String detail = scan.actorName(item) + " wrote this policy";
     ActivePolicy current = scan.store().policies().activePolicies(tenant).policy(policy).orElse(null);
     if (current == null) {
       return Status.resolved(name, detail, scan.evidence("the policy is deleted", 0));

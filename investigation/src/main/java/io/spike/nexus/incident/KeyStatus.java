@@ -21,7 +21,7 @@ record KeyStatus(ScanContext scan) {
       + " tokens until 'spike operator rotate all' has run";
 
   Status ofRootKey(Item item) {
-    String detail = scan.subjectName() + " held the root key or a recovery shard";
+    String detail = scan.actorName(item) + " held the root key or a recovery shard";
     Cluster cluster = scan.store().state().requireCluster();
     CompromisedKeys compromised = scan.store().compromisedKeys();
     if (compromised.latestRecovery().filter(recovery -> scan.names().timeOf(recovery.sequence()) > item.finding.last())
@@ -43,7 +43,7 @@ record KeyStatus(ScanContext scan) {
 
   Status ofBackup(Item item) {
     return Status.exposed("backup",
-        scan.subjectName() + " had a backup; confirm that " + scan.subjectName()
+        scan.actorName(item) + " had a backup; confirm that " + scan.subjectName()
             + " cannot get enough recovery shards of that time" + FORGERY,
         scan.resolveCommand(item));
   }
@@ -51,7 +51,7 @@ record KeyStatus(ScanContext scan) {
   Status ofTenantShards(Item item) {
     String tenant = scan.names().tenantName(item.finding.tenant());
     Tenant record = Objects.requireNonNull(scan.store().state().tenants().get(item.finding.tenant()));
-    String detail = scan.subjectName() + " held shards of this tenant's key";
+    String detail = scan.actorName(item) + " held shards of this tenant's key";
     return record.hasTenantHeldKey()
         && scan.names().timeOf(record.lifecycle().heldKeyShares().switchSequence()) <= item.finding.last()
             ? Status.exposed(tenant, detail + "; have the tenant's pilot create new ones",
@@ -62,7 +62,7 @@ record KeyStatus(ScanContext scan) {
   /** Resolved with the last of the items that it led to. */
   Status ofExport(Item item) {
     String name = "tenants/" + scan.names().tenantName(item.finding.tenant()) + "/";
-    String detail = scan.subjectName() + " exported this tenant, with its secrets and transit keys";
+    String detail = scan.actorName(item) + " exported this tenant, with its secrets and transit keys";
     return scan.incident().items(Kind.SECRET, Kind.TRANSIT_KEY).stream()
         .allMatch(each -> each.isResolved() || !each.finding.origins().contains(item.finding.id()))
             ? Status.resolved(name, detail, scan.evidence("all that the export contained is resolved", 0))
@@ -81,7 +81,7 @@ record KeyStatus(ScanContext scan) {
     if (!isFromVault && !operations.contains(Operation.TENANT_EXPORT.auditName())
         && !operations.contains(Operation.TENANT_IMPORT.auditName())) {
       return Status.exposed(name,
-          scan.subjectName() + " used this key (" + uses(item) + "); replace the credentials and data keys that "
+          scan.actorName(item) + " used this key (" + uses(item) + "); replace the credentials and data keys that "
               + scan.subjectName()
               + " may have seen in plaintext, then confirm",
           scan.resolveCommand(item));
@@ -98,7 +98,7 @@ record KeyStatus(ScanContext scan) {
 
   Status ofCipher(Item item) {
     return Status.exposed("cipher of " + scan.names().describeTenant(item.finding.tenant()),
-        scan.subjectName() + " used the cipher ("
+        scan.actorName(item) + " used the cipher ("
             + uses(item) + "); replace the credentials that " + scan.subjectName()
             + " may have seen in plaintext, then confirm",
         scan.resolveCommand(item));

@@ -12,6 +12,7 @@ import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.incident.IncidentChange.Opening;
@@ -59,6 +60,14 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
   /** What an item's detail calls the subject. Evidence must not contain it, because evidence is stored. */
   String subjectName() {
     return SubjectNames.of(opening());
+  }
+
+  /** Who did what an item says. A machine's use of a credential that the subject has is not known to be the subject's. */
+  String actorName(Item item) {
+    boolean isOwn = item.finding.origins().stream().anyMatch(origin -> origin == Finding.DIRECT
+        || incident.item(origin)
+            .filter(each -> each.kind() == Kind.EXPORT && each.finding.origins().contains(Finding.DIRECT)).isPresent());
+    return isOwn || item.finding.actor().isEmpty() ? subjectName() : SubjectNames.ofId(item.finding.actor());
   }
 
   long openedAt() {

@@ -9,9 +9,7 @@ import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.projection.DecryptedDescriptor;
-import io.spike.store.tenant.TenantPath;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,22 +98,9 @@ record SecretEvidence(EventStore store, Predicate<DecryptedDescriptor> isSuspect
     return (path, name) -> byPath.computeIfAbsent(path, this::findSuspectMarks).contains(name);
   }
 
-  /** The last author counts, so that a colleague can remove a mark and set it again. */
   private Set<String> findSuspectMarks(String path) {
-    int tenant = store.tenants().number(TenantPath.tenantOfPrefix(path)).orElseThrow();
-    String record = path.equals(DerivedKey.tenantRoot(path))
-        ? RecordKind.TENANT_DEFAULTS.name()
-        : RecordKind.SECRET_METADATA.name(TenantPath.parse(path).path());
-    Set<String> suspect = new HashSet<>();
-    Set<String> before = Set.of();
-    for (long entry : store.metadata().entries(tenant, record, 0)) {
-      Set<String> marks = Set.copyOf(fieldsAt(entry).nonSecretKeys());
-      suspect.retainAll(marks);
-      if (!before.containsAll(marks) && isSuspect.test(new EntryNames(store).descriptor(entry))) {
-        marks.stream().filter(Predicate.not(before::contains)).forEach(suspect::add);
-      }
-      before = marks;
-    }
-    return suspect;
+    Map<String, Long> marks = new MarkHistory(store).entriesByName(path);
+    marks.values().removeIf(entry -> !isSuspect.test(new EntryNames(store).descriptor(entry)));
+    return marks.keySet();
   }
 }

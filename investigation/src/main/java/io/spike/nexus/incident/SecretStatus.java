@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 /** Tells whether the values that the subject knows are still served, replaced or verifiably revoked. */
 final class SecretStatus {
 
-  static final String MARKED = "marked as not secret";
-
   private static final int MAX_LISTED_VERSIONS = 4;
 
   private final ScanContext scan;
@@ -52,7 +50,10 @@ final class SecretStatus {
           remedies.rotationCommands(path)).withVersion(newest, List.of());
     }
     if (known.stream().allMatch(scan.values()::hasOnlyMarkedValues) && remedies.managedKeys(path).isEmpty()) {
-      return Status.resolved(path, detail, scan.evidence(MARKED, 0)).withVersion(newest, List.of());
+      List<String> marked = scan.values().fieldsOf(known.last()).stream().flatMap(fields -> fields.names().stream())
+          .flatMap(each -> Stream.of(each.key(), each.name())).toList();
+      return Status.resolved(path, detail, new MarkHistory(scan.store()).evidenceFor(path, marked, scan.now()))
+          .withVersion(newest, List.of());
     }
     Set<String> doubtful = known.stream().flatMap(entry -> scan.values().doubtfulKeys(entry).stream())
         .collect(Collectors.toCollection(TreeSet::new));
@@ -219,7 +220,7 @@ final class SecretStatus {
     if (operations.isEmpty()) {
       return "leaked in";
     }
-    return scan.subjectName() + (operations.contains(Operation.SECRET_GET.auditName())
+    return scan.actorName(item) + (operations.contains(Operation.SECRET_GET.auditName())
         ? " read"
         : operations.contains(Operation.TENANT_EXPORT.auditName()) ? " exported" : " wrote");
   }

@@ -21,10 +21,10 @@ final class SubjectNames {
     return name.replace(';', ',');
   }
 
-  private static String ofId(String id) {
+  static String ofId(String id) {
     String path = EscapedIds.toReadable(id).replaceFirst("^spiffe://[^/]+/", "");
     String lastSegment = path.substring(path.lastIndexOf('/') + 1);
-    return isAddress(lastSegment) ? lastSegment : path;
+    return (isAddress(lastSegment) ? lastSegment : path).replace(';', ',');
   }
 
   private static boolean isAddress(String name) {
