@@ -216,6 +216,55 @@ class LeakedValueCommandIT {
   }
 
   @Test
+  void matchThatScansTakeForSettingIsGap() {
+    nexus.run("secret put " + root + "words a=marmalade b=rhubarb", "secret put " + root + "named password=quince",
+        "secret patch " + root + "stripe door=marmalade gate=quince");
+
+    assertThat(search("marmalade", "--dry-run", ExitCode.INCOMPLETE).err()).contains(root + "stripe version 2");
+    assertThat(search("quince", "--dry-run", ExitCode.OK).out()).contains("stripe#gate");
+  }
+
+  @Test
+  void markedValueIsNotReportedAsAbsent() {
+    nexus.run("secret metadata put " + root + "stripe --non-secret-key STRIPE_KEY");
+
+    assertThat(search(key, "", ExitCode.INCOMPLETE).err()).contains(root + "stripe version 1", "remove the mark");
+  }
+
+  @Test
+  void markedCopyKeepsIncidentOpen() {
+    nexus.run("secret put " + root + "web .env=PORT=80\nBUILD=" + key + "\n",
+        "secret metadata put " + root + "web --non-secret-key BUILD");
+    pilot.input = key.getBytes(UTF_8);
+    pilot.run("incident open --value -");
+    replace(ExitCode.OK);
+    run("incident resolve 1 --replaced --reason revoked", ExitCode.OK);
+
+    assertThat(run("incident close 1", ExitCode.CONFLICT).out()).contains("marked_value", root + "web");
+  }
+
+  @Test
+  void markedNeighborIsOnlyNoted() {
+    String file = "STRIPE_KEY=" + key + "\nBUILD=" + newKey();
+    nexus.run("secret put " + root + "web .env=" + file, "secret metadata put " + root + "web --non-secret-key BUILD");
+
+    assertThat(search(file, "--dry-run", ExitCode.OK).err()).contains("marked as not secret", root + "web");
+  }
+
+  @Test
+  void colorsOfBuildLogAreIgnored() {
+    search("Using \033[1;32m" + key + "\033[0m\nDone", "--dry-run", ExitCode.OK);
+  }
+
+  @Test
+  void reasonMustNotHaveValueInsideWord() {
+    search(key, "--reason leak-" + key, ExitCode.USAGE);
+    search("PORT=80\nKEY=" + key, "--reason leak-" + key, ExitCode.USAGE);
+    search("STRIPE_SECRET_KEY_V2=" + key + "\nHOST=payments.example.org",
+        "--dry-run --reason STRIPE_SECRET_KEY_V2,payments.example.org", ExitCode.OK);
+  }
+
+  @Test
   void settingIsNamedWithoutIncident() {
     assertThat(search("5432", "", ExitCode.NOT_FOUND).err()).contains("only settings", root + "stripe");
   }

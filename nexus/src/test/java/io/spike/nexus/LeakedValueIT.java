@@ -5,6 +5,7 @@ import static io.spike.api.IncidentItem.State.UNKNOWN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.AuditGap;
 import io.spike.api.IncidentItem;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +93,19 @@ class LeakedValueIT {
         "exposed secret " + t.path("db"));
     assertThat(search(t.pilot, UUID.randomUUID().toString()).gaps()).extracting(AuditGap::reason)
         .containsExactly("unsearched_secret_ids");
+  }
+
+  @Test
+  @Tag("nightly")
+  void pilotCannotTestManyWordsAgainstManyRoles() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "roles");
+    for (int role = 0; role < 20; role++) {
+      t.vault(t.pilot, "POST auth/approle/role/r" + role, "{}");
+    }
+    String words = String.join(" ", IntStream.range(0, 51_000).mapToObj("word-%011d"::formatted).toList());
+
+    assertThatThrownBy(() -> search(t.pilot, words)).hasMessageContaining("400");
+    assertThat(search(t.pilot, t.createSecretId(t.pilot)).matches()).hasSize(1);
   }
 
   @Test

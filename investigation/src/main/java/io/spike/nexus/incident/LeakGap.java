@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * names are stored.
  */
 enum LeakGap {
-  UNSEARCHED_SEALED_TENANT, UNSEARCHED_CLOSED_TENANT, UNSEARCHED_TEXT, UNSEARCHED_VERSIONS, UNSEARCHED_SECRET_IDS, UNSEARCHED_TOKEN, UNRECOGNIZED_VALUE;
+  UNSEARCHED_SEALED_TENANT, UNSEARCHED_CLOSED_TENANT, UNSEARCHED_TEXT, UNSEARCHED_VERSIONS, UNSEARCHED_SECRET_IDS, UNSEARCHED_TOKEN, UNRECOGNIZED_VALUE, MARKED_VALUE;
 
   private static final Set<String> TENANT_GAPS = Set.of(AuditGap.TENANT_SEALED, AuditGap.TENANT_UNAVAILABLE,
       AuditGap.TEXT_NOT_SEARCHED, AuditGap.VALUES_NOT_COMPARED);
@@ -56,6 +56,8 @@ enum LeakGap {
       case UNRECOGNIZED_VALUE ->
         "what matches in " + versionsOf(finding, names) + " is not recognized as a credential, so"
             + " later scans may miss it; replace it by hand, and search again with --dry-run";
+      case MARKED_VALUE -> "what matches in " + versionsOf(finding, names) + " is marked as not secret, so it is not"
+          + " tracked there; if it is a credential, remove the mark from the secret or its tenant, and search again";
       case UNSEARCHED_TOKEN -> "the input has a token from outside " + tenant + "; have a superuser search all tenants";
     });
   }

@@ -24,6 +24,7 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Opens incidents about leaked values. Only the search sees a value; no job key, result or entry has it. Thread-safe. */
@@ -31,6 +32,9 @@ public final class LeakIncidents {
 
   private static final String NOT_TEXT = "the value is not text; save it as UTF-8, or encode a binary file as it is stored,"
       + " for example with base64";
+
+  /** In a build log, a color would be part of the word next to it. */
+  private static final Pattern TERMINAL_CODE = Pattern.compile("\\e\\[[0-9;:]*+[mK]");
 
   private final ScanContext.Services services;
   private final Incidents incidents;
@@ -96,7 +100,8 @@ public final class LeakIncidents {
     }
     String text;
     try {
-      text = UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString().replace("\ufeff", "").strip();
+      text = TERMINAL_CODE.matcher(UTF_8.newDecoder().decode(ByteBuffer.wrap(value))).replaceAll("")
+          .replace("\ufeff", "").strip();
     } catch (CharacterCodingException _) {
       throw Failure.badRequest(NOT_TEXT);
     }

@@ -36,6 +36,9 @@ final class LeakSearch {
   /** The opening is one entry. */
   private static final int MAX_FACTS = 10_000;
   private static final int MAX_NAMED_SETTINGS = 5;
+
+  /** Each role salts its secret IDs, and the scans of all tenants wait for a pilot's search. */
+  private static final long MAX_SECRET_ID_TESTS = 1_000_000;
   private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
   private final ScanContext scan;
@@ -100,10 +103,16 @@ final class LeakSearch {
     return searchable;
   }
 
-  private void searchTokensAndSecretIds(List<Integer> tenants) throws InterruptedException {
+  private void searchTokensAndSecretIds(List<Integer> tenants) throws Failure, InterruptedException {
     Function<String, Optional<FoundSecretId>> secretIds = scan.issuers().secretIdFinder(tenants);
-    boolean hasAppRoles = tenants.stream().map(scan.issuers()::list).flatMap(List::stream).anyMatch(Issuer::isAppRole);
-    for (String candidate : text.candidates()) {
+    long roles = tenants.stream().map(scan.issuers()::list).flatMap(List::stream).filter(Issuer::isAppRole)
+        .mapToLong(issuer -> issuer.roles().size()).sum();
+    Set<String> candidates = text.candidates();
+    if (scan.viewer().scope().isPresent() && roles * candidates.size() > MAX_SECRET_ID_TESTS) {
+      throw Failure.badRequest("the input has " + candidates.size() + " possible secret IDs, and the limit for " + roles
+          + " roles is " + MAX_SECRET_ID_TESTS / roles + "; split it between lines, or have a superuser search for it");
+    }
+    for (String candidate : candidates) {
       checkCanceled();
       Optional<Token> token = scan.services().tokens().parse(candidate);
       Optional<FoundSecretId> secretId = secretIds.apply(candidate);
@@ -112,7 +121,7 @@ final class LeakSearch {
       if (token.isPresent() || secretId.isPresent()) {
         text.markMatched(candidate);
       } else {
-        mayHaveForgottenSecretId |= hasAppRoles && UUID.matcher(candidate).matches();
+        mayHaveForgottenSecretId |= roles > 0 && UUID.matcher(candidate).matches();
       }
     }
   }
@@ -144,6 +153,8 @@ final class LeakSearch {
     }
     text.unsearched().forEach(
         entry -> scan.incident().add(LeakGap.UNSEARCHED_TEXT.newFinding(names.header(entry).tenant()).addEntry(entry)));
+    text.hiddenByMarks().forEach(
+        entry -> scan.incident().add(LeakGap.MARKED_VALUE.newFinding(names.header(entry).tenant()).addEntry(entry)));
     // The secrets of a tenant that was sealed meanwhile were skipped.
     tenants.stream().filter(tenant -> !names.hasKeys(tenant)).map(LeakGap.UNSEARCHED_SEALED_TENANT::newFinding)
         .forEach(scan.incident()::add);
@@ -208,7 +219,7 @@ final class LeakSearch {
     }
     List<String> settings = text.pathsOfSettings();
     if (!settings.isEmpty()) {
-      notes.add("only settings, or values that are marked as not secret, match in "
+      notes.add("matches that are only settings, or are marked as not secret, were left out in "
           + String.join(", ", settings.stream().limit(MAX_NAMED_SETTINGS).toList())
           + (settings.size() > MAX_NAMED_SETTINGS ? " and " + (settings.size() - MAX_NAMED_SETTINGS) + " more" : ""));
     }

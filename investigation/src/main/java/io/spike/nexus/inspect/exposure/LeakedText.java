@@ -13,8 +13,10 @@ import io.spike.store.index.SecretUseSummary;
 import io.spike.store.secret.Secret;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -40,6 +42,12 @@ public final class LeakedText {
   /** The hashes of the stored credentials that match, and of those matches. */
   private final Set<Long> recognized = new HashSet<>();
 
+  /** For each match that is a credential but could be a common word, the newest version that has it as a credential. */
+  private final Map<Long, VersionAt> weakSources = new HashMap<>();
+
+  /** The hashes of what matches under a marked name, by entry. */
+  private final Map<Long, Set<Long>> marked = new HashMap<>();
+
   /**
    * A version that has a value of the text.
    *
@@ -47,7 +55,12 @@ public final class LeakedText {
    * @param hashes see {@link ValueMatch#matches}
    */
   public record Match(String path, Secret secret, Secret.Version version, Set<String> keys, List<ValueField> fields,
-      Set<Long> hashes) {}
+      Set<Long> hashes) {
+
+    private VersionAt at() {
+      return new VersionAt(path, secret, version.number(), version.sequence());
+    }
+  }
 
   LeakedText(ValueComparison comparison, String text) {
     this.comparison = comparison;
@@ -73,7 +86,13 @@ public final class LeakedText {
   }
 
   public boolean isQuotedIn(String other) {
-    return !compare(new Side(hash(other), Set.of())).keys(false).isEmpty();
+    return !compare(new Side(hash(other), Set.of())).keys(false).isEmpty()
+        || candidates().stream().filter(other::contains).anyMatch(this::isDistinctiveValue);
+  }
+
+  private boolean isDistinctiveValue(String piece) {
+    return hash(piece).fields().all().stream().anyMatch(its -> asFile.fields().all().stream()
+        .anyMatch(own -> own.isDistinctive() && !Collections.disjoint(own.hashes(), its.hashes())));
   }
 
   /** Compares all kept versions of a secret. Returns false, and compares nothing, unless the caller may read it. */
@@ -97,16 +116,37 @@ public final class LeakedText {
     if (withoutMarks.keys(asPassword.isPresent()).isEmpty()) {
       return;
     }
-    comparison.comparer.withFields(new VersionAt(path, secret, version.number(), version.sequence()))
+    VersionAt at = new VersionAt(path, secret, version.number(), version.sequence());
+    comparison.comparer.withFields(at)
         .ifPresent(held -> {
           ValueMatch match = compare(new Side(held, comparison.secrets.ignoredKeys(path)));
+          addMarked(at, withoutMarks, match, held.fields());
           if (match.keys(false).isEmpty()) {
             pathsOfSettings.add(path);
           } else {
-            matches.add(new Match(path, secret, version, match.keys(false).ofHolder(), recognize(match, held.fields()),
-                match.matches().keySet()));
+            matches
+                .add(new Match(path, secret, version, match.keys(false).ofHolder(), recognize(at, match, held.fields()),
+                    match.matches().keySet()));
           }
         });
+  }
+
+  private void addMarked(VersionAt version, ValueMatch withoutMarks, ValueMatch withMarks, VersionFields held) {
+    Set<Long> hidden = new HashSet<>(withoutMarks.matches().keySet());
+    hidden.removeAll(withMarks.matches().keySet());
+    withoutMarks.matches().keySet().stream().flatMap(hash -> held.matching(hash).stream())
+        .filter(ValueField::isMarked).forEach(field -> hidden.addAll(field.hashes()));
+    if (!hidden.isEmpty()) {
+      marked.put(version.sequence(), hidden);
+      pathsOfSettings.add(version.path());
+    }
+  }
+
+  /** The entries in which a mark hides the only match, or a value that is a credential in another place. */
+  public List<Long> hiddenByMarks() {
+    return marked.entrySet().stream()
+        .filter(each -> matches.isEmpty() || !Collections.disjoint(recognized, each.getValue()))
+        .map(Map.Entry::getKey).sorted().toList();
   }
 
   /** One line may be an assignment or a URL, or a password that only looks like one. */
@@ -117,7 +157,7 @@ public final class LeakedText {
   }
 
   /** Returns the matching credentials in stored order. */
-  private List<ValueField> recognize(ValueMatch match, VersionFields held) {
+  private List<ValueField> recognize(VersionAt version, ValueMatch match, VersionFields held) {
     Set<ValueField> found = new HashSet<>();
     for (long hash : match.matches().keySet()) {
       matchedFields.addAll(asFile.fields().matching(hash));
@@ -126,6 +166,9 @@ public final class LeakedText {
           found.add(field);
           recognized.add(hash);
           recognized.addAll(field.hashes());
+          if (!field.isDistinctive()) {
+            weakSources.merge(hash, version, (one, other) -> one.sequence() > other.sequence() ? one : other);
+          }
         }
       }
     }
@@ -138,11 +181,19 @@ public final class LeakedText {
 
   /** Whether following the fields of all matches covers everything that this one shares with the text. */
   public boolean isCoveredByFields(Match match) {
-    return match.hashes.stream().allMatch(hash -> {
-      Set<ValueField> own = asFile.fields().matching(hash);
-      return recognized.contains(hash)
-          || (!own.isEmpty() && own.stream().noneMatch(field -> Collections.disjoint(recognized, field.hashes())));
-    });
+    return match.hashes.stream().allMatch(hash -> isSeenByScans(match, hash))
+        && match.hashes.stream().allMatch(hash -> {
+          Set<ValueField> own = asFile.fields().matching(hash);
+          return recognized.contains(hash)
+              || (!own.isEmpty() && own.stream().noneMatch(field -> Collections.disjoint(recognized, field.hashes())));
+        });
+  }
+
+  /** Scans compare stored versions with each other, and may take a word for a setting although it has leaked. */
+  private boolean isSeenByScans(Match match, long hash) {
+    VersionAt source = weakSources.get(hash);
+    return source == null || comparison.comparer.compare(source, match.at())
+        .filter(scanned -> scanned.matches().containsKey(hash)).isPresent();
   }
 
   /** Records that one of the {@link #candidates} is a token or a secret ID. */
@@ -162,7 +213,7 @@ public final class LeakedText {
     return List.copyOf(unsearched);
   }
 
-  /** The secrets that have it only as a setting, or under a name that is marked as not secret. */
+  /** The secrets in which only a setting matches, or a value that is marked as not secret. */
   public List<String> pathsOfSettings() {
     return List.copyOf(pathsOfSettings);
   }
@@ -170,7 +221,7 @@ public final class LeakedText {
   /** Includes exports. */
   public List<SecretUseSummary> readsOf(Match match) {
     return comparison.locator
-        .usesOf(new VersionAt(match.path, match.secret, match.version.number(), match.version.sequence()))
+        .usesOf(match.at())
         .filter(use -> use.newestRecord().isRead() || use.newestRecord().isExport()).toList();
   }
 }
