@@ -9,7 +9,7 @@ import java.util.List;
  * @param ranges its range in the stored string; if that range is encoded, each further one is in the decoded text of the one
  *     before. Empty if only the key is known
  * @param writer the login or SPIFFE ID that wrote the version
- * @param readers the identities seen so far, the login roles and the policies' patterns that may read the secret
+ * @param readers the people, IDs, groups and login roles that may read the secret, without blocked ones
  * @param doubts why a person must select the place explicitly
  * @param refusal how the subject could read a new value there; empty if it could not
  * @param managed whether a rotation rule writes the key, so that nothing else may

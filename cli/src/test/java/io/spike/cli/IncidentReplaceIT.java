@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReplacementPlanRequest;
+import io.spike.api.Rotation;
+import io.spike.api.RotationReportRequest;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class IncidentReplaceIT {
 
+  private static AccessFixture access;
   private static RealNexus nexus;
   private static int tests;
 
@@ -41,12 +45,13 @@ class IncidentReplaceIT {
 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
-    nexus = new RealNexus(data);
+    access = new AccessFixture(data);
+    nexus = access.nexus;
   }
 
   @AfterAll
   static void stop() {
-    nexus.close();
+    access.close();
   }
 
   @BeforeEach
@@ -112,7 +117,8 @@ class IncidentReplaceIT {
     leak("T/db");
     String value = fresh + "#@";
 
-    assertThat(replace(0, "", "DB_PASSWORD --dry-run")).contains("5 places", "writer:  spiffe://", "ist/web$");
+    assertThat(replace(0, "", "DB_PASSWORD --dry-run")).contains("5 places", "writer:  spiffe://",
+        "spiffe://spike.ist/web");
     assertThat(get("T/db DB_PASSWORD")).isEqualTo(old);
     assertThat(replace(0, value, "DB_PASSWORD")).contains("is replaced", "spike incident resolve");
 
@@ -199,7 +205,8 @@ class IncidentReplaceIT {
       run("incident resolve " + id + " --kind " + kind + " --force --reason legitimate");
     }
     replace(nexus.shell("spike/pilot/role/auditor"), ExitCode.NOT_FOUND, "", "token --dry-run");
-    replace(0, fresh, "token");
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("accepted secret IDs");
+    replace(0, fresh, "token --place T/db");
   }
 
   @Test
@@ -218,6 +225,203 @@ class IncidentReplaceIT {
     assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("end that access");
     run("auth block approle:job");
     replace(0, fresh, "token");
+  }
+
+  private String logInAsMember(String person) throws Exception {
+    String address = person + "@" + tenant + ".test";
+    assertThat(access.canRead(access.logIn(address, "dev"), expand("T/db"))).isTrue();
+    return address;
+  }
+
+  private void shareWithGroup() {
+    access.apply(access.peopleIssuer(tenant, "{email|lower|escape}", ""));
+    run("secret put T/db token=OLD", "access grant group:" + tenant + ":dev T/ --as reader");
+    nexus.admin.audit().recording(tenant, "strict");
+  }
+
+  @Test
+  void groupMemberRefusesUntilBlocked() throws Exception {
+    shareWithGroup();
+    String login = tenant + ":" + logInAsMember("ann");
+    id = run("incident open " + login).split(" ", 3)[1];
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through login");
+    run("incident resolve " + id + " --kind login --force --reason stays");
+    assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("end that access");
+    run("auth block " + login);
+    replace(0, fresh, "token");
+  }
+
+  @Test
+  void readersAreNamedAndNotBlocked() throws Exception {
+    shareWithGroup();
+    String ann = logInAsMember("ann");
+    String bob = logInAsMember("bob");
+    Stream.of(ann, bob, "person:carol", "person:dave").forEach(each -> run("access grant " + each + " T/ --as reader"));
+    allow("batch/.*", "T/db", "read");
+    nexus.shell().run("auth block person:dave");
+    id = run("incident open " + ann + " --block").split(" ", 3)[1];
+
+    assertThat(replace(0, "", "token --dry-run"))
+        .contains(tenant + ":" + bob, "person:carol", "group:" + tenant + ":dev", "spiffe://spike.ist/batch/*")
+        .containsOnlyOnce("bob").doesNotContain("^", "ann@", "dave", "default");
+  }
+
+  @Test
+  void subjectsIssuerRefusesUntilDeleted() {
+    leaver = "spike/pilot/role/superuser/" + leaver;
+    run("secret put T/db token=OLD");
+    nexus.admin.audit().recording(tenant, "strict");
+    runAsLeaver("secret get T/db");
+    Shell shell = nexus.shell(leaver);
+    shell.input = access.peopleIssuer(tenant, "{email|lower|escape}", "").getBytes(UTF_8);
+    AccessFixture.expect(0, shell.run("config apply --yes -f -"));
+    run("access grant group:" + tenant + ":dev T/ --as reader", "auth block LEAVER");
+    open();
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through issuer");
+    run("auth issuer delete " + tenant + " --yes");
+    replace(0, fresh, "token");
+  }
+
+  @Test
+  void knownTokenRefusesUntilRevoked() throws Exception {
+    shareWithGroup();
+    String address = "bot@" + tenant + ".test";
+    run("secret put T/ci api_key=OLD VAULT_TOKEN=" + access.logIn(address, "dev"));
+    leak("T/ci");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "T/ci#api_key")).contains("through tokens");
+    run("incident resolve " + id + " --kind tokens --force --reason needed");
+    assertThat(replace(ExitCode.CHANGES, fresh, "T/ci#api_key --place T/db")).contains("end that access");
+    run("auth block " + tenant + ":" + address);
+    replace(0, fresh, "T/ci#api_key");
+  }
+
+  @Test
+  void rootKeyRefusesUntilResolved(@TempDir Path directory) throws Exception {
+    leaver = "spike/pilot/role/recover";
+    run("secret put T/db token=OLD");
+    nexus.exportShard(directory.resolve("shard"));
+    nexus.admin.audit().recording(tenant, "strict");
+    allow(leaver, "T/db", "read");
+    runAsLeaver("secret get T/db");
+    open();
+    run("incident resolve " + id + " --kind svid --reason expired");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through root-key");
+    run("incident resolve " + id + " --kind root-key --reason destroyed");
+    replace(0, fresh, "token");
+  }
+
+  private Shell personWhoWaitsFor(Runnable change) {
+    Shell person = nexus.shell();
+    person.terminal = true;
+    person.beforeInput = change;
+    return person;
+  }
+
+  @Test
+  void secretDeletedOrRecreatedAtThePromptIsNotWritten() {
+    run("secret put T/a token=OLD", "secret put T/deleted token=OLD", "secret put T/again token=OLD");
+    leak("T/a");
+    Shell person = personWhoWaitsFor(() -> {
+      run("secret delete T/deleted");
+      nexus.callVault("DELETE", expand("secret/metadata/T/again"), "");
+      run("secret put T/again port=1");
+    });
+    person.input = ("y\n" + fresh).getBytes(UTF_8);
+
+    assertThat(person.run("incident replace " + id + " token").out()).contains(expand("replaced T/a#"),
+        expand("unchanged T/deleted#"), expand("unchanged T/again#"));
+    assertThat(get("T/again port")).isEqualTo("1");
+  }
+
+  @Test
+  void doubtThatArisesAtThePromptStopsTheWrite() {
+    run("secret put T/db password=OLD", "secret put T/copy password=OLD");
+    leak("T/db");
+
+    replace(personWhoWaitsFor(() -> run("secret rotation set T/db --key password")), ExitCode.CHANGES, "y\n" + fresh,
+        "password");
+
+    assertThat(List.of(get("T/db password"), get("T/copy password"))).containsOnly(old);
+  }
+
+  @Test
+  void tokensInUrlsAndLoginsAreReplaced() {
+    Map<String, String> forms = Map.of("hook", "https://hooks.example.org/services/T01/OLD", "repo",
+        "https://OLD@git.example.org/a.git",
+        "BASIC_AUTH", "preview:OLD");
+    forms.forEach((key, form) -> run("secret put T/" + key + " " + key + "=" + form));
+    leak("T/repo");
+
+    replace(0, fresh, "T/repo#repo");
+
+    forms.forEach((key, form) -> assertThat(get("T/" + key + " " + key)).isEqualTo(form.replace("OLD", fresh)));
+  }
+
+  @Test
+  void passwordOfExposedLoginIsReplaced() {
+    run("secret put T/web BASIC_AUTH=preview:OLD", "secret put T/e2e url=https://preview:OLD@example.org");
+    leak("T/web");
+
+    assertThat(replace(ExitCode.USAGE, "preview:" + fresh, "BASIC_AUTH")).contains("give only the part after");
+    replace(0, fresh, "BASIC_AUTH");
+
+    assertThat(List.of(get("T/web BASIC_AUTH"), get("T/e2e url"))).allMatch(each -> each.contains("preview:" + fresh));
+  }
+
+  @Test
+  void addressInsideCredentialIsNotLost() {
+    run("secret put T/web ZENDESK_AUTH=support@example.org/token:OLD");
+    leak("T/web");
+
+    assertThat(replace(ExitCode.USAGE, fresh, "ZENDESK_AUTH")).contains("USER:PASSWORD");
+    replace(0, "support@example.org/token:" + fresh, "ZENDESK_AUTH");
+  }
+
+  @Test
+  void attributesStayAndUnreadableSecretIsReported() {
+    run("secret put T/a token=OLD --label team=blue --annotation note=kept --expiration-date 2099-01-01",
+        "secret put T/later token=OLD --not-before 2098-01-01");
+    leak("T/a");
+
+    assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains(expand("still in T/later"));
+    assertThat(get("T/a token")).isEqualTo(fresh);
+    assertThat(run("secret metadata get T/a -f json")).contains("blue", "kept", "2099-01-01");
+  }
+
+  @Test
+  void rotationSkipsCopyThatSubjectCanReadSinceThePrompt() {
+    run("secret put T/db password=OLD", "secret put T/copy password=OLD", "secret rotation set T/db --key password");
+    leak("T/db");
+    nexus.shell().run("incident rotate " + id + " --yes --wait 0");
+    Rotation started = nexus.admin.rotations()
+        .report(
+            RotationReportRequest.start(nexus.admin.rotations().get(expand("T/db")).orElseThrow(), 1, Duration.ZERO));
+    run("secret patch T/db password=" + fresh);
+    nexus.admin.rotations().report(RotationReportRequest.finish(started, 2, false));
+    Shell person = personWhoWaitsFor(() -> allow(leaver, "T/copy", "read"));
+    person.input = "y\n".getBytes(UTF_8);
+
+    assertThat(person.run("incident rotate " + id + " --wait 0").err()).contains("there? (y/N)", "through svid");
+    assertThat(get("T/copy password")).isEqualTo(old);
+  }
+
+  @Test
+  void rotationLeavesAcceptedSecret() {
+    run("secret put T/db password=OLD", "secret put T/copy password=OLD", "secret rotation set T/db --key password");
+    nexus.expose(leaver, expand("T/db"));
+    leak("T/copy");
+    String item = run("incident get " + id + " -f json").replaceAll("\\s", "")
+        .replaceFirst(expand(".*\"id\":\"(\\w+)\",\"state\":\"exposed\",\"kind\":\"secret\",\"name\":\"T/db\".*"),
+            "$1");
+    run("incident resolve " + id + " " + item + " --force --reason needed");
+
+    nexus.shell().run("incident rotate " + id + " --yes --wait 0");
+
+    assertThat(nexus.admin.rotations().get(expand("T/db")).orElseThrow().requested()).isZero();
   }
 
   @Test
@@ -258,9 +462,7 @@ class IncidentReplaceIT {
   void concurrentEditSurvivesAndResumeNeedsSameValue() {
     run("secret put T/a token=OLD", "secret put T/b token=OLD");
     leak("T/a");
-    Shell person = nexus.shell();
-    person.terminal = true;
-    person.beforeInput = () -> run("secret patch T/b port=1");
+    Shell person = personWhoWaitsFor(() -> run("secret patch T/b port=1"));
 
     assertThat(replace(person, ExitCode.CHANGES, "y\n" + fresh, "token")).contains("has changed since the plan");
     assertThat(replace(ExitCode.CHANGES, fresh + "x", "token")).contains("different new value");

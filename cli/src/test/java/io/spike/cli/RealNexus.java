@@ -167,6 +167,10 @@ public final class RealNexus implements AutoCloseable {
     }
   }
 
+  URI address() {
+    return address;
+  }
+
   URI tokenListener() {
     return URI.create("https://" + tokenListener);
   }

@@ -8,6 +8,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.Registrations;
 import io.spike.testkit.Prerequisites;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,24 +26,24 @@ class TerminalTest {
   private static final String CTRL_D = "\u0004";
 
   /**
-   * Arguments: a prompt, the text to type at it, the command. Prints the terminal output and exits as the command did.
+   * Arguments: prompts, the texts to type at them (both separated by |), the command. Prints the terminal output and exits as the command did.
    */
   private static final String TYPIST = """
       import os, pty, signal, sys
       signal.alarm(60)  # do not wait forever for the prompt
-      prompt, text, command = sys.argv[1].encode(), sys.argv[2].encode(), sys.argv[3:]
+      prompts, texts, command = sys.argv[1].encode().split(b"|"), sys.argv[2].encode().split(b"|"), sys.argv[3:]
       pid, terminal = pty.fork()
       if pid == 0:
           os.execvp(command[0], command)
-      shown, typed = b"", False
+      shown, typed = b"", 0
       while True:
           try:
               shown += os.read(terminal, 4096)
           except OSError:  # the command has closed the terminal
               break
-          if not typed and prompt in shown:
-              os.write(terminal, text)
-              typed = True
+          if typed < len(prompts) and prompts[typed] in shown:
+              os.write(terminal, texts[typed])
+              typed += 1
       sys.stdout.buffer.write(shown)
       sys.stdout.flush()
       sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
@@ -52,6 +53,7 @@ class TerminalTest {
   static final FakeNexus nexus = new FakeNexus();
   @TempDir
   private Path directory = Path.of("");
+  private URI address = nexus.address();
 
   @Test
   @Tag("slow")
@@ -101,6 +103,21 @@ class TerminalTest {
   }
 
   @Test
+  @Tag("slow")
+  void replacementIsReadWithoutEcho() throws Exception {
+    try (RealNexus real = new RealNexus(directory)) {
+      address = real.address();
+      real.run("secret put tenants/shop/api token=Zq8vK2mXw4Lp9RtY");
+      real.expose("leaver", "tenants/shop/api");
+      real.run("incident open spiffe://spike.ist/leaver");
+
+      assertThat(runOnTerminal(SUPERUSER, "(y/N)|New value of token", "y\n|Hn3cB7sDe6Gj5UaF\n" + CTRL_D, ExitCode.OK,
+          "incident", "replace", "1", "token")).doesNotContain("Hn3c", "Zq8v");
+      assertThat(real.run("secret get tenants/shop/api token --raw").out()).isEqualTo("Hn3cB7sDe6Gj5UaF");
+    }
+  }
+
+  @Test
   void lineTruncatedByTerminalIsRejected() throws Exception {
     assertThat(
         runOnTerminal(SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
@@ -123,7 +140,7 @@ class TerminalTest {
       // The launcher sets this too.
       python.environment().put("LC_ALL", "C.UTF-8");
       python.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
-      python.environment().put("SPIKE_ADDR", nexus.address().toString());
+      python.environment().put("SPIKE_ADDR", address.toString());
       Process process = Prerequisites.start(python);
       String shown = new String(process.getInputStream().readAllBytes(), UTF_8);
       assertThat(process.waitFor()).as(shown).isEqualTo(exitCode);

@@ -36,6 +36,8 @@ final class NewValue {
       throw rejected("must be one PEM block, like the old one");
     if (value.contains("\n") && !old.contains("\n"))
       throw rejected("has several lines, but the old one has one; give only the credential");
+    if (old.matches("[\\w.+-]++@[\\w-]++\\.[\\w./-]++:\\S++") && !value.contains(":"))
+      throw rejected("must be USER:PASSWORD, like the old one, which starts with an email address");
     if (value.contains("://") && !old.contains("://"))
       throw rejected("is a URL, but the old one is not; give only the password or token in it");
   }

@@ -59,6 +59,10 @@ final class PlaceEdit {
     return Optional.ofNullable(location).flatMap(at -> at.insideBase64().read(json));
   }
 
+  boolean repeatsPrefix(String value) {
+    return location != null && location.repeatsPrefix(json, value);
+  }
+
   /** The server also matches other encodings of the value. */
   void expect(String old) {
     if (location == null || oldValue().filter(old::equals).isPresent())

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 /** Carries out a {@link ReplacementPlan}, with one write for each secret. Not thread-safe. */
 final class Replacement {
 
+  private static final String CHANGED = "the secret has changed since the plan; repeat the command";
+
   private final SpikeClient client;
   private final ReplacementPlan plan;
   private final PlaceSelection selection;
@@ -85,6 +87,8 @@ final class Replacement {
   void check(String value) throws CommandException {
     if (!oldValue.isEmpty())
       NewValue.requireReplacementFor(oldValue, value);
+    if (edits.stream().anyMatch(each -> each.repeatsPrefix(value)))
+      throw NewValue.rejected("repeats a prefix that stays, such as 'USER:' or 'Bearer'; give only the part after it");
     RotatedValue.findAll(client, plan, texts).stream().filter(each -> each.value().equals(value)).findFirst()
         .ifPresent(this::follow);
     Map<Boolean, List<PlannedPlace>> byMatch = plan.former().stream()
@@ -106,10 +110,16 @@ final class Replacement {
         .flatMap(at -> texts.read(former.place().path(), 0).flatMap(at::read).stream()).toList();
   }
 
-  /** Skips the places that a newer plan refuses. */
+  /** Skips the places that a newer plan no longer allows. */
   void recheck(ReplacementPlan newer) {
-    newer.places().forEach(now -> edits.stream().filter(each -> each.place().equals(now.place()))
-        .forEach(each -> each.skip(now.managed() ? "a rotation rule now writes this key" : now.refusal())));
+    for (PlaceEdit edit : edits) {
+      PlannedPlace now = newer.places().stream().filter(each -> each.place().equals(edit.place())).findFirst()
+          .orElse(null);
+      if (now == null || !edit.planned.doubts().containsAll(now.doubts()))
+        edit.skip(CHANGED);
+      else
+        edit.skip(now.managed() ? "a rotation rule now writes this key" : now.refusal());
+    }
   }
 
   /** A rejected write does not stop the others. Throws if the cluster is unavailable. */
@@ -142,7 +152,7 @@ final class Replacement {
         throw e;
       }
       inSecret.forEach(each -> each.skip(e.currentVersion().isPresent()
-          ? "the secret has changed since the plan; repeat the command"
+          ? CHANGED
           : "the write failed: " + e.getMessage()));
     }
   }

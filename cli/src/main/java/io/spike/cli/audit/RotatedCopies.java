@@ -64,18 +64,29 @@ record RotatedCopies(IncidentCalls calls, String id, ParsedArguments parsed) {
       return false;
     // The copies of the previous credential may have been in the same secrets.
     ReplacementPlan plan = calls.planReplacement(id, listed.credential(), rotated.value()).getFirst();
-    if (!plan.knownAs().isEmpty()) {
-      skip(plan, "the rule's new value is exposed too; end the subject's access, and rotate again");
+    if (skipIfExposed(plan))
       return false;
-    }
     Replacement replacement = new Replacement(calls.client(), plan, PlaceSelection.of(parsed), texts);
     replacement.follow(rotated);
     replacement.printPlan(screen);
-    if (isDryRun || !replacement.hasWrites() || !(parsed.has(REPLACE_COPIES)
-        || Confirmation.offer(screen, "Write the new value of " + rotated.source().place().label() + " there?")))
+    if (isDryRun || !replacement.hasWrites())
       return false;
+    if (!parsed.has(REPLACE_COPIES)) {
+      if (!Confirmation.offer(screen, "Write the new value of " + rotated.source().place().label() + " there?"))
+        return false;
+      ReplacementPlan newer = calls.planReplacement(id, listed.credential(), rotated.value()).getFirst();
+      if (skipIfExposed(newer))
+        return false;
+      replacement.recheck(newer);
+    }
     replacement.write(rotated.value(), screen);
     return true;
+  }
+
+  private boolean skipIfExposed(ReplacementPlan plan) {
+    if (!plan.knownAs().isEmpty())
+      skip(plan, "the rule's new value is exposed too; end the subject's access, and rotate again");
+    return !plan.knownAs().isEmpty();
   }
 
   /** Whoever plants the old value under a rule of their own would otherwise know the copies' new one. */

@@ -69,6 +69,14 @@ public final class Location {
     return textAt(steps.size(), json).map(text -> text.strip().replace("\r\n", "\n"));
   }
 
+  /** Whether a new value starts with the {@code user:} or {@code Bearer} that stays before it. */
+  public boolean repeatsPrefix(String json, String value) {
+    Step last = steps.getLast();
+    return (last.syntax() == Syntax.LOGIN || last.syntax() == Syntax.AUTHORIZATION) && textAt(steps.size() - 1, json)
+        .flatMap(text -> last.find(last.parse(text)).map(old -> text.substring(0, old.from)))
+        .filter(prefix -> !prefix.isEmpty() && value.startsWith(prefix)).isPresent();
+  }
+
   private Optional<String> textAt(int depth, String json) {
     Optional<String> text = Optional.of(json);
     for (Step step : steps.subList(0, depth)) {

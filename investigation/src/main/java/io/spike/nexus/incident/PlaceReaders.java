@@ -11,6 +11,7 @@ import io.spike.nexus.inspect.access.AccessEvaluator;
 import io.spike.nexus.inspect.access.AccessRequest;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.KnownIdentities;
+import io.spike.nexus.inspect.access.ReaderNames;
 import io.spike.nexus.inspect.access.WhoCanReport;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.incident.Finding;
@@ -20,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Finds who can read a secret, and whether that may include an incident's subject. Not thread-safe. */
 final class PlaceReaders {
@@ -32,6 +31,7 @@ final class PlaceReaders {
   private final Call call;
   private final ReadView view;
   private final AccessEvaluator evaluator;
+  private final ReaderNames names;
   private final Map<String, WhoCanAnswer> byPath = new HashMap<>();
 
   /** @param rows the incident's items, by ID */
@@ -42,6 +42,7 @@ final class PlaceReaders {
     this.call = call;
     this.view = view;
     this.evaluator = rules.evaluator(view);
+    this.names = new ReaderNames(rules, call, view, scan.indexReader());
   }
 
   private WhoCanAnswer readersOf(String path) throws Exception {
@@ -55,12 +56,17 @@ final class PlaceReaders {
   }
 
   List<String> list(String path) throws Exception {
+    return names.of(path, readersOf(path));
+  }
+
+  /** No refusal, because applications may depend on these secret IDs. */
+  Optional<String> findAcceptedSecretIds(String path) throws Exception {
     WhoCanAnswer readers = readersOf(path);
-    return Stream.of(readers.identities().stream().map(WhoCanAnswer.Able::actor),
-        readers.roles().stream().map(
-            each -> each.role().isEmpty() ? "issuer " + each.issuer() : "role " + each.issuer() + "/" + each.role()),
-        readers.patterns().stream().map(WhoCanAnswer.Admitting::pattern)).flatMap(Function.identity()).distinct()
-        .toList();
+    return rows.entrySet().stream().filter(each -> each.getValue().isAccepted())
+        .map(each -> scan.incident().item(each.getKey()).orElseThrow())
+        .filter(item -> item.kind() == Finding.Kind.SECRET_IDS && reaches(item, path, readers))
+        .map(new AccessStatus(scan)::ofSecretIds).filter(status -> status.state() == State.EXPOSED).findFirst()
+        .map(status -> "the subject may read it with the accepted secret IDs of " + status.name());
   }
 
   /** Describes the first item through which the subject may read the secret. */
@@ -74,12 +80,20 @@ final class PlaceReaders {
   }
 
   private boolean givesAccess(Item item, IncidentItem row, String path, WhoCanAnswer readers) {
-    Finding finding = item.finding;
-    if (row.state() == State.RESOLVED) {
-      // Any other decision says that the subject does not control the item. An accepted login is still its own.
-      return item.kind() == Finding.Kind.LOGIN && row.isAccepted() && canLoginRead(finding.name(), path);
+    if (row.state() != State.RESOLVED) {
+      return row.state() != State.REPLACED && reaches(item, path, readers);
     }
-    if (row.state() == State.REPLACED || !scan.names().hasKeys(finding.tenant())) {
+    // Any other decision says that the subject does not control the item. An accepted login or token is still its own.
+    return row.isAccepted() && switch (item.kind()) {
+      case LOGIN -> canLoginRead(item.finding.name(), path);
+      case TOKENS -> reaches(item, path, readers) && new AccessStatus(scan).ofTokens(item).state() == State.EXPOSED;
+      default -> false;
+    };
+  }
+
+  private boolean reaches(Item item, String path, WhoCanAnswer readers) {
+    Finding finding = item.finding;
+    if (!scan.names().hasKeys(finding.tenant())) {
       return false;
     }
     return switch (item.kind()) {

@@ -84,7 +84,8 @@ final class ReplacementPlanner {
     List<PlannedPlace> places = new ArrayList<>();
     for (Occurrence each : current) {
       places.add(
-          describe(each, Stream.of(doubts.ofMatch(each).stream(), doubts.ofWriters(each).stream(), unrotated.stream())
+          describe(each, Stream.of(doubts.ofMatch(each).stream(), doubts.ofWriters(each).stream(), unrotated.stream(),
+              readers.findAcceptedSecretIds(each.place().path()).stream())
               .flatMap(Function.identity()).toList()));
     }
     List<PlannedPlace> former = new ArrayList<>();

@@ -34,8 +34,9 @@ public final class ReplacementPlans {
   public Result<ReplacementPlanResponse> plan(Call call, ReplacementPlanRequest request) throws Exception {
     IncidentId id = incidents.require(call, request.id());
     String job = ScanJobs.idOf(request.after());
+    // The job's key outlives its work, so it must not have the value.
     return new Result<>(jobs.poll(call.principal(), job,
-        new ReplacementPlanRequest(id.toString(), request.credential(), request.value(), ""), false,
+        new ReplacementPlanRequest(id.toString(), request.credential(), "", ""), false,
         ReplacementPlanResponse.class, () -> new ReplacementPlanResponse(scanAndPlan(call, id, request), "", null))
         .orElseGet(() -> new ReplacementPlanResponse(List.of(), job, null)), services.store().state().position());
   }
