@@ -1,10 +1,16 @@
 package io.spike.nexus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
+import io.spike.api.IssuerChange;
+import io.spike.api.IssuersAnswer;
 import io.spike.api.Routes;
+import io.spike.api.TenantExportAnswer;
+import io.spike.api.TenantExportRequest;
+import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
@@ -41,9 +47,12 @@ class ProviderBlockIT {
   }
 
   private void create(String tenant, String issuer, String claim, TestIssuer keys) throws Exception {
-    t.admin.ok(Routes.ISSUERS,
-        keys.definition(tenant, issuer, "{'name':'default','spiffeId':'/tenant/" + name + "/people/{sub}'}")
-            .replace("\"roles\"", "'subjectClaim':'" + claim + "','roles'").replace(TestIssuer.ISSUER, iss));
+    t.admin.ok(Routes.ISSUERS, definition(tenant, issuer, claim, keys));
+  }
+
+  private String definition(String tenant, String issuer, String claim, TestIssuer keys) throws Exception {
+    return keys.definition(tenant, issuer, "{'name':'default','spiffeId':'/tenant/" + name + "/people/{sub|escape}'}")
+        .replace("\"roles\"", "'subjectClaim':'" + claim + "','roles'").replace(TestIssuer.ISSUER, iss);
   }
 
   private String jwt(TestIssuer keys, String account, String address) throws Exception {
@@ -65,11 +74,7 @@ class ProviderBlockIT {
   @Test
   void newIssuerRejectsLeaverUntilSourceIsDeleted() throws Exception {
     logIn(name);
-    String id = superuser.open(ann);
-    superuser.get(id);
-    superuser.block("", name, ann);
-    superuser.resolve(id, _ -> true, true);
-    assertThat(superuser.close(id)).isEqualTo(200);
+    String id = closeIncident();
 
     create(name, "team", "email", t.provider);
     create(name, "opaque", "sub", t.provider);
@@ -85,6 +90,111 @@ class ProviderBlockIT {
 
     assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
     assertThat(canLogIn("team")).isTrue();
+  }
+
+  private String closeIncident() throws Exception {
+    String id = superuser.open(ann);
+    superuser.get(id);
+    superuser.block("", name, ann);
+    superuser.resolve(id, _ -> true, true);
+    assertThat(superuser.close(id)).isEqualTo(200);
+    return id;
+  }
+
+  @Test
+  void movingSourceToAnotherProviderReopensIncident() throws Exception {
+    create(name, "team", "email", t.provider);
+    String id = closeIncident();
+    assertThat(superuser.uses("").getLast().openIncidents()).doesNotContain(id);
+
+    t.admin.ok(Routes.ISSUERS, definition("", name, "email", t.provider).replace(iss, iss + "/new"));
+
+    assertThat(canLogIn("team")).isTrue();
+    assertThat(superuser.uses("").getLast().openIncidents()).contains(id);
+    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
+  }
+
+  @Test
+  void deletingSourceReopensIncidentOfBlock() throws Exception {
+    create(name, "team", "email", t.provider);
+    create(name, "opaque", "sub", t.provider);
+    logIn(name);
+    String id = superuser.block("", name, ann);
+    superuser.resolve(id, item -> item.kind().equals("gap"), true);
+    assertThat(superuser.close(id)).isEqualTo(200);
+
+    deleteSystemIssuer();
+
+    assertThat(canLogIn("opaque")).isTrue();
+    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann),
+        "exposed login " + t.login("opaque:u1"));
+    superuser.block(name, "team", ann);
+    superuser.block(name, "opaque", "u1");
+    assertThat(superuser.unresolved(id)).isEmpty();
+  }
+
+  @Test
+  void deletedSourcesProviderWithOtherKeysIsGap() throws Exception {
+    String id = closeIncident();
+    deleteSystemIssuer();
+
+    create(name, "team", "email", new TestIssuer());
+
+    assertThat(superuser.unresolved(id)).contains("unknown gap provider_unverified " + name);
+  }
+
+  @Test
+  void changeThatLiftsBlocksSaysSo() throws Exception {
+    create(name, "team", "email", t.provider);
+    TestIssuer rotated = new TestIssuer();
+    String source = definition("", name, "email", rotated);
+    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.CHECK_ISSUER, source).changes())
+        .noneMatch(IssuerChange::removal);
+    superuser.block("", name, ann);
+    String lifted = "the blocks of " + name + " at " + t.login("team");
+
+    for (IssuersAnswer review : List.of(PeopleFixture.call(t.admin, AuthEndpoints.CHECK_ISSUER, source),
+        PeopleFixture.call(t.pilot, AuthEndpoints.CHECK_ISSUER, definition(name, "team", "email", rotated)))) {
+      assertThat(review.changes()).contains(new IssuerChange(lifted, true, true));
+      assertThat(review.warnings()).anyMatch(warning -> warning.text().contains(lifted));
+    }
+    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.PUT_ISSUER, source).warnings())
+        .anyMatch(warning -> warning.text().contains(lifted));
+    assertThat(canLogIn("team")).isTrue();
+
+    create(name, "team", "email", rotated);
+    assertThat(canLogIn("team", jwt(rotated, "u1", ann))).isFalse();
+    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.PUT_ISSUER, source).warnings())
+        .noneMatch(warning -> warning.text().contains(lifted));
+  }
+
+  @Test
+  void exportNamesInheritedBlocks() throws Exception {
+    create(name, "team", "email", t.provider);
+    superuser.block("", name, ann);
+    String recipient = t.admin.client().get(Routes.TENANT_IMPORT_KEY).body().strip();
+
+    TenantExportAnswer chunk;
+    String next = "";
+    do {
+      chunk = t.pilot.call(Routes.TENANT_EXPORT,
+          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(name, recipient, next)), UTF_8),
+          TenantMoveCodecs.EXPORT_ANSWER);
+      next = chunk.next();
+    } while (!next.isEmpty());
+
+    assertThat(chunk.notCarried().toString()).contains("blocks of the system issuer " + name).doesNotContain(ann);
+  }
+
+  @Test
+  void tenantCannotTestAddressAsAccount() throws Exception {
+    t.logIn(name, "", jwt(t.provider, ann, ann));
+    superuser.block("", name, ann);
+    create(name, "team", "sub", t.provider);
+
+    assertThat(canLogIn("team", jwt(t.provider, ann, ann))).isFalse();
+    assertThat(Responder.unresolved(t.responder.preview(t.login("team:" + ann))))
+        .contains("exposed login " + t.login("team:" + ann));
   }
 
   @Test

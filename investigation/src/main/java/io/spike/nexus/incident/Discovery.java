@@ -42,6 +42,7 @@ final class Discovery {
   /** Repeats until no credential leads to another. */
   void findActivity() {
     addNamedItems();
+    addUncoveredLogins();
     Set<Trail> followed = new HashSet<>();
     StoredCredentials inValues = new StoredCredentials(scan);
     while (true) {
@@ -73,6 +74,7 @@ final class Discovery {
     if (scan.opening().type() == SubjectType.ADDRESS) {
       addPossibleLogins(scan.opening().name(), Stream.empty());
     }
+    addUncoveredLogins();
     new ReusedSigningKeys(scan).addIssuers();
     if (searchesValues) {
       new StoredCredentials(scan).addNew();
@@ -110,6 +112,16 @@ final class Discovery {
   private void addPossibleLogins(String address, Stream<String> recordedLogins) {
     PersonLogins logins = new PersonLogins(scan);
     for (IssuerScopedName login : logins.possibleLogins(address, recordedLogins)) {
+      if (!logins.isCovered(login)) {
+        addLogin(login.toString());
+      }
+    }
+  }
+
+  private void addUncoveredLogins() {
+    PersonLogins logins = new PersonLogins(scan);
+    for (IssuerScopedName login : incident.items(Kind.LOGIN).stream().filter(item -> isInScope(item.finding.name()))
+        .flatMap(item -> logins.uncoveredLogins(PersonLogins.loginOf(item)).stream()).toList()) {
       if (!logins.isCovered(login)) {
         addLogin(login.toString());
       }

@@ -124,7 +124,7 @@ final class GapSearch {
         .toString();
     Predicate<Issuer> hasItem = issuer -> scan.incident().item(Item.newFinding(Kind.LOGIN, loginAt.apply(issuer)).id())
         .isPresent();
-    Set<String> providers = issuers.stream().filter(hasItem).map(Issuer::issuer).collect(Collectors.toSet());
+    Set<String> providers = new PersonLogins(scan).providerNames(address);
     issuers.stream().filter(hasItem.negate()).filter(issuer -> providers.contains(issuer.issuer()))
         .filter(issuer -> !new PersonLogins(scan).isCovered(PersonLogins.loginAt(issuer, address)))
         .collect(Collectors.groupingBy(Issuer::tenant, Collectors.mapping(loginAt, Collectors.joining(", "))))

@@ -28,7 +28,7 @@ record PersonLogins(ScanContext scan) {
     List<Issuer> issuers = issuers().stream().filter(IssuerHistory::hasPersonalSubjects).toList();
     Set<List<String>> providers = Stream
         .concat(issuers.stream().filter(issuer -> issuer.tenant().equals(scan.incident().id.tenantName())),
-            known.stream().flatMap(login -> scan.issuers().latest(login.tenant(), login.issuer()).stream()))
+            known.stream().flatMap(this::definitionsOf))
         .flatMap(PersonLogins::providersOf).collect(Collectors.toSet());
     return issuers.stream().filter(issuer -> providersOf(issuer).anyMatch(providers::contains))
         .map(issuer -> loginAt(issuer, address))
@@ -53,6 +53,31 @@ record PersonLogins(ScanContext scan) {
             .flatMap(issuer -> scan.issuers().blocks().subjectsOfAccount(issuer, address, other).stream())
             .map(subject -> loginAt(other, subject)))
         .distinct().toList();
+  }
+
+  /** The logins that this one's block no longer covers, because its issuer was changed or deleted. */
+  List<IssuerScopedName> uncoveredLogins(IssuerScopedName login) {
+    Issuer current = scan.issuers().current(login.tenant(), login.issuer()).orElse(null);
+    return definitionsOf(login)
+        .flatMap(earlier -> scan.issuers().liftedBlocks().uncoveredLogins(earlier, current, login.name()).stream())
+        .distinct().toList();
+  }
+
+  /** The {@code iss} values of the issuers at which the address has an item, including deleted issuers. */
+  Set<String> providerNames(String address) {
+    return scan.incident().items(Kind.LOGIN).stream().map(PersonLogins::loginOf)
+        .filter(login -> login.name().equalsIgnoreCase(address)).flatMap(this::definitionsOf)
+        .filter(IssuerHistory::hasPersonalSubjects).map(Issuer::issuer).collect(Collectors.toSet());
+  }
+
+  /** The login's issuer at the incident's opening, at its closing, and last. */
+  private Stream<Issuer> definitionsOf(IssuerScopedName login) {
+    StoredIncident incident = scan.incident();
+    return Stream.concat(
+        Stream.concat(incident.steps().stream().limit(1), Stream.of(incident.closingEntry()))
+            .filter(entry -> entry != 0)
+            .flatMap(entry -> scan.issuers().beforeProviderChange(login.tenant(), login.issuer(), entry).stream()),
+        scan.issuers().latest(login.tenant(), login.issuer()).stream());
   }
 
   /** Whether another login of the incident stands for this one, so that it needs no item unless it was used. */
@@ -95,7 +120,7 @@ record PersonLogins(ScanContext scan) {
     return new IssuerScopedName(issuer.tenant(), issuer.name(), subject);
   }
 
-  private static IssuerScopedName loginOf(Item item) {
+  static IssuerScopedName loginOf(Item item) {
     return IssuerScopedName.parse(item.finding.name()).orElseThrow();
   }
 }

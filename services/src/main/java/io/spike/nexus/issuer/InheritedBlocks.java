@@ -101,13 +101,23 @@ record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer t
     }
   }
 
-  /** A tenant may learn of a system issuer's block only for a person who has logged in at its own issuer. */
+  /**
+   * A tenant may learn of a system issuer's block only for a person who has logged in at its own issuer, or whose opaque
+   * {@code sub} it knows. Some providers use the address as {@code sub}, which anyone can guess.
+   */
   boolean isVisibleToTenant(String subject) {
-    return source.definition().tenant().equals(target.tenant()) || accounts.accountOf(target, subject).isPresent();
+    return source.definition().tenant().equals(target.tenant())
+        || (ProviderAccounts.namesAccounts(target)
+            ? !subject.contains("@")
+            : accounts.accountOf(target, subject).isPresent());
   }
 
   boolean isFrom(Issuer issuer) {
     return source.definition().version() == issuer.version();
+  }
+
+  boolean blocksAnyone() {
+    return deletedAt == null && !source.definition().blockedSubjects().stream().allMatch(exempt::isBlocked);
   }
 
   private boolean hasBlocks() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +32,7 @@ public final class IssuerHistory {
   private final IssuerRegistry registry;
   private final AccountDirectory accounts;
   private final SecretIdTable secretIds;
+  private final Map<Long, Long> providerChanges = new ConcurrentHashMap<>();
 
   /** The SPIFFE IDs that one version of a role could yield. */
   public record RoleIds(IssuerHistory history, long entry, long role) {
@@ -76,6 +78,34 @@ public final class IssuerHistory {
     return registry.readableTenant(tenant).map(number -> store.issuers().head(number, name).lastSequence())
         .filter(entry -> entry != 0)
         .flatMap(entry -> at(entry).or(() -> at(store.log().requireEntry(entry).header().previousSequence())));
+  }
+
+  /** The definition as of the entry at {@code upTo}; empty if its provider, keys and client have not changed since. */
+  public Optional<Issuer> beforeProviderChange(String tenant, String name, long upTo) {
+    return registry.readableTenant(tenant)
+        .filter(number -> lastProviderChange(store.issuers().head(number, name).lastSequence()) > upTo)
+        .flatMap(number -> at(store.issuers().definitionSequence(number, name, upTo)));
+  }
+
+  /** Cached, because each block is a version, and every incident would otherwise read all later ones. */
+  private long lastProviderChange(long head) {
+    Issuer current = at(head).orElse(null);
+    long entry = head;
+    while (current != null && !providerChanges.containsKey(entry)) {
+      long previous = store.log().requireEntry(entry).header().previousSequence();
+      if (previous == 0 || store.log().requireEntry(previous).header().kind() != EntryKind.ISSUER_WRITTEN
+          || !LiftedBlocks.hasSameReach(current, StoredIssuer.read(store, previous).definition())) {
+        break;
+      }
+      entry = previous;
+    }
+    long change = providerChanges.getOrDefault(entry, entry);
+    providerChanges.put(head, change);
+    return change;
+  }
+
+  public LiftedBlocks liftedBlocks() {
+    return new LiftedBlocks(store, registry);
   }
 
   public ProviderBlocks blocks() {

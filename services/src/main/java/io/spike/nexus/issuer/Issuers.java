@@ -63,6 +63,7 @@ public final class Issuers {
   private final IssuerRegistry registry;
   private final AccountDirectory accounts;
   private final ProviderBlocks providerBlocks;
+  private final LiftedBlocks liftedBlocks;
   private final IssuerRules rules;
   private final InstantSource clock;
 
@@ -76,6 +77,7 @@ public final class Issuers {
     this.registry = registry;
     this.accounts = new AccountDirectory(store, writer, registry);
     this.providerBlocks = new ProviderBlocks(store, registry);
+    this.liftedBlocks = new LiftedBlocks(store, registry);
     this.rules = rules;
     this.clock = clock;
   }
@@ -253,7 +255,7 @@ public final class Issuers {
   }
 
   /** The issuer that {@link #put} would return, with the old version, and the changes to review. */
-  public record DryRun(Issuer issuer, List<IssuerChange> changes) {}
+  public record DryRun(Issuer issuer, List<IssuerChange> changes, List<IssuerWarning> warnings) {}
 
   /** Fetches nothing, because an auditor may call it. */
   public Result<DryRun> dryRunPut(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
@@ -276,7 +278,10 @@ public final class Issuers {
           requireOpenToCaller(call, store.state(), tenant);
         }
       }
-      return new DryRun(ClientSecrets.redact(requested), IssuerNarrowing.changes(old, requested));
+      return new DryRun(ClientSecrets.redact(requested),
+          Stream.concat(IssuerNarrowing.changes(old, requested).stream(),
+              liftedBlocks.changes(requested, GroupDirectory.LATEST).stream()).toList(),
+          liftedBlocks.warnings(requested, GroupDirectory.LATEST));
     });
   }
 
@@ -297,6 +302,20 @@ public final class Issuers {
         accounts.warningAbout(issuer, issuer.blockedSubjects()).stream()
             .map(text -> new IssuerWarning(issuer.name(), IssuerWarning.BLOCK_WITHOUT_ACCOUNT, text)).toList())
         .flatMap(List::stream).toList();
+  }
+
+  /** The warnings about what a {@link #put} has changed. */
+  public List<IssuerWarning> warningsAboutWrite(Result<Issuer> written) {
+    long version = written.value().version();
+    return version == written.position().sequence() ? liftedBlocks.warnings(written.value(), version - 1) : List.of();
+  }
+
+  /** The names of the system issuers whose blocks hold at a tenant's issuers. The caller authorizes the read. */
+  public List<String> systemIssuersBlockingIn(String tenant) {
+    return registry.listReadable(tenant, GroupDirectory.LATEST).stream()
+        .flatMap(issuer -> issuer.inheritedBlocks().stream()).filter(InheritedBlocks::blocksAnyone)
+        .map(each -> each.source().definition()).filter(source -> source.tenant().isEmpty()).map(Issuer::name)
+        .distinct().sorted().toList();
   }
 
   private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer requested) throws Exception {

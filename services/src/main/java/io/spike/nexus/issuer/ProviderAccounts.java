@@ -63,7 +63,7 @@ record ProviderAccounts(EventStore store) {
         : read(issuer, RecordKind.ACCOUNT_SUBJECTS, AccountDirectory.linksOf(issuer).accountKey(account)).stream();
   }
 
-  private static boolean namesAccounts(Issuer issuer) {
+  static boolean namesAccounts(Issuer issuer) {
     return IssuerNames.subjectClaimName(issuer).equals("sub");
   }
 

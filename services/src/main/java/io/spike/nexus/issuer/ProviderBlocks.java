@@ -55,12 +55,8 @@ public final class ProviderBlocks {
 
   /** The issuers that a block does not reach because of its age. */
   Optional<String> describeExemptions(Issuer source, String subject) {
-    Stream<String> tenants = source.tenant().isEmpty()
-        ? store.state().tenants().keySet().stream()
-            .filter(tenant -> !store.issuers().definitionSequences(tenant).isEmpty())
-            .flatMap(tenant -> store.tenants().name(tenant).stream())
-        : Stream.of(source.tenant());
-    return tenants.flatMap(tenant -> inheritedIn(tenant, source)).filter(each -> each.exempt().isBlocked(subject))
+    return tenantsInReach(source).flatMap(tenant -> inheritedIn(tenant, source))
+        .filter(each -> each.exempt().isBlocked(subject))
         .map(each -> new IssuerScopedName(each.target().tenant(), each.target().name(), subject))
         .filter(login -> !isBlocked(login, !source.tenant().isEmpty())).map(IssuerScopedName::qualifiedIssuer).sorted()
         .reduce((one, other) -> one + ", " + other)
@@ -75,6 +71,14 @@ public final class ProviderBlocks {
         .flatMap(subject -> accounts.translate(source, subject, target.definition()).stream())
         .filter(subject -> target.isBlocked(subject) && !target.ownBlocks().isBlocked(subject))
         .map(subject -> new LoginBlock(subject, null)).toList();
+  }
+
+  Stream<String> tenantsInReach(Issuer source) {
+    return source.tenant().isEmpty()
+        ? store.state().tenants().keySet().stream()
+            .filter(tenant -> !store.issuers().definitionSequences(tenant).isEmpty())
+            .flatMap(tenant -> store.tenants().name(tenant).stream())
+        : Stream.of(source.tenant());
   }
 
   Stream<InheritedBlocks> inheritedIn(String tenant, Issuer source) {

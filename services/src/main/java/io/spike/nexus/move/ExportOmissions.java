@@ -32,7 +32,8 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasBlockedIds, boolean hasIssuers, boolean hasIncidents,
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasBlockedIds, List<String> blockingIssuers,
+      boolean hasIssuers, boolean hasIncidents,
       MountTable mounts,
       boolean lacksHistory,
       boolean withoutHistory) {
@@ -50,6 +51,9 @@ final class ExportOmissions {
       losses.add(new Loss("blocked SPIFFE IDs",
           "if the new cluster trusts the same CA, have a superuser block there what 'spike auth blocked-ids' lists here"));
     }
+    blockingIssuers.forEach(name -> losses.add(new Loss("blocks of the system issuer " + name,
+        "blocked people can log in at the tenant's issuers in the new cluster; first have a superuser block there what"
+            + " 'spike auth issuer get " + name + "' lists here")));
     if (withoutHistory) {
       losses.add(new Loss("audit history",
           "it was left out on request; erasing the tenant from this cluster makes it unreadable"));

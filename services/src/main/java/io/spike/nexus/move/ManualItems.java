@@ -83,6 +83,11 @@ public final class ManualItems {
     return items;
   }
 
+  /** Their blocks are not items, because the tenant may not learn the addresses. */
+  List<String> systemIssuersBlockingIn(int tenant) {
+    return store.tenants().name(tenant).map(issuers::systemIssuersBlockingIn).orElse(List.of());
+  }
+
   /** Without what each cluster assigns. The client secret is already redacted: a pilot could test guesses against its hash. */
   private String hashOf(Issuer issuer) {
     return HexFormat.of().formatHex(Crypto.sha256(issuerEncoder

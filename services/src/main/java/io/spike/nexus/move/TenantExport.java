@@ -142,6 +142,7 @@ public final class TenantExport {
 
   private List<Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory, boolean withoutHistory) {
     return ExportOmissions.of(tenant, view.logTime(), !store.idBlocks().list(view.sequence()).isEmpty(),
+        manualItems.systemIssuersBlockingIn(tenant.number()),
         !store.issuers().definitionSequences(tenant.number()).isEmpty(),
         store.metadata().sequence(tenant.number(), RecordKind.INCIDENT.name("1")) != 0,
         MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory, withoutHistory);

@@ -12,6 +12,7 @@ import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
+import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.incident.LoginBlocks;
 import io.spike.nexus.issuer.ExtendedSettings;
@@ -33,20 +34,27 @@ public final class IssuerRoutes {
         blockRoute(AuthEndpoints.BLOCK, blocks::block),
         blockRoute(AuthEndpoints.UNBLOCK, blocks::unblock),
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
-            (call, request) -> issuers.put(call, request.issuer(), request.cas(), request.extendedSettings())
-                .map(issuer -> response(issuers, List.of(issuer), null, canParseExtended(request))))),
+            (call, request) -> put(issuers, call, request))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
             (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
-                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), canParseExtended(request))))),
+                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), run.warnings(),
+                    canParseExtended(request))))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> issuers.get(call, request.tenant(), request.name())
-                .map(issuer -> response(issuers, List.of(issuer), null, request.extendedSettings())))),
+                .map(issuer -> response(issuers, List.of(issuer), null, List.of(), request.extendedSettings())))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
-            .map(all -> response(issuers, all, null, request.extendedSettings())))).validatedBy(
+            .map(all -> response(issuers, all, null, List.of(), request.extendedSettings())))).validatedBy(
                 request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
                 issuers.delete(call, request.tenant(), request.name())))));
+  }
+
+  private static Result<IssuersAnswer> put(Issuers issuers, Call call, PutIssuerRequest request) throws Exception {
+    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas(), request.extendedSettings());
+    return written.map(
+        issuer -> response(issuers, List.of(issuer), null, issuers.warningsAboutWrite(written),
+            canParseExtended(request)));
   }
 
   private static SpikeRoute<BlockLoginRequest> blockRoute(Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint,
@@ -84,10 +92,10 @@ public final class IssuerRoutes {
   }
 
   private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes,
-      boolean isExtended) {
+      List<IssuerWarning> aboutChange, boolean isExtended) {
     List<IssuerWarning> warnings = found.stream().flatMap(issuer -> Stream.concat(issuers.warnings(issuer).stream(),
         isExtended ? Stream.empty() : ExtendedSettings.warningIfHidden(issuer).stream())).toList();
     return new IssuersAnswer(isExtended ? found : found.stream().map(SettingsInScopes::encode).toList(),
-        warnings, changes, null);
+        Stream.concat(aboutChange.stream(), warnings.stream()).toList(), changes, null);
   }
 }
