@@ -105,9 +105,9 @@ on b test -s /etc/spike/keeper/sealer.cred || fail 'b does not use its TPM'
 expect 0 'All nodes have joined' on laptop spike init finish --join-only
 # An installation that stops before the restart must not count as done.
 copy laptop spike-cluster/hosts/a.example.org a host
-on a sh -ec 'mkdir -p /run/systemd/system/spike-keeper.service.d; printf "[Unit]\nRefuseManualStop=yes\n" > /run/systemd/system/spike-keeper.service.d/stay.conf'
+on a sh -ec 'mkdir -p /run/systemd/system/spike-nexus.service.d; printf "[Unit]\nRefuseManualStop=yes\n" > /run/systemd/system/spike-nexus.service.d/stay.conf'
 ! on a spike init install host || fail 'the restart was not refused'
-on a rm /run/systemd/system/spike-keeper.service.d/stay.conf
+on a rm /run/systemd/system/spike-nexus.service.d/stay.conf
 expect 6 'spike-nexus at a.example.org:8553 does not have the files' on laptop spike init finish
 as_ann context import spike-cluster/clients/ann
 install_on a
