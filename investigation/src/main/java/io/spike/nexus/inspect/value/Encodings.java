@@ -54,6 +54,16 @@ final class Encodings {
     return truncate(out, size);
   }
 
+  /** YAML and SQL write a single quote twice. */
+  static byte[] undoubleQuotes(Slice text) {
+    byte[] out = new byte[text.length()];
+    int size = 0;
+    for (int i = text.from; i < text.to; i += text.hasAt(i, "''") ? 2 : 1) {
+      out[size++] = text.bytes[i];
+    }
+    return truncate(out, size);
+  }
+
   private static int utf16Unit(Slice text, int index) {
     return text.at(index) == '\\' && text.at(index + 1) == 'u' ? hex(text, index + 2, 4) : -1;
   }

@@ -7,6 +7,9 @@ import java.util.List;
 /** A value, or a decoded piece of one, with what the scan has found in it. Holds plaintext. Not thread-safe. */
 final class Text {
 
+  /** Its three bytes in UTF-8. */
+  private static final String BYTE_ORDER_MARK = "\357\273\277";
+
   final Slice content;
   /** In the order of the scan. */
   final List<Term> terms = new ArrayList<>();
@@ -30,7 +33,8 @@ final class Text {
   record Term(Slice range, Sensitivity sensitivity, boolean isComposite) {}
 
   Text(byte[] bytes) {
-    content = new Slice(bytes);
+    Slice all = new Slice(bytes);
+ content = all.hasAt(0, BYTE_ORDER_MARK) ? all.range(BYTE_ORDER_MARK.length(), all.to) : all;
     sensitivities = new byte[bytes.length];
     mark(content, Sensitivity.PLAIN);
   }

@@ -4,6 +4,7 @@ import io.spike.store.crypto.Crypto;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,11 @@ final class ValueScanner implements AutoCloseable {
     Text text = new Text(value);
     texts.add(text);
     Finding found = scanValue(text, text.content, name, false);
-    List.copyOf(texts).forEach(this::addAttachedPasswords);
+    for (Text each : List.copyOf(texts)) {
+      addAttachedPasswords(each);
+      addUnescapedLines(each, "\\:", Encodings::unescape);
+      addUnescapedLines(each, "''", Encodings::undoubleQuotes);
+    }
     boolean hasCredential = texts.stream().flatMap(each -> each.terms.stream())
         .anyMatch(term -> term.sensitivity().isSensitive() && !term.isComposite());
     if (hasCredential || bareLines.isEmpty() || name == NameKind.SETTING || name == NameKind.PUBLIC) {
@@ -59,6 +64,24 @@ final class ValueScanner implements AutoCloseable {
       if (end - start >= MIN_PIECE) {
         scanDecoded(addText(text, all.range(start, end), Arrays.copyOfRange(all.bytes, start, end)), NameKind.NONE);
       }
+    }
+  }
+
+  /** In a .pgpass file, YAML or SQL, an escape can be inside a password that also has delimiters, so no field covers it. */
+  private void addUnescapedLines(Text text, String escape, Function<Slice, byte @Nullable []> decoder) {
+    Slice all = text.content;
+    for (int at = all.indexOf(escape, all.from); at < all.to;) {
+      int start = at;
+      while (start > all.from && all.at(start - 1) != '\n') {
+        start--;
+      }
+      Slice line = all.range(start, all.indexOf("\n", at));
+      Text unescaped = addText(text, line, decoder.apply(line));
+      if (unescaped != null) {
+        // Its fields are unknown, so only a distinctive value may match.
+        unescaped.mark(unescaped.content, Sensitivity.SETTING);
+      }
+      at = all.indexOf(escape, line.to);
     }
   }
 

@@ -103,7 +103,7 @@ public final class VersionFields {
   }
 
   private void addNames(String key, String name, Text text) {
-    boolean isFile = text.content.contains("\n") || text.content.at(0) == '{';
+    boolean isFile = text.content.contains("\n") || text.content.charAt(0) == '{';
     for (String each : isFile ? text.labels.stream().map(label -> textOf(label.name())).toList() : List.of(name)) {
       hasMark |= marks.contains(each);
       if (names.size() < MAX_FIELDS && !mayBeToken(each)) {

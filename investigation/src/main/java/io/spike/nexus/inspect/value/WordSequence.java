@@ -42,7 +42,7 @@ final class WordSequence {
     Slice content = text.content;
     int[] starts = new int[4];
     int count = 0;
-    for (int start = Words.nextStart(content, 0); start < content.to && size() < MAX_WORDS; count++) {
+    for (int start = Words.nextStart(content, content.from); start < content.to && size() < MAX_WORDS; count++) {
       int end = Words.end(content, start);
       int next = Words.nextStart(content, end);
       long separators = 0;

@@ -73,4 +73,24 @@ class VersionFieldsTest {
           .containsExactly(password.length());
     }
   }
+
+  @Test
+  void byteOrderMarkHidesNoField() {
+    assertThat(credentials(".env", "\uFEFFDB_PASSWORD=tangerine\r\nAPI_TOKEN=" + TOKEN)).extracting(ValueField::name)
+        .containsExactly("DB_PASSWORD", "API_TOKEN");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      Pl3Mn4Bv5Cx6Zl7Kj8 | \uFEFFPl3Mn4Bv5Cx6Zl7Kj8
+      N3w:p@/s #9%Zq&    | db:5432:shop:app:N3w\\:p@/s #9%Zq&
+      it's "Zx9" ok,77   | password: 'it''s "Zx9" ok,77'
+      """)
+  void findsValueAsFilesStoreIt(String password, String line) {
+    ValueMatch.Side plain = new ValueMatch.Side(scan("password", password), Set.of());
+    ValueMatch.Side file = new ValueMatch.Side(scan("file", line + "\r\n"), Set.of());
+
+    assertThat(new ValueMatch(plain, file, true, false).keys(false).ofHolder()).containsExactly("file");
+    assertThat(new ValueMatch(file, plain, true, false).keys(false).ofHolder()).containsExactly("password");
+  }
 }
