@@ -309,4 +309,16 @@ class IncidentCredentialsIT {
     assertThat(t.responder.item(t.block("sam"), "secret", t.path("db")).detail())
         .endsWith("/approle/web read version 1");
   }
+
+  @Test
+  void closedIncidentNamesLaterOneAboutItsSubject() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "cred-successor");
+    String id = t.leak("shared/dev", "changeme");
+    decide(t, id, "password", true);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    String later = t.responder.open(t.login("sso:ann"));
+
+    assertThat(t.responder.report(id)).contains("incident " + later + " is a later one");
+  }
 }

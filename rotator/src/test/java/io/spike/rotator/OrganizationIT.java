@@ -79,6 +79,7 @@ class OrganizationIT extends DatabaseFixture {
         .containsExactlyInAnyOrderElementsOf(knownToSecond.keySet());
     assertThat(secondNoise).as("what was marked once").extracting(IncidentItem::name)
         .doesNotContainAnyElementsOf(noise.stream().map(IncidentItem::name).toList());
+    assertThat(secondNoise).as("identifiers that the first developer never read").hasSizeLessThanOrEqualTo(2);
     assertThat(spike.cli("incident", "get", id, "--check").status()).isZero();
   }
 

@@ -12,6 +12,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The {@code spike incident replace} command. */
@@ -58,11 +59,15 @@ final class IncidentReplace extends ClusterVerb {
   private static int replace(IncidentCalls calls, String id, String name, ParsedArguments parsed)
       throws CommandException {
     Console console = calls.console();
-    IncidentItem row = findCredential(calls.get(id), name);
+    IncidentCalls.Scan scan = calls.get(id);
+    IncidentItem row = findCredential(scan, name);
     ReplacementPlan plan = calls.planReplacement(id, row.id(), "").getFirst();
     PlaceSelection selection = PlaceSelection.of(parsed);
     selection.requireAmong(PlaceSelection.placesOf(plan).toList());
     Replacement replacement = new Replacement(calls.client(), plan, selection, new SecretTexts(calls.client()));
+    scan.items().stream().filter(item -> item.isSecret() && item.isAccepted() && !isThroughCredential(scan, item))
+        .forEach(item -> console
+            .notice("warning: " + item.name() + " was accepted as a whole, so it keeps the old value if it has it"));
     if (plan.places().isEmpty()) {
       if (!parsed.has(DRY_RUN) && !console.isInteractive())
         replacement.check(NewValue.read(row.name(), console));
@@ -83,6 +88,11 @@ final class IncidentReplace extends ClusterVerb {
     replacement.recheck(checked);
     replacement.write(value, console);
     return report(console, id, IncidentRows.find(calls.get(id), row.id()));
+  }
+
+  private static boolean isThroughCredential(IncidentCalls.Scan scan, IncidentItem accepted) {
+    return scan.response().credentials().stream()
+        .anyMatch(row -> !row.places().isEmpty() && Objects.equals(row.resolution(), accepted.resolution()));
   }
 
   private static IncidentItem findCredential(IncidentCalls.Scan scan, String name) throws CommandException {

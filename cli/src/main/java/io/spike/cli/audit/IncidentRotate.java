@@ -77,7 +77,7 @@ final class IncidentRotate extends ClusterVerb {
     scan.items().stream().filter(item -> item.isSecret() && item.state() == State.EXPOSED)
         .forEach(item -> uses.add(useOf(item, item.name(), item.version(), item.keys())));
     // Once the version that the subject read is removed, only its credentials lead to some secrets.
-    scan.response().credentials().stream().filter(row -> row.state() == State.EXPOSED || row.state() == State.UNKNOWN)
+    scan.response().credentials().stream().filter(row -> row.state() == State.EXPOSED)
         .forEach(row -> row.places()
             .forEach(place -> uses.add(useOf(row, place.path(), place.version(), List.of(place.key())))));
     return uses;

@@ -1,5 +1,6 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.CredentialPlace;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.ShellWord;
 import io.spike.nexus.inspect.value.ValueField;
@@ -49,7 +50,7 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
           ? ""
           : "; it is in a secret that you may not read";
       return Status.of(credential.isAssumed(scan) ? State.UNKNOWN : State.EXPOSED, name, detail + hidden,
-          credential.places.isEmpty() ? List.of() : List.of(command(credential, argument)));
+          credential.places.isEmpty() ? List.of() : commands(credential, argument));
     }
     // Whoever replaced it took it for a credential, so a later mark was meant for another value of that name.
     if (credential.item.finding.absentAt() == 0 && !credential.fields.isEmpty()
@@ -66,7 +67,10 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
               + " has it any more, and revoke it at its provider",
           List.of());
     }
-    return Status.of(State.REPLACED, name, detail + "; revoke the old value at its provider", List.of());
+    return Status.of(State.REPLACED, name,
+        detail + (credential.hasAcceptedPlace ? "; a secret that is already resolved may still have it" : "")
+            + "; revoke the old value at its provider",
+        List.of());
   }
 
   private String describeSource(Credential credential) {
@@ -87,10 +91,16 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
         + sources;
   }
 
-  private String command(Credential credential, String argument) {
+  private List<String> commands(Credential credential, String argument) {
     SecretRemedies remedies = new SecretRemedies(scan);
-    return credential.places.stream().anyMatch(place -> remedies.managedKeys(place.path()).contains(place.key()))
-        ? "spike incident rotate " + scan.idInCommands()
-        : "spike incident replace " + scan.idInCommands() + " " + ShellWord.of(argument);
+    CredentialPlace managed = credential.places.stream()
+        .filter(place -> remedies.managedKeys(place.path()).contains(place.key())).findFirst().orElse(null);
+    if (managed == null) {
+      return List.of("spike incident replace " + scan.idInCommands() + " " + ShellWord.of(argument));
+    }
+    // The incident's command revokes only what is known to be exposed.
+    return credential.isAssumed(scan)
+        ? remedies.commandsFor(managed.path(), List.of(managed.key()))
+        : List.of("spike incident rotate " + scan.idInCommands());
   }
 }

@@ -6,6 +6,7 @@ import io.spike.api.IncidentItem;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
+import io.spike.store.incident.IncidentChange;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.index.IndexReader;
 import io.spike.store.projection.DecryptedDescriptor;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -97,7 +99,7 @@ final class IncidentScan {
       gaps.search(activity, request.unreachableNodes);
     }
     ScanRows rows = ScanRows.of(scan, assessor, request);
-    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows),
+    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows, depth),
         scan.isAuthoritative(),
         Math.max(view.state().sequence(), incident.head()));
   }
@@ -118,8 +120,13 @@ final class IncidentScan {
         counts.exposed(), counts.replaced(), counts.unknown(), resolved, counts.accepted(), rows.countTasks());
   }
 
-  private static List<String> notes(ScanContext scan, ScanRows rows) {
+  private static List<String> notes(ScanContext scan, ScanRows rows, Depth depth) {
     List<String> notes = new ArrayList<>(rows.notes());
+    if (depth == Depth.COMPLETE && scan.incident().isClosed()
+        && scan.opening().type() != IncidentChange.SubjectType.VALUE) {
+      findSuccessor(scan).ifPresent(id -> notes.add("this incident covers the time until its closing; incident " + id
+          + " is a later one about the same subject"));
+    }
     if (!scan.isAuthoritative()) {
       notes.add("the search for copies that needs the permission to read both secrets was not made for you, and what an"
           + " administrator's search found is not shown");
@@ -134,5 +141,14 @@ final class IncidentScan {
           + " only ordinary settings with these, such as a port; 'spike audit blast-radius --all-keys' lists them");
     }
     return notes;
+  }
+
+  private static Optional<IncidentId> findSuccessor(ScanContext scan) {
+    IncidentRecords records = new IncidentRecords(scan.store());
+    IncidentId own = scan.incident().id;
+    Subjects subjects = new Subjects(scan.store(), scan.names());
+    return records.listStoredIn(own.tenant()).stream()
+        .filter(id -> id.number() > own.number() && subjects.isSameSubject(scan.opening(), records.opening(id)))
+        .findFirst();
   }
 }

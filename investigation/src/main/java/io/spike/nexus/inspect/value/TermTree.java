@@ -69,7 +69,8 @@ final class TermTree {
     text.labels.forEach(label -> all.add(new Node(text, label.range(), label.name(), null, null, new ArrayList<>())));
     text.terms.reversed().stream().filter(term -> term.sensitivity().isAtLeast(Sensitivity.DOUBTFUL))
         .forEach(term -> all.add(new Node(text, term.range(), null, term, null, new ArrayList<>())));
-    text.decoded.stream().filter(each -> !each.text().terms.isEmpty() || !each.text().decoded.isEmpty()).forEach(each -> all.add(new Node(text, each.range(), null, null, each.text(), nodesOf(each.text()))));
+    text.decoded.stream().filter(each -> !each.text().terms.isEmpty() || !each.text().decoded.isEmpty())
+        .forEach(each -> all.add(new Node(text, each.range(), null, null, each.text(), nodesOf(each.text()))));
     all.sort(Comparator.comparingInt((Node node) -> node.range.from).thenComparingInt(node -> -node.range.to));
     List<Node> roots = new ArrayList<>();
     Deque<Node> open = new ArrayDeque<>();

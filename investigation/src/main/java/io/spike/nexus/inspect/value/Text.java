@@ -34,7 +34,7 @@ final class Text {
 
   Text(byte[] bytes) {
     Slice all = new Slice(bytes);
- content = all.hasAt(0, BYTE_ORDER_MARK) ? all.range(BYTE_ORDER_MARK.length(), all.to) : all;
+    content = all.hasAt(0, BYTE_ORDER_MARK) ? all.range(BYTE_ORDER_MARK.length(), all.to) : all;
     sensitivities = new byte[bytes.length];
     mark(content, Sensitivity.PLAIN);
   }
