@@ -3,6 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.IssuerChange;
@@ -10,9 +11,11 @@ import io.spike.api.IssuersAnswer;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
-import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.store.cluster.FeatureLevel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -90,6 +93,33 @@ class ProviderBlockIT {
 
     assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
     assertThat(canLogIn("team")).isTrue();
+  }
+
+  @Test
+  void newIssuerWithFetchedKeysRejectsLeaver() throws Exception {
+    HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    provider.createContext("/", exchange -> {
+      try (exchange) {
+        exchange.sendResponseHeaders(200, 0);
+        exchange.getResponseBody().write(t.provider.jwks().getBytes(UTF_8));
+      }
+    });
+    provider.start();
+    String fields = "'subjectClaim':'email','jwksUrl':'http://127.0.0.1:" + provider.getAddress().getPort() + "/keys'";
+    String role = "{'name':'default','spiffeId':'/tenant/" + name + "/people/{sub|escape}'}";
+    try {
+      t.admin.ok(Routes.ISSUERS, TestIssuer.definition("", name, fields, role).replace(TestIssuer.ISSUER, iss));
+      logIn(name);
+      String id = closeIncident();
+
+      t.admin.ok(Routes.ISSUERS, TestIssuer.definition(name, "team", fields, role).replace(TestIssuer.ISSUER, iss));
+
+      assertThat(canLogIn("team")).isFalse();
+      assertThat(canLogIn("team", jwt(t.provider, "u2", "colleague@example.org"))).isTrue();
+      assertThat(superuser.unresolved(id)).isEmpty();
+    } finally {
+      provider.stop(0);
+    }
   }
 
   private String closeIncident() throws Exception {
