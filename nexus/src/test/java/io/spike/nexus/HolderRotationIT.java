@@ -72,7 +72,7 @@ class HolderRotationIT {
       call(RECOVERER, OperatorEndpoints.ADD_HOLDER, new AddHolderRequest(name, gpg.export(name), false, false));
       call(RECOVERER, OperatorEndpoints.CONFIRM_HOLDER, prove(name));
     }
-    awaitStatus("\"epoch\":1,\"recovery\":1", "3 confirmed", "are at the backup target");
+    awaitStatus("\"epoch\":1,\"recovery\":1", "3 confirmed", " are at the backup target");
   }
 
   private ConfirmHolderRequest prove(String name) throws Exception {
