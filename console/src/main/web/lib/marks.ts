@@ -18,6 +18,10 @@ export interface MarkPlan {
 
 export function planMarks(rows: Item[], credentials: Item[]): MarkPlan {
   const others = credentials.filter((each) => !rows.includes(each)).flatMap((each) => each.places ?? []);
+  // A replaced credential has no places, but its new value has the same name.
+  const replaced = credentials
+    .filter((each) => !each.places?.length && each.basis !== "evidence")
+    .map(({ name }) => name);
   const plan: MarkPlan = { marks: [], refused: new Map() };
   for (const row of rows) {
     const places = row.places?.filter(({ mark }) => mark) ?? [];
@@ -26,7 +30,7 @@ export function planMarks(rows: Item[], credentials: Item[]): MarkPlan {
       const tenant = tenantOf(path);
       const sameName = others.filter(({ key, field }) => key === mark || field === mark).map((other) => other.path);
       if (sameName.includes(path)) plan.refused.set(row, `has the same name as another credential in ${path}`);
-      const only = localMark || sameName.map(tenantOf).includes(tenant) ? path : undefined;
+      const only = localMark || replaced.includes(mark) || sameName.map(tenantOf).includes(tenant) ? path : undefined;
       const marks = plan.marks.find((each) => each.tenant === tenant && each.path === only);
       if (!marks) plan.marks.push({ tenant, path: only, names: [mark] });
       else if (!marks.names.includes(mark)) marks.names.push(mark);

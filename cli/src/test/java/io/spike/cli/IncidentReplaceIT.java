@@ -498,4 +498,21 @@ class IncidentReplaceIT {
     assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("copy#token: it may have got the value after");
     replace(0, fresh, "token --place T/copy");
   }
+
+  @Test
+  void nameOfReplacedCredentialIsNotMarkedInWholeTenant() {
+    run("secret put T/prod HOOK=OLD", "secret put T/dev HOOK=aOLD PRICE=bOLD");
+    allow(leaver, "T/.*", "read");
+    runAsLeaver("secret get T/prod");
+    runAsLeaver("secret get T/dev");
+    open();
+    run("secret put T/prod HOOK=" + fresh);
+
+    run("incident mark " + id + " PRICE --dry-run");
+    assertThat(run("audit non-secret-keys " + tenant)).doesNotContain("PRICE");
+    run("incident mark " + id + " PRICE T/dev#HOOK");
+
+    assertThat(run("audit non-secret-keys " + tenant)).contains("PRICE").doesNotContain("HOOK");
+    assertThat(nexus.admin.readMetadata(expand("T/dev")).settings().nonSecretKeys()).containsExactly("HOOK");
+  }
 }
