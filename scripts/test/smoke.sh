@@ -5,4 +5,4 @@ cd -P "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 ./spike version
 # The last two properties keep the distribution and its AOT caches.
-mvn -B -pl chaos-tests -am verify -Dtier.default='core | smoke' -Dtier.packaging=readme -Dit.test='io.spike.chaos.*IT' -Dfailsafe.failIfNoSpecifiedTests=false -Dmaven.clean.skip -Dexec.skip
+mvn -B -pl chaos-tests -am verify -Dtier.default='core | smoke' -Dtier.packaging=guides -Dspike.guide=README -Dit.test='io.spike.chaos.*IT' -Dfailsafe.failIfNoSpecifiedTests=false -Dmaven.clean.skip -Dexec.skip
