@@ -28,7 +28,8 @@ class LogGrowthIT {
   private static final int SHORT = 2_000;
   private static final int LONG = 8_000;
   private static final int BYTES = 1_000;
-  private static final int IN_FLIGHT = 256;
+  /** Concurrent writes share one Raft entry. It must fit a segment, or Ratis enlarges the segment beyond what the bound allows for. */
+  private static final int IN_FLIGHT = (int) (SEGMENT_BYTES / BYTES / 2);
 
   @Test
   void raftLogSizeStaysBounded(@TempDir Path directory) throws IOException {
