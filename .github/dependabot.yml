@@ -14,6 +14,12 @@ updates:
     groups:
       checkers:
         patterns: ['*']
+  - package-ecosystem: npm
+    directory: /site
+    schedule: {interval: monthly}
+    groups:
+      site:
+        patterns: ['*']
   - package-ecosystem: gomod
     directory: /chaos-tests/porcupine
     schedule: {interval: monthly}

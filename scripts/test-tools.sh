@@ -57,6 +57,7 @@ if ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' 2> /de
   hash -r
 fi
 [ -d console/node_modules ] || npm ci --silent --ignore-scripts --prefix console
+[ -d site/node_modules ] || npm ci --silent --ignore-scripts --prefix site
 install_conda_package go go-nocgo
 install_conda_package gofmt go-nocgo
 install_conda_package vault vault=2.0.1
