@@ -1,14 +1,30 @@
-# Runs the nightly steps on a tag such as v1.2.3, builds the release, tests its files, and attaches them to a GitHub release. See docs/reference/compatibility.md.
+# Runs the nightly steps on a tag such as v1.2.3, builds the release, tests its files, and publishes them.
+# A manual run is a trial, which publishes nothing. See docs/reference/compatibility.md.
 name: Release
 
 on:
   push:
     tags: ['v[0-9]+.[0-9]+.[0-9]+']
+  workflow_dispatch:
+    inputs:
+      nightly:
+        description: Also run the nightly steps, which take hours
+        type: boolean
+        default: false
 
 permissions: {}
 
+concurrency: release-${{ github.ref }}
+
+env:
+  # The packages bundle this JDK, and both architectures must compile the same jars. Update it before a release.
+  JDK_VERSION: 25.0.3
+  HELM_VERSION: v4.2.0
+  COSIGN_VERSION: v3.0.4
+
 jobs:
   nightly:
+    if: github.event_name == 'push' || inputs.nightly
     permissions:
       contents: read
     uses: ./.github/workflows/nightly.yml
@@ -25,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version: ${{ env.JDK_VERSION }}
       - name: Build and test the packages and the image
         run: |
           ./spike package
@@ -39,6 +55,8 @@ jobs:
 
   build:
     needs: [nightly, arm64]
+    # A trial may skip the nightly steps.
+    if: ${{ !cancelled() && needs.arm64.result == 'success' && (needs.nightly.result == 'success' || needs.nightly.result == 'skipped') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -55,8 +73,18 @@ jobs:
           # The last is the default.
           java-version: |
             21
-            25
+            ${{ env.JDK_VERSION }}
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
+      - uses: sigstore/cosign-installer@v4.1.2
+        with:
+          cosign-release: ${{ env.COSIGN_VERSION }}
       - name: Check the tag
+        if: github.event_name == 'push'
         run: |
           version=$(scripts/version.py)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::the tag is $GITHUB_REF_NAME, but the version is $version"; exit 1; }
@@ -65,14 +93,20 @@ jobs:
           name: arm64
           path: ${{ runner.temp }}/arm64
       - uses: actions/download-artifact@v6
+        if: github.event_name == 'push'
         with:
           pattern: results-*
           merge-multiple: true
           path: ${{ runner.temp }}/nightly
       - name: Build
-        run: scripts/release.sh --results "$RUNNER_TEMP/nightly" --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
+        run: |
+          mode=(--trial)
+          [ "$GITHUB_EVENT_NAME" != push ] || mode=(--results "$RUNNER_TEMP/nightly")
+          scripts/release.sh "${mode[@]}" --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
       - name: Test the files
         run: CLIENT_JAVA_HOME=$JAVA_HOME_21_X64 deploy/check.sh "$RUNNER_TEMP/release"
+      - name: Check that the files can be published
+        run: scripts/release/publish.sh --dry-run "$RUNNER_TEMP/release" "ghcr.io/${GITHUB_REPOSITORY,,}"
       - name: Compare with a second build
         run: scripts/reproduce.sh "$RUNNER_TEMP/release"
       - name: Compare with earlier releases
@@ -94,15 +128,42 @@ jobs:
   # A job of its own, so that the build and its plugins never have a token that can write.
   publish:
     needs: build
+    if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write
+      packages: write
+      # Sigstore certifies the workflow's identity, so there is no signing key to keep.
+      id-token: write
     steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ env.HELM_VERSION }}
+      - uses: sigstore/cosign-installer@v4.1.2
+        with:
+          cosign-release: ${{ env.COSIGN_VERSION }}
       - uses: actions/download-artifact@v6
         with:
           name: release
           path: release
+      - name: Publish and sign the image and the chart
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          scripts/release/publish.sh release "ghcr.io/${GITHUB_REPOSITORY,,}" > published.txt
+          { printf '\n### Image and chart\n\n'; sed 's/^/    /' published.txt; } >> release/notes.md
+      - name: Verify the signatures
+        run: |
+          for repository in "ghcr.io/${GITHUB_REPOSITORY,,}"{,/charts/spike}; do
+            cosign verify "$repository:${GITHUB_REF_NAME#v}" \
+              --certificate-identity "https://github.com/$GITHUB_WORKFLOW_REF" \
+              --certificate-oidc-issuer https://token.actions.githubusercontent.com
+          done
       - name: Create the release
         env:
           GH_TOKEN: ${{ github.token }}
