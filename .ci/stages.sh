@@ -19,13 +19,14 @@ stage_lint() {
   shellcheck -x spike .ci/{run,*.sh} \
     scripts/{admission-policies,chaos,compare-api,coverage,find-java,kubernetes,mutations,nightly,release,reproduce,test-tools,test-upgrade}.sh \
     scripts/{nightly,release,test/kube}/*.sh scripts/test/{arm64,kube-cluster,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,x86-64-v2}.sh \
-    scripts/test/{compose,docker-sandbox,init-spire,machines,systemd-machines}.sh \
-    console/bundle.sh examples/spring-boot/demo.sh deploy/package.sh deploy/helm/spike/bin/kubectl-spike
+    scripts/test/{compose,docker-sandbox,init-spire,machines,publish,systemd-machines}.sh \
+    console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
   actionlint
   scripts/version.py
   scripts/compatibility.py
   (cd chaos-tests/porcupine && go vet . && ! gofmt -l . | grep .)
   npm run --silent --prefix console check
+  for script in check build test; do npm run --silent --prefix site $script; done
   scripts/test/alert-rules.sh
   scripts/admission-policies.sh opa kyverno
   # Error Prone compiles a copy of the sources, because other stages are using the build's classes.

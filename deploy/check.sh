@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Tests the output of deploy/package.sh or scripts/release.sh, outside the checkout and without root: the quick start with the archive,
+# Tests the output of deploy/package.sh or scripts/release.sh, outside the checkout and without root: the quick start and `spike init` with the archive,
 # unpacked into a read-only directory and run without Java installed; the client archive; the Maven project in deploy/example; and the
-# Debian package, with its systemd units and settings. For a release, it also checks the checksums and the chart.
+# Debian package, with its systemd units and settings. For a release, it also checks the checksums, the manual and the chart.
 # Needs no build of the checkout, and installs nothing on the machine.
 # Usage: deploy/check.sh [DIRECTORY]      default: target/package
 # CLIENT_JAVA_HOME: the JDK that compiles and runs the Maven project; default: JDK 25
@@ -18,19 +18,21 @@ find_java
 jdk=${java%/bin/java}
 # Outside the checkout, which an unprivileged user may be unable to access.
 work=$(mktemp -d /var/tmp/spike-check-XXXXXX)
-dev=
+servers=()
 stop() {
-  if [ -n "$dev" ]; then
-    kill "$dev" 2> /dev/null || true
-    wait "$dev" || true
-    dev=
-  fi
+  local pid
+  for pid in "${servers[@]}"; do
+    kill "$pid" 2> /dev/null || true
+    wait "$pid" || true
+  done
+  servers=()
 }
 trap 'stop; chmod -R u+w "$work"; rm -rf "$work"' EXIT
 fail() { echo "check: $*" >&2; exit 1; }
 
 has_notices() {
-  grep -q '^preact ' "$1/THIRD-PARTY-NOTICES.txt" && [ -s "$1/bom.cdx.json" ] || fail "$1 lacks the license notices or the bill of materials"
+  grep -q '^preact ' "$1/THIRD-PARTY-NOTICES.txt" || fail "$1 lacks the license notices"
+  [ -s "$1/bom.cdx.json" ] || fail "$1 lacks the bill of materials"
 }
 
 [ ! -f "$packages/SHA256SUMS" ] || (cd "$packages" && sha256sum --check --quiet SHA256SUMS) || fail "the checksums do not match"
@@ -65,6 +67,7 @@ store_secret() {
   : > "$work/out"
   there "$spike" dev "$@" > "$work/out" 2> "$work/err" &
   dev=$!
+  servers+=("$dev")
   until grep -qx ready "$work/out"; do
     kill -0 "$dev" 2> /dev/null || { cat "$work/err" >&2; fail "'spike dev' exited"; }
     sleep 0.2
@@ -79,6 +82,9 @@ echo "the archive stored a secret"
 # shellcheck disable=SC2016 # expanded by the inner shell
 [ "$( (there "$spike" run tenants/shop/db/creds -- bash -c 'echo "$user, $password"'))" = 'shop, n3w' ] || fail "'spike run' did not pass the secret"
 [ "$( (there "$spike" status -f json) | grep -c '"seal": "unsealed"')" = 3 ] || fail "'spike status' does not show three unsealed nodes"
+reader=spiffe://spike.ist/apps/shop
+(there "$spike" access grant $reader tenants/shop/ --as reader) > /dev/null
+[ "$( (there "$spike" dev as $reader -- "$spike" secret get tenants/shop/db/creds password))" = n3w ] || fail "the grant gave no access"
 echo "the archive ran the quick start"
 
 # ---- The client archive
@@ -127,8 +133,40 @@ echo "the Java program stored a secret"
 echo "the Java program read it on $("$client_jdk/bin/java" --version | sed -n 1p)"
 stop
 
-# ---- The chart and the image of a release
+# ---- A production cluster from the archive
+# No other test uses this address, so its fixed ports are free.
+host=127.90.0.2
+machine=$work/home/machine
+host_files=$machine/spike-cluster/hosts/$host
+"${user[@]}" mkdir -p "$machine"/{backups,spike-keeper}
+cd "$machine"
+# With a home of its own, so that no command finds the development cluster.
+admin() { (there HOME="$machine" "$spike" "$@"); }
+admin init --host $host --backup "$machine/backups" --admin kim --sealer key-file --port-offset 1200 > /dev/null
+# This replaces `spike init install`, which needs root and systemd. scripts/test/machines.sh tests that command.
+head -c 32 /dev/urandom | base64 | (umask 077 && "${user[@]}" tee "$host_files/keeper/sealer.key") > /dev/null
+for server in keeper nexus; do
+  sed "s|=/var/lib|=$machine|; s|/etc/spike|$host_files|" "$host_files/$server/settings.env" > $server.env
+  there "$spike" $server --config $server.env > $server.log 2>&1 &
+  servers+=($!)
+done
+# It exits with 10 to warn that the backups are on the data disk.
+admin init finish > finish.log 2>&1 || [ $? = 10 ] || { tail -n 20 ./*.log >&2; fail "'spike init finish' failed"; }
+[ -s spike-cluster/shards/epoch-1/spike.recovery.1.txt ] || fail "'spike init finish' saved no recovery shard: $(cat finish.log)"
+admin secret put shop/db password=first-password
+[ "$(admin secret get shop/db password)" = first-password ] || fail "cannot read a secret from the cluster of 'spike init'"
+stop
+echo "the archive set up a cluster with 'spike init'"
+
+# ---- The manual, the chart and the image of a release
 if [ -f "$packages/SHA256SUMS" ]; then
+  mkdir "$work/manual"
+  tar -C "$work/manual" --strip-components=1 -xzf "$packages"/spike-manual-*.tar.gz
+  for file in index.html README.html CHANGELOG.html assets/{manual.js,search-index.js} LICENSE THIRD-PARTY-NOTICES.txt; do
+    [ -s "$work/manual/$file" ] || fail "the manual lacks $file"
+  done
+  echo "the manual has its start page, search index and licenses"
+
   version=${spike%/bin/spike}
   version=${version##*/spike-}
   helm template spike "$packages"/spike-*.tgz --set image.repository=localhost/spike > "$work/chart.yaml"
@@ -163,7 +201,7 @@ for unit in usr/lib/systemd/system/*.service; do
   [ -f ".$settings" ] || fail "$unit: $settings does not exist"
   # A drop-in overrides the unit file, whatever its name.
   undone=$(comm -12 <(service_keys "$unit") <(service_keys usr/lib/systemd/system/spike-.service.d/*.conf))
-  [ -z "$undone" ] || fail "$unit: the shared drop-in overrides these settings:" $undone
+  [ -z "$undone" ] || fail "$unit: the shared drop-in overrides these settings: ${undone//$'\n'/ }"
 done
 for drop_in in usr/lib/systemd/system/spike-.service.d/*; do
   [[ ${drop_in##*/} == [0-9]* ]] || fail "$drop_in would override the override.conf that 'systemctl edit' writes; start its name with a digit so that it sorts first"

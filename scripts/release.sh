@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
-# Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
+# Requires JDK 25, Maven, Python 3.9, Node.js 20, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
 # Usage: scripts/release.sh [--trial | --results RESULTS] [--include PACKAGES] [DIRECTORY]
 # DIRECTORY: by default target/release, which is replaced; another directory must be empty
 # --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog or without
@@ -43,7 +43,7 @@ to=$(realpath -m "${1:-$root/target/release}")
 [ $# = 0 ] || [ ! -e "$to" ] || { [ -d "$to" ] && [ -z "$(ls -A "$to")" ]; } || fail "$to is not an empty directory; remove it or name another"
 cd "$root"
 
-for program in git mvn python3 helm dpkg-deb; do
+for program in git mvn python3 npm helm dpkg-deb; do
   command -v $program > /dev/null || fail "$program is not on PATH; install it"
 done
 . scripts/find-java.sh
@@ -79,6 +79,9 @@ SPIKE_PACKAGE_CACHES='' SPIKE_PACKAGE_JAVADOC=yes "$source/deploy/package.sh" "$
 
 tar -C "$files" --sort=name --owner=0 --group=0 -czf "$files/spike-maven-repository-$version.tar.gz" repository
 rm -r "$files/repository"
+
+note "building the manual"
+"$source/scripts/release/manual.sh" "$files" > /dev/null
 
 note "building the chart"
 helm package "$source/deploy/helm/spike" --destination "$files" > "$work/helm.log" 2>&1 || fail "$(cat "$work/helm.log")"

@@ -34,7 +34,7 @@ release_requires() {
 
 scenario='set-up'
 mkdir -p "$WORK"/{bin,repository/{scripts,config}}
-for program in mvn helm dpkg-deb python3; do ln -s "$(type -P false)" "$WORK/bin/$program"; done
+for program in mvn npm helm dpkg-deb python3; do ln -s "$(type -P false)" "$WORK/bin/$program"; done
 cd "$WORK/repository"
 git init -q -b main
 cp -r "$root"/scripts/{nightly,nightly.sh,release.sh} scripts
