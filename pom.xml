@@ -89,6 +89,7 @@
     <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=${test.jvm.compiler.level} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
     <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
     <integration.test.gc>Serial</integration.test.gc>
+    <integration.test.jvm.flags></integration.test.jvm.flags>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
   </properties>
@@ -316,7 +317,7 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipModuleTests}</skipTests>
-          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
+          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC ${integration.test.jvm.flags}</argLine>
           <forkCount>${integration.test.forks}</forkCount>
           <groups>(${tier.default}) | (!core &amp; !nightly &amp; ((${tier.api}) | ${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->

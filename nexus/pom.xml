@@ -45,8 +45,15 @@
   </dependencies>
 
   <profiles>
-    <!-- These tests often wait for elections and periodic tasks. -->
-    <profile><id>faults</id><properties><integration.test.forks>3</integration.test.forks></properties></profile>
+    <profile>
+      <id>faults</id>
+      <properties>
+        <!-- These tests often wait for elections and periodic tasks. -->
+        <integration.test.forks>3</integration.test.forks>
+        <!-- Only the optimizing compiler uses the processor's AES and SHA instructions. For other code, it costs more time than it saves. -->
+        <integration.test.jvm.flags>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=../config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr</integration.test.jvm.flags>
+      </properties>
+    </profile>
   </profiles>
 
 </project>
