@@ -18,6 +18,7 @@ public final class ContextConnector implements Connector {
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
+    CurveWarmUp.startOnce();
     ActiveContext active = active(console, options);
     if (!active.usesToken())
       return svidConnector.connect(active.console(), options);
@@ -27,6 +28,7 @@ public final class ContextConnector implements Connector {
 
   @Override
   public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
+    CurveWarmUp.startOnce();
     ActiveContext active = active(console, options);
     if (!active.usesToken())
       return svidConnector.connectLongRunning(active.console(), options);
