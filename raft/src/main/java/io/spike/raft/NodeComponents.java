@@ -165,7 +165,8 @@ final class NodeComponents {
         this::fence,
         executor);
     applicationRpc = new ApplicationRpc(settings.self(), members.clients(), executor);
-    waiters = new AppliedWaiters(replica, executor);
+    DeadlineSweeper sweeper = new DeadlineSweeper(timer, this::expireRequests);
+    waiters = new AppliedWaiters(replica, executor, sweeper::schedule);
     snapshotInstaller = new SnapshotInstaller(new SnapshotFetcher(snapshotDirectory, directory.temporary(),
         settings.snapshotBytesPerSecond(), receivedFiles, peer -> connect(member(peer), tls)), replica, waiters);
     clockGuard = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
@@ -175,7 +176,7 @@ final class NodeComponents {
         () -> !closing && group().isReadyLeader(),
         () -> clockPoller.nextTimestamp(group().term()),
         (task, time) -> timer.schedule(() -> executor.execute(task), time.toNanos(), TimeUnit.NANOSECONDS), executor);
-    retrier = new RequestRetrier(executor, timer);
+    retrier = new RequestRetrier(executor, timer, sweeper::schedule);
     proposals = new ProposalRouter(settings.self(), members.clients(), batcher, retrier, () -> group().leader(),
         () -> closing);
     stateMachine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
@@ -305,15 +306,17 @@ final class NodeComponents {
     members.onConfiguration(group.members());
     deadLeaderDetector.start();
     stallMonitor.start();
-    timer.scheduleWithFixedDelay(() -> {
-      waiters.expire();
-      retrier.expire();
-    }, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(selfCheck::run), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(this::checkReplay), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(historyExchange::exchangeReports), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
         settings.localMember().port());
+  }
+
+  private boolean expireRequests() {
+    boolean hasWaiters = waiters.expire();
+    boolean hasRequests = retrier.expire();
+    return hasWaiters || hasRequests;
   }
 
   private void checkReplay() {

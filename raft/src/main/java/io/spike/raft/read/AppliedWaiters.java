@@ -24,6 +24,7 @@ public final class AppliedWaiters {
 
   private final Replica replica;
   private final Executor executor;
+  private final Runnable scheduleExpiry;
   private final ReentrantLock lock = new ReentrantLock();
   private final PriorityQueue<Waiter> waiting = new PriorityQueue<>((a, b) -> Long.compare(a.index, b.index));
   /** Guarded by lock. */
@@ -32,10 +33,12 @@ public final class AppliedWaiters {
   /**
    * @param replica provides the applied index
    * @param executor completes the futures
+   * @param scheduleExpiry arranges calls of {@link #expire} at short intervals, until that returns false
    */
-  public AppliedWaiters(Replica replica, Executor executor) {
+  public AppliedWaiters(Replica replica, Executor executor, Runnable scheduleExpiry) {
     this.replica = replica;
     this.executor = executor;
+    this.scheduleExpiry = scheduleExpiry;
   }
 
   /**
@@ -60,6 +63,7 @@ public final class AppliedWaiters {
     } finally {
       lock.unlock();
     }
+    scheduleExpiry.run();
     // The replica may have reached the index before this waiter was queued.
     completeReached();
     return done;
@@ -85,8 +89,9 @@ public final class AppliedWaiters {
     }
   }
 
-  /** Fails those whose deadline has passed; called at short intervals. */
-  public void expire() {
+  /** Fails those whose deadline has passed; returns whether others still wait. */
+  public boolean expire() {
+    boolean hasWaiters;
     List<Waiter> expired = new ArrayList<>();
     lock.lock();
     try {
@@ -97,6 +102,7 @@ public final class AppliedWaiters {
           expired.add(waiter);
         }
       }
+      hasWaiters = !waiting.isEmpty();
     } finally {
       lock.unlock();
     }
@@ -104,6 +110,7 @@ public final class AppliedWaiters {
     expired.forEach(waiter -> executor.execute(() -> waiter.done.completeExceptionally(new UnavailableException(
         Reason.LAGGING,
         "this node has applied Raft index " + applied + " and has not reached index " + waiter.index))));
+    return hasWaiters;
   }
 
   /** Fails all current and future waiters, since nothing more will be applied. */

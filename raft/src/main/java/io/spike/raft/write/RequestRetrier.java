@@ -27,16 +27,19 @@ public final class RequestRetrier {
 
   private final Executor executor;
   private final ScheduledExecutorService timer;
+  private final Runnable scheduleExpiry;
   private final Set<RetriedRequest<?>> running = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /**
    * @param executor completes failed futures and starts retries
    * @param timer schedules retries
+   * @param scheduleExpiry arranges calls of {@link #expire} at short intervals, until that returns false
    */
-  public RequestRetrier(Executor executor, ScheduledExecutorService timer) {
+  public RequestRetrier(Executor executor, ScheduledExecutorService timer, Runnable scheduleExpiry) {
     this.executor = executor;
     this.timer = timer;
+    this.scheduleExpiry = scheduleExpiry;
   }
 
   /**
@@ -50,6 +53,7 @@ public final class RequestRetrier {
       Function<UnavailableException, Boolean> retryable) {
     RetriedRequest<T> request = new RetriedRequest<>(deadline, attempt, retryable);
     running.add(request);
+    scheduleExpiry.run();
     request.startAttempt();
     if (closed) {
       request.failAsClosed();
@@ -57,16 +61,17 @@ public final class RequestRetrier {
     return request.result;
   }
 
-  /**
-   * Fails the requests whose deadline has passed. Called at short intervals, since a timer per request would cost a
-   * thread wakeup each.
-   */
-  public void expire() {
+  /** Fails the requests whose deadline has passed; returns whether any request was running. */
+  public boolean expire() {
+    // The set's isEmpty() is only an estimate during concurrent changes.
+    boolean found = false;
     for (RetriedRequest<?> request : running) {
+      found = true;
       if (request.deadline.hasPassed()) {
         executor.execute(request::timeOut);
       }
     }
+    return found;
   }
 
   /** Fails all requests, since no response or retry will follow. */

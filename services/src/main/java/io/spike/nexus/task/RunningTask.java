@@ -17,6 +17,8 @@ public final class RunningTask {
   private static final Logger LOG = LoggerFactory.getLogger(RunningTask.class);
   /** A run that ignores interruption must not keep the node from closing. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SHARED_TICK = Duration.ofMillis(100);
+  private static final Duration MAX_ALIGNED_PAUSE = Duration.ofSeconds(1);
 
   private final PeriodicTask task;
   private final PauseStrategy pauseStrategy;
@@ -44,7 +46,8 @@ public final class RunningTask {
 
   static RunningTask start(PeriodicTask task) {
     return start(task, (time, wakeSignal) -> {
-      if (wakeSignal.tryAcquire(TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS)) {
+      Duration pause = alignToSharedTick(task, time, System.nanoTime());
+      if (wakeSignal.tryAcquire(TimeUnit.NANOSECONDS.convert(pause), TimeUnit.NANOSECONDS)) {
         wakeSignal.drainPermits();
       }
     });
@@ -54,6 +57,20 @@ public final class RunningTask {
     RunningTask running = new RunningTask(task, pauseStrategy);
     running.thread.start();
     return running;
+  }
+
+  /**
+   * Moves the end of a poller's regular pause to the nearest tick that all tasks share. Waking the scheduler of virtual
+   * threads costs more than a typical poll, and it then wakes once for many.
+   */
+  static Duration alignToSharedTick(PeriodicTask task, Duration pause, long nowNanos) {
+    if (task.needsPlatformThread() || !pause.equals(task.interval()) || pause.compareTo(SHARED_TICK) < 0
+        || pause.compareTo(MAX_ALIGNED_PAUSE) > 0) {
+      return pause;
+    }
+    long tick = SHARED_TICK.toNanos();
+    long latest = pause.toNanos() + tick / 2;
+    return Duration.ofNanos(latest - Math.floorMod(nowNanos + latest, tick));
   }
 
   /** Ends the current pause, or skips the next one if a run is in progress. */

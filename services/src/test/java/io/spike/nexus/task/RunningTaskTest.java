@@ -55,6 +55,23 @@ class RunningTaskTest {
   }
 
   @Test
+  void regularPausesOfPollersEndOnSharedTicks() {
+    PeriodicTask poller = PeriodicTask.every("test", Duration.ofMillis(200), () -> {});
+
+    assertThat(RunningTask.alignToSharedTick(poller, poller.interval(), 30_000_000)).hasMillis(170);
+    assertThat(RunningTask.alignToSharedTick(poller, poller.interval(), -30_000_000)).hasMillis(230);
+    assertThat(RunningTask.alignToSharedTick(poller, Duration.ofMillis(150), 30_000_000)).hasMillis(150);
+  }
+
+  @Test
+  void shortAndEndlessPausesAreNotAligned() {
+    for (Duration interval : List.of(Duration.ofMillis(5), PeriodicTask.FOREVER)) {
+      PeriodicTask task = PeriodicTask.every("test", interval, () -> {});
+      assertThat(RunningTask.alignToSharedTick(task, interval, 30_000_000)).isEqualTo(interval);
+    }
+  }
+
+  @Test
   void fixedIntervalTaskWaitsBeforeFirstRun() throws Exception {
     assertThat(pausesOf(PeriodicTask.every("test", INTERVAL, () -> {}), 3)).containsExactly(INTERVAL, INTERVAL,
         INTERVAL);
