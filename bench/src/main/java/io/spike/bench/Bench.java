@@ -54,7 +54,7 @@ public final class Bench {
 
   /** New single-use instances of all commands. */
   static List<BenchSubcommand> allCommands() {
-    List<BenchSubcommand> all = new ArrayList<>(List.of(new VaultCommand()));
+    List<BenchSubcommand> all = new ArrayList<>(List.of(new VaultCommand(), new CliCommand(), new IdleCommand()));
     for (Scenario scenario : Scenario.values()) {
       all.add(new ScenarioCommand(scenario));
     }

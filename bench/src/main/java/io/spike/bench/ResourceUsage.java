@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +65,7 @@ record ResourceUsage(Duration serverCpuTime, Duration clientCpuTime, long diskBy
     }
   }
 
-  private static Duration cpuTime(ProcessHandle process) {
+  static Duration cpuTime(ProcessHandle process) {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
@@ -79,6 +80,20 @@ record ResourceUsage(Duration serverCpuTime, Duration clientCpuTime, long diskBy
           .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * BYTES_PER_KIB).findFirst().orElse(0);
     } catch (IOException | UncheckedIOException _) {
       return 0;
+    }
+  }
+
+  /** A process's proportional set size (PSS), which divides each shared page among the processes that use it. */
+  static long proportionalBytes(ProcessHandle process) throws BenchException {
+    Path file = procStatusFile(process).resolveSibling("smaps_rollup");
+    try {
+      return Files.readAllLines(file).stream().filter(line -> line.startsWith("Pss:"))
+          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * BYTES_PER_KIB).findFirst()
+          .orElseThrow(() -> new IOException("no PSS"));
+    } catch (AccessDeniedException e) {
+      throw new BenchException(file + " cannot be read, because servers protect their memory; run this as root", e);
+    } catch (IOException e) {
+      throw new BenchException(file + " cannot be read: the process has exited, or this system is not Linux", e);
     }
   }
 

@@ -68,7 +68,7 @@ final class SpikeKvCluster implements VaultApiCluster {
     }
   }
 
-  private static String token(DevFile dev) throws BenchException, IOException {
+  static String token(DevFile dev) throws BenchException, IOException {
     ProcessBuilder command = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data",
         dev.bundle().resolveSibling("").toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
     TemporaryCluster.isolateEnvironment(command.environment());

@@ -19,7 +19,11 @@ final class TimedCommand {
     builder.environment()
         .putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "SPIKE_ADDR", String.join(",", dev.addresses()),
             "HOME", cluster.directory().toString(), "XDG_CONFIG_HOME", cluster.directory().toString()));
-    String name = "'spike " + String.join(" ", arguments) + "'";
+    return run(builder, "'spike " + String.join(" ", arguments) + "'");
+  }
+
+  /** Times any program; {@code name} is for error messages. */
+  static Duration run(ProcessBuilder builder, String name) throws BenchException, InterruptedException {
     long begin = System.nanoTime();
     try {
       int status = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)

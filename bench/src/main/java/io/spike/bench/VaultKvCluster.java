@@ -135,7 +135,7 @@ final class VaultKvCluster implements VaultApiCluster {
         """.formatted(Files.createDirectories(dataDirectory(node)), node, ports.get(node),
         ports.get(nodes + node), directory));
     ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
-    server.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
+    VaultProgram.isolateEnvironment(server.environment());
     processes.add(server.redirectErrorStream(true).redirectOutput(directory.resolve(node + ".log").toFile()).start());
   }
 

@@ -7,6 +7,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ final class VaultProgram {
     return (path.getParent() == null ? Programs.onPath(path.toString()) : Optional.of(path).filter(Files::isExecutable))
         .orElseThrow(
             () -> CommandException.usage(FLAG + " " + path + " is not an executable file or a program on PATH."));
+  }
+
+  /** Removes variables that belong to another server. */
+  static void isolateEnvironment(Map<String, String> environment) {
+    environment.keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
   }
 
   static String describe(@Nullable Path program) throws BenchException, IOException, InterruptedException {
