@@ -100,7 +100,7 @@ make_image() {
   "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.dev.FinishDistribution "$image" \
     ${caches:+"$caches"}
   # The build only warns about this, but everyone who installs the package would get slow starts.
-  if [ -z "$caches" ] && ! { [ -s "$image/spike.aot" ] && [ -s "$image/server.aot" ]; }; then
+  if [ -z "$caches" ] && ! { [ -s "$image/spike.aot" ] && [ -s "$image/server.aot" ] && [ -s "$image/keeper.aot" ]; }; then
     note "an AOT cache could not be built; the warning above has the cause"
     exit 1
   fi

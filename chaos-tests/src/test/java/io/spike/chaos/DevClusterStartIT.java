@@ -39,8 +39,9 @@ class DevClusterStartIT {
     Map<String, Long> processes = new TreeMap<>(cluster.processes());
     processes.keySet().removeIf(name -> !name.startsWith("nexus-") && !name.startsWith("keeper-"));
     assertThat(processes).hasSize(6);
-    for (Long pid : processes.values()) {
-      assertThat(Files.readString(Path.of("/proc", pid.toString(), "maps"))).contains("/cli/target/dist/server.aot");
+    for (Map.Entry<String, Long> process : processes.entrySet()) {
+      assertThat(Files.readString(Path.of("/proc", process.getValue().toString(), "maps")))
+          .contains("/cli/target/dist/" + (process.getKey().startsWith("keeper-") ? "keeper.aot" : "server.aot"));
     }
   }
 

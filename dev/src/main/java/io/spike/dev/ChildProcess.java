@@ -26,7 +26,7 @@ final class ChildProcess {
   private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(15);
   private static final int TAIL_BYTES = 4096;
   private static final Set<String> INHERITED = Set.of(ForeignAgents.ALLOWED, Platform.VARIABLE);
-  /** Keepers and training runs do too little work for full JIT compilation to pay off. */
+  /** Training runs do too little work for full JIT compilation to pay off. */
   static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
   /**
    * A node's initial young generation, all of it touched before the first GC. The JVM's default is a share of the
@@ -185,14 +185,20 @@ final class ChildProcess {
   }
 
   /** The JVM options to use or record the AOT cache. */
-  private List<String> aotOptions(Path cache) {
-    String configuration = System.getProperty(ServerTraining.RECORDING_PROPERTY);
-    if (configuration != null) {
-      return spec.name.equals(ServerTraining.RECORDING_NODE)
-          ? ServerTraining.recordingOptions(configuration)
+  private List<String> aotOptions(Path dist) {
+    ServerCache cache = isKeeper() ? ServerCache.KEEPER : ServerCache.NEXUS;
+    String recordings = System.getProperty(ServerTraining.RECORDING_PROPERTY);
+    if (recordings != null) {
+      return spec.name.equals(cache.recordingProcess())
+          ? ServerTraining.recordingOptions(cache.recordingIn(Path.of(recordings)))
           : List.of(C1_ONLY);
     }
-    return Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
+    Path file = cache.fileIn(dist);
+    return Files.exists(file) ? List.of("-XX:AOTCache=" + file) : List.of();
+  }
+
+  private boolean isKeeper() {
+    return spec.data == null;
   }
 
   private List<String> command() {
@@ -202,11 +208,11 @@ final class ChildProcess {
     if (dist != null) {
       command.add("@" + Path.of(dist, "server.flags"));
       command.add("@" + Path.of(dist, Platform.CURRENT.isLinux() ? "linux.flags" : "portable.flags"));
-      command.addAll(aotOptions(Path.of(dist, ServerTraining.CACHE_FILE)));
+      if (isKeeper())
+        command.add("@" + Path.of(dist, "keeper.flags"));
+      command.addAll(aotOptions(Path.of(dist)));
     }
-    if (spec.data == null) {
-      command.add(C1_ONLY);
-    } else {
+    if (!isKeeper()) {
       int young = Math.min(YOUNG_MEGABYTES, spec.heapMegabytes / 3);
       command.addAll(List.of("-XX:NewSize=" + young + "m", "-Xms" + 2 * young + "m"));
     }

@@ -27,17 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the servers' AOT cache of loaded and linked classes, which shortens startup. One node of a
- * development cluster records a training run as leader and follower. The cache is ignored by other JVMs and after any jar changes.
+ * Builds the servers' AOT caches of loaded and linked classes, which shorten startup. In a development cluster, the
+ * Keeper records a training run, and so does one node as leader and follower. A cache is ignored by other JVMs and after any jar changes.
  */
 final class ServerTraining {
 
-  static final String CACHE_FILE = "server.aot";
-  /** The node that records the training run. */
-  static final String RECORDING_NODE = "nexus-1";
-  /** System property of {@code spike dev}: the file to which that node writes its AOT configuration on exit. */
+  /** System property of {@code spike dev}: the directory to which servers write their recordings on exit. */
   static final String RECORDING_PROPERTY = "spike.training";
 
+  private static final String RECORDING_NODE = ServerCache.NEXUS.recordingProcess();
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
@@ -50,34 +48,35 @@ final class ServerTraining {
   private ServerTraining() {}
 
   /**
-   * Writes the cache.
+   * Writes the caches.
    *
-   * @param java the JVM that will use it
+   * @param java the JVM that will use them
    * @param dist the distribution, with a complete {@code lib}
-   * @throws IOException if the training run fails, leaving no cache
+   * @throws IOException if the training run fails
    */
   static void run(Path java, Path dist) throws IOException, InterruptedException {
-    Path cache = dist.resolve(CACHE_FILE);
-    Files.deleteIfExists(cache);
+    for (ServerCache cache : ServerCache.values()) {
+      Files.deleteIfExists(cache.fileIn(dist));
+    }
     Path workDirectory = Files.createTempDirectory("spike-training-");
     try {
-      Path configuration = workDirectory.resolve("configuration");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration,
+      runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + workDirectory,
           "-Dspike.dist=" + dist,
           Spike.class.getName(),
           "dev", "--data-dir",
           workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
-      createCache(
-          withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create",
-              "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
-          workDirectory);
+      for (ServerCache cache : ServerCache.values()) {
+        Path file = cache.fileIn(dist);
+        createCache(withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create",
+            "-XX:AOTConfiguration=" + cache.recordingIn(workDirectory), "-XX:AOTCache=" + file), workDirectory);
+        if (!Files.exists(file)) {
+          throw new IOException("the JVM wrote no AOT cache to " + file);
+        }
+      }
     } finally {
       Trees.delete(workDirectory);
-    }
-    if (!Files.exists(cache)) {
-      throw new IOException("the JVM wrote no AOT cache to " + cache);
     }
   }
 
@@ -88,7 +87,7 @@ final class ServerTraining {
   }
 
   /** The JVM options for recording. */
-  static List<String> recordingOptions(String configuration) {
+  static List<String> recordingOptions(Path configuration) {
     return Stream.concat(Stream.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration), NO_PROFILES.stream())
         .toList();
   }

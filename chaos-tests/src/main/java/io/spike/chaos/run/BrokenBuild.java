@@ -43,8 +43,9 @@ final class BrokenBuild {
     Files.createDirectories(copy);
     Shell.run(new ProcessBuilder("cp", "-a", "--parents", "spike", "scripts/find-java.sh", "cli/target/dist",
         copy.toString()).directory(root.toFile()));
-    // The cache holds the original classes.
+    // The caches hold the original classes.
     Files.deleteIfExists(copy.resolve("cli/target/dist/server.aot"));
+    Files.deleteIfExists(copy.resolve("cli/target/dist/keeper.aot"));
     defect.injectInto(new BrokenBuild(root, copy));
     return copy.resolve("spike");
   }
