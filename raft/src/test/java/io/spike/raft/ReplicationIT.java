@@ -166,6 +166,15 @@ class ReplicationIT {
   }
 
   @Test
+  void waitForFutureIndexTimesOutOnIdleNode(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      var applied = cluster.node(cluster.follower()).awaitApplied(1_000_000, Instant.now().plusMillis(200));
+      assertThatThrownBy(() -> applied.get(1, TimeUnit.MINUTES)).cause().isInstanceOfSatisfying(
+          UnavailableException.class, e -> assertThat(e.reason()).isEqualTo(UnavailableException.Reason.LAGGING));
+    }
+  }
+
+  @Test
   void writeWithoutQuorumTimesOutWithUnknownOutcome(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
