@@ -24,6 +24,7 @@ prepare_step() {
 
 lacks() { echo "it requires $*" && return 1; }
 has_namespaces() { { [ "$(id -u)" = 0 ] && unshare --net --mount true 2> /dev/null; } || lacks 'root, with permission to create namespaces'; }
+is_root() { [ "$(id -u)" = 0 ] || lacks root; }
 is_x86_64() { [ "$(uname -m)" = x86_64 ] || lacks x86-64; }
 is_root_on_debian() { { [ "$(id -u)" = 0 ] && grep -qsx VERSION_CODENAME=bookworm /etc/os-release; } || lacks 'root on Debian 12'; }
 has_docker() { { is_root_on_debian || docker version; } > /dev/null 2>&1 || lacks 'a Docker engine, or root on Debian 12'; }
@@ -209,6 +210,8 @@ step growth ./spike bench growth --plot "$results/growth/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
 step hanging-disk --needs has_namespaces ./spike bench hanging-disk
 step cold-start scripts/cold-start.sh --own 41
+step cli-start ./spike bench cli
+step idle --needs is_root ./spike bench idle
 step vault-clients scripts/vault-clients.sh
 step vault-import scripts/test/vault-import.sh
 step alert-rules scripts/test/alert-rules.sh

@@ -30,7 +30,7 @@ final class IdleCommand extends BenchSubcommand {
   public Command command() {
     return Command.named("idle", "", "Compare the CPU and memory of an idle node and its Keeper with one Vault.",
         "Starts temporary servers with 'spike nexus' and 'spike keeper', and measures all processes at the same time.",
-        "Memory is the proportional set size (PSS) at the end. Requires Linux.")
+        "Memory is the proportional set size (PSS) at the end. Requires root on Linux.")
         .with(Flag.value("N", "seconds to wait after the servers have started", "--wait").withDefault(60))
         .with(Flag.value("N", "seconds over which to measure CPU time", "--seconds").withDefault(60))
         .with(VaultProgram.flag());
@@ -45,8 +45,6 @@ final class IdleCommand extends BenchSubcommand {
 
   @Override
   public int call() throws BenchException, IOException, InterruptedException {
-    // Fails on other systems before anything is started.
-    ResourceUsage.proportionalBytes(ProcessHandle.current());
     printProgress(VaultProgram.describe(vault));
     try (SingleNodeInstallation spike = new SingleNodeInstallation(Bench.launcher(), Bench.workDirectory());
         VaultKvCluster other = vault == null
@@ -57,6 +55,8 @@ final class IdleCommand extends BenchSubcommand {
       List<ProcessHandle> servers = new ArrayList<>(spike.start());
       if (other != null)
         other.processes().forEach(servers::add);
+      // Without access to the figures, fail before the wait.
+      ResourceUsage.proportionalBytes(servers.getFirst());
       printProgress("waiting for " + delay.toSeconds() + " s, then measuring for " + window.toSeconds() + " s");
       Thread.sleep(delay);
       List<Usage> usages = measure(servers);

@@ -2,6 +2,7 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
@@ -78,6 +79,26 @@ class BenchmarkCommandsIT {
 
     assertThat(result.out()).as(result.err()).containsSubsequence("listing: median", "for 1100 secrets",
         "for 110 secrets, ratio", "key search: median", "ratio");
+  }
+
+  @Test
+  void cliBenchmarkComparesWithVault() throws InterruptedException {
+    Prerequisites.requireCommand("vault", "vault", "version");
+
+    Spike.Result result = Spike.run(Map.of(), "bench", "cli", "--times", "1").orFail();
+
+    assertThat(result.out()).containsSubsequence("spike secret get: median", "vault kv get: median", "ratio: ");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root can read a server's PSS")
+  void idleBenchmarkComparesWithVault() throws InterruptedException {
+    Prerequisites.requireCommand("vault", "vault", "version");
+
+    Spike.Result result = Spike.run(Map.of(), "bench", "idle", "--wait", "1", "--seconds", "1").orFail();
+
+    assertThat(result.out()).containsSubsequence("CPU in millicores: SPIKE", "Keeper", "Vault", "ratio",
+        "memory (PSS) in MiB: SPIKE", "Keeper", "Vault", "ratio");
   }
 
   /** Ignores the exit code, because puts may fail on a slow machine. */
