@@ -69,7 +69,8 @@ class SnapshotTakerIT {
       Executor executor = task -> Thread.ofVirtual().start(task);
       replica = new FileReplica(directory.resolve("live"));
       snapshots = new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp"));
-      taker = new SnapshotTaker(settings, replica, snapshots, new AppliedWaiters(replica, executor, () -> {}), this, bytes::get,
+      taker = new SnapshotTaker(settings, replica, snapshots, new AppliedWaiters(replica, executor, () -> {}), this,
+          bytes::get,
           executor);
     }
 
