@@ -8,6 +8,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** {@code spike dev} or one of its subcommands. */
 interface DevSubcommand {
@@ -25,7 +26,9 @@ interface DevSubcommand {
     return Path.of(parsed.value("--data-dir", ""));
   }
 
+  /** Without the flag, also searches the parent directories, as all other commands do. */
   static DevFile findRunningCluster(ParsedArguments parsed) throws IOException, DevException {
-    return ControlClient.findRunningCluster(dataDirectory(parsed));
+    Optional<DevFile> nearest = parsed.has("--data-dir") ? Optional.empty() : DevFile.find(Path.of(""));
+    return nearest.isPresent() ? nearest.get() : ControlClient.findRunningCluster(dataDirectory(parsed));
   }
 }
