@@ -218,12 +218,12 @@ class PromotionIT {
     put("a/web", "{'MERGER':'1'}");
     put("b/web", "{'MERGER':'1'}");
     Shell pilot = nexus.shell("spike/pilot/scope/" + root);
-    run(pilot, "tenant close " + tenant, ExitCode.OK);
+    assertThat(run(pilot, "tenant close " + tenant, ExitCode.OK)).contains("closed to superusers");
     assertThat(admin("secret search merger --folder @", ExitCode.OK)).doesNotContain("MERGER");
     admin("secret diff -r @/a @/b", ExitCode.INCOMPLETE);
     run(pilot, "secret diff -r @/a @/b", ExitCode.OK);
     run(nexus.shell("spike/pilot/scope/" + root + "/a"), "secret diff -r @/a @/b", ExitCode.INCOMPLETE);
-    run(pilot, "tenant open " + tenant, ExitCode.OK);
+    assertThat(run(pilot, "tenant open " + tenant, ExitCode.OK)).doesNotContain("closed to superusers");
 
     admin("tenant suspend " + tenant, ExitCode.OK);
     try {

@@ -62,7 +62,10 @@ public final class TenantStateChange extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     return client -> {
-      console.out().println("Tenant " + name + " is " + action.apply(client.tenants(), name).state() + ".");
+      TenantDetails tenant = action.apply(client.tenants(), name);
+      console.out().println("Tenant " + name + " is " + tenant.state() + ".");
+      if (tenant.closedToOperator())
+        console.out().println("Its values are closed to superusers.");
       return ExitCode.OK;
     };
   }
