@@ -26,6 +26,7 @@ class ClientPackageIT {
   void clientPackageRunsWithoutServerJarsOrLinuxSpecificCode(ProcessCluster cluster, @TempDir Path directory)
       throws Exception {
     Spike.run(Map.of(), "package", "--client", directory.toString()).orFail();
+    InstallPage.CLIENT_PACKAGE.assertOutputIn(cluster.directory().resolveSibling("install-client"), directory);
     Path archive = list(directory).getFirst();
     Path destination = Files.createDirectory(directory.resolve("a place"));
     assertThat(new ProcessBuilder("tar", "-C", destination.toString(), "-xzf", archive.toString()).start().waitFor())

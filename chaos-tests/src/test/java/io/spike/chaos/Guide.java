@@ -15,10 +15,17 @@ record Guide(String page, boolean sharesCluster, List<String> programs) {
 
   /** The longest come first, so that the last two end together. */
   static final List<Guide> IN_CI = List.of(
-      alone("README.md"));
+      alone("README.md"),
+      shared("docs/guides/undo.md"),
+      shared("docs/guides/secrets.md"),
+      shared("docs/guides/access.md"),
+      shared("docs/guides/vault.md", "vault", "curl"),
+      shared("docs/guides/environments.md"),
+      shared("docs/guides/config.md"));
 
   static final List<Guide> NIGHTLY = List.of(
-      shared("docs/guides/secrets.md"));
+      shared("docs/guides/secret-recipes.md", "openssl"),
+      alone("docs/guides/tenants.md"));
 
   private static Guide alone(String page, String... programs) {
     return new Guide(page, false, List.of(programs));

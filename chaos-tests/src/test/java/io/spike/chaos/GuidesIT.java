@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +83,7 @@ class GuidesIT {
     Path logFile = Files.createDirectories(Path.of("target", "guides")).resolve(guide.name() + ".txt");
     Path parent = guide.sharesCluster() ? startSharedCluster(directory) : directory;
     Path home = Files.createDirectory(parent.resolve(guide.name()));
+    Files.createSymbolicLink(home.resolve("spike"), Spike.root().resolve("spike"));
     try (PrintStream log = new PrintStream(logFile.toFile(), StandardCharsets.UTF_8);
         ProcessCluster _ = guide.sharesCluster() ? null : startCluster(home)) {
       transcript.assertOutputIn(home, log);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InstalledIT {
 
   @Test
-  void packagesWorkWithoutJdkOrSources(@TempDir Path directory) throws InterruptedException {
+  void packagesWorkWithoutJdkOrSources(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("dpkg-deb", "dpkg-deb", "--version");
     String caches = Scale.NIGHTLY ? "" : "no";
     Spike.run(Map.of("SPIKE_PACKAGE_CACHES", caches), "package", directory.toString()).orFail();
@@ -26,5 +26,6 @@ class InstalledIT {
 
     assertThat(out).contains("the archive stored a secret\n", "the Java program stored a secret\n",
         "the Debian package stored a secret\n");
+    InstallPage.ARCHIVE.assertOutputIn(directory.resolve("reader"), directory);
   }
 }

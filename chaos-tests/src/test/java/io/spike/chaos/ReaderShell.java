@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The shell of someone who follows the manual, with a home directory of its own and {@code spike} on its path. */
+/** The shell of someone who follows the manual, with a home directory of its own, which is on its path. */
 final class ReaderShell implements AutoCloseable {
 
   /** How pages show the home directory, in which the shell starts. */
@@ -26,11 +26,13 @@ final class ReaderShell implements AutoCloseable {
   ReaderShell(Path directory) throws IOException {
     home = directory.toRealPath();
     files = Files.createDirectory(home.resolve(".transcript"));
-    Files.createSymbolicLink(home.resolve("spike"), Spike.root().resolve("spike"));
     ProcessBuilder builder = Spike.command().command("bash").directory(home.toFile()).redirectErrorStream(true)
         .redirectOutput(files.resolve("bash.log").toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("XDG_"));
-    builder.environment().putAll(Map.of("HOME", home.toString(), "TZ", "UTC"));
+    builder.environment()
+        .putAll(Map.of("HOME", home.toString(), "TZ", "UTC", "JAVA_HOME", System.getProperty("java.home")));
+    // Not a URL, so that Vault's CLI fails instead of using its default address if a page sets none.
+    builder.environment().put("VAULT_ADDR", "://unset");
     bash = builder.start();
     type("PATH=$PWD:$PATH _status=0; set -o pipefail; trap '_failed=$?' ERR\n");
   }

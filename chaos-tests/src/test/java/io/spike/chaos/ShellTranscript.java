@@ -33,6 +33,9 @@ record ShellTranscript(List<Step> steps) {
       if (block.group("notRun") != null || !COMMAND_LANGUAGES.contains(block.group("language")))
         continue;
       String body = block.group("body").indent(-block.group("indent").length());
+      // The README's test command is a stage of CI.
+      if (body.equals("mvn -B verify\n"))
+        continue;
       if (!block.group("language").equals("console") || !body.startsWith("$ ")) {
         throw new AssertionError(
             "make this a console block, or put '*Not run by the tests: REASON.*' before it:\n" + body);
@@ -62,6 +65,9 @@ record ShellTranscript(List<Step> steps) {
         if (match.isEmpty() || !isExpectedStatus(i, status)) {
           differences.add("$ %s\n--- the page shows\n%s--- it exited with %d and printed\n%s".formatted(step.command,
               step.output.text(), status, printed));
+          // Later commands would not reach the server that they are meant for.
+          if (BACKGROUND_COMMENT.matcher(step.command).find())
+            break;
         }
       }
     }

@@ -69,6 +69,13 @@ class ShellTranscriptTest {
         .allSatisfy(guide -> assertThat(guide.transcript().steps()).isNotEmpty());
   }
 
+  @Test
+  void installPageRunsOrMarksEveryBlock() throws Exception {
+    assertThat(ShellTranscript.parse(InstallPage.text()).steps()).isEqualTo(Stream.concat(
+        InstallPage.ARCHIVE.transcript().steps().stream(), InstallPage.CLIENT_PACKAGE.transcript().steps().stream())
+        .toList());
+  }
+
   private static void run(String block, Path home) throws Exception {
     ShellTranscript.parse("```console\n" + block + "\n```\n").assertOutputIn(home, new StringBuilder());
   }

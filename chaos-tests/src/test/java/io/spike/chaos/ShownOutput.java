@@ -19,6 +19,8 @@ record ShownOutput(String text) {
       "\\b(?:\\d+ ?[a-z]+ ?){1,2} ago\\b",
       // IDs and hashes
       "\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "\\b[0-9a-f]{8,}\\b",
+      // The headings of Vault's CLI, which are as wide as the times below them
+      "={3,}",
       // Ports
       "(?:127\\.0\\.0\\.1|localhost):\\d+",
       // Log positions
