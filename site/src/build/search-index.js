@@ -7,7 +7,7 @@ const WEIGHTS = [
   [/^docs\/(adr\/|README)/, 0],
   [/^CHANGELOG/, 0.4],
   [/^(docs\/contributing|CONTRIBUTING|examples)/, 0.55],
-  [/^docs\/reference\/(api|cli)\./, 0.55],
+  [/^docs\/reference\/(api|cli|spike-compatibility)\./, 0.55],
   [/^docs\/reference/, 0.65],
   [/^(docs\/guarantees|README)/, 0.8],
   [/./, 1],

@@ -5,6 +5,7 @@ import { INDEX_OPTIONS } from "./terms.js";
 const BOOST = { heading: 1.6, summary: 0.8, text: 1, code: 0.3 };
 const PAGE_WEIGHT = 0.7;
 const FAVORED_WEIGHT = 2;
+const PHRASE_WEIGHT = 2;
 const MAX_PAGES = 15;
 const MAX_SECTIONS = 3;
 
@@ -18,8 +19,15 @@ export function createSearch({ pages, sections, ...indexes }) {
   return (query) => {
     const { words, favored } = parseQuery(query, sectionIndex);
     const pageMatches = match(pageIndex, words);
+    const sectionMatches = [...match(sectionIndex, words).values()];
+    // Finds the explanation of a pasted error message.
+    const phrase = query.toLowerCase();
+    for (const found of sectionMatches) {
+      const { heading, text } = sections[found.id];
+      if (phrase.includes(" ") && `${heading} ${text}`.toLowerCase().includes(phrase)) found.score *= PHRASE_WEIGHT;
+    }
     const results = new Map();
-    for (const { id, score, terms } of [...match(sectionIndex, words).values()].sort(byScore)) {
+    for (const { id, score, terms } of sectionMatches.sort(byScore)) {
       const { page } = sections[id];
       if (!results.has(page)) {
         const total = score + PAGE_WEIGHT * (pageMatches.get(page)?.score ?? 0);

@@ -18,7 +18,7 @@ export function termsOf(text) {
   });
 }
 
-/** Adjacent terms, which tell "who read" from a text that merely has both words. */
+/** Adjacent terms, which tell "add a node" from a text that merely has both words. */
 export const pairsOf = (terms) => terms.slice(1).map((term, i) => [terms[i], term].sort().join(" "));
 
 function tokenize(text, field) {

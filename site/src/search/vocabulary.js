@@ -1,7 +1,7 @@
 /** Words that do not tell one question from another. */
 export const STOP_WORDS = new Set(
-  `a about also am an and any are as at be been best but by can could did do does for from had has have he her his how
-  i if in into is it its just let me my need of on or our please s she should so some t that the their them then there
+  `a about all also am an and any are as at be been best but by can could did do does for from had has have he her his how
+  i if in into is it its just let me my need of on one or our please s she should so some t that the their them then there
   these they this to us want was way we were what when where which why will with would you your`.split(/\s+/),
 );
 
@@ -13,6 +13,11 @@ export const SPELLINGS = [
   [/\broll(?:s|ed|ing)?[- ]back\b/g, "rollback"],
   [/\bset(?:s|ting)?[- ]up\b/g, "setup"],
   [/\b(?:cannot|\w+n['’]t)\b/g, "not"],
+  [/\bgo back\b/g, "rollback"],
+  [/\bhealthy\b/g, "health"],
+  // Its stem would be that of "development".
+  [/\bdevelopers?\b/g, "programmer"],
+  [/\bwho[- ](?:has )?(?:read|accessed|viewed|saw|seen)\b/g, "whoread"],
   [/\bleft\b/g, "leave"],
   [/\blost\b/g, "lose"],
   [/\bk8s\b/g, "kubernetes"],
@@ -28,7 +33,7 @@ export const SYNONYMS = {
   "give allow share permit": "grant give",
   "permission privilege rbac acl": "access policy",
   "team department": "group",
-  "employee colleague coworker contractor staff user": "someone person people",
+  "employee colleague coworker contractor staff user developer": "someone person people",
   "leave quit fired resigned offboard departed": "leaver leave",
   "leak breach hacked stolen compromised exposed": "leak compromise stolen incident",
   "password credential": "secret credential",
@@ -64,6 +69,11 @@ export const SYNONYMS = {
   "big large maximum": "limit size",
   "notify subscribe": "watch",
   "secure safe": "threat",
+  "committed pushed pasted posted": "leak",
+  staging: "environment",
+  admin: "superuser administrator",
+  "who-read": "audit",
+  firewall: "port",
   gitops: "git",
   mac: "macos",
 };
