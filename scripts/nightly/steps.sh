@@ -146,6 +146,13 @@ oldest_processor() {
   ! can_use_output image || scripts/test/x86-64-v2.sh "$results/image/image.tar"
 }
 
+compare_with_previous_release() {
+  local directory
+  . scripts/release/releases.sh
+  directory=$(build_release "$(select_releases | tail -n 1)")
+  ./spike bench release --baseline "$directory/spike" --at-least 0.9 --json "$output/release.json"
+}
+
 mutations() {
   scripts/mutations.sh
   cp -r target/mutations/. "$output"
@@ -167,7 +174,7 @@ groups=(faults long-tests soak soak-netns soak-docker)
 step faults-crashes fault_tests AuditIT,ClusterScaleUpIT,HostSuspendIT,LeaderKillIT,SnapshotCatchUpIT
 step faults-pauses fault_tests LeaderPauseIT
 step faults-data fault_tests DiskIT,FileCorruptionIT,KeyRotationIT,RestoreIT,TenantMoveIT
-step faults-benchmarks fault_tests BenchmarkCommandsIT,BenchmarkSafetyIT
+step faults-benchmarks fault_tests BenchmarkCommandsIT,BenchmarkRatiosIT,BenchmarkSafetyIT
 step faults-clients with_keycloak fault_tests AuditExportIT,ConsoleIT,KeycloakIT,OidcLoginIT,VaultImportIT,VaultServerImportIT
 step faults-harness --needs has_namespaces fault_tests FaultHarnessIT
 step faults-other other_fault_tests
@@ -204,10 +211,13 @@ step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
 step search ./spike bench search
 step backup ./spike bench backup
-step recovery ./spike bench recovery
+step recovery ./spike bench recovery --writes 88000
+step restore ./spike bench restore --times 1
 step maintenance ./spike bench maintenance
 step growth ./spike bench growth --plot "$results/growth/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
+step vault-delay ./spike bench vault --delay 2 --only put,get --connecting 0 --warm-up 240
+step previous-release compare_with_previous_release
 step hanging-disk --needs has_namespaces ./spike bench hanging-disk
 step cold-start scripts/cold-start.sh --own 41
 step cli-start ./spike bench cli

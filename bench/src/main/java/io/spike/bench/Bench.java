@@ -64,6 +64,7 @@ public final class Bench {
         new TenantsCommand(), new RotationDebtCommand(), new ClosedIncidentsCommand(), new NoisyNeighborCommand(),
         new FollowerCommand(),
         new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(), new RecoveryCommand(),
+        new RestoreCommand(), new ReleaseCommand(),
         new MaintenanceCommand(), new SearchCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
         new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),

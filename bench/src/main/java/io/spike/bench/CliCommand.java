@@ -71,7 +71,7 @@ final class CliCommand extends ReportingCommand {
     ProcessBuilder builder = new ProcessBuilder(program.toString(), "kv", "get", "secret/" + SECRET);
     VaultProgram.isolateEnvironment(builder.environment());
     builder.environment().putAll(Map.of("VAULT_ADDR", dev.vault(), "VAULT_CACERT", dev.bundle().toString(),
-        "VAULT_TOKEN", SpikeKvCluster.token(dev), "HOME", cluster.directory().toString()));
+        "VAULT_TOKEN", SpikeKvCluster.token(Bench.launcher(), dev), "HOME", cluster.directory().toString()));
     return builder;
   }
 

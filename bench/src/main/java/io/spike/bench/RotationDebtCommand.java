@@ -4,7 +4,6 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike bench rotation-debt}: the time of that report, with and without copies, and of opening an incident. */
 final class RotationDebtCommand extends ReportingCommand {
 
-  private static final String BASELINE = "--baseline";
   private static final int MAX_FILE_BYTES = 500_000;
 
   private int secrets;
@@ -39,7 +37,7 @@ final class RotationDebtCommand extends ReportingCommand {
         .with(Flag.value("TYPE", "pem, keystore (base64), properties, or mixed (default)", "--file-type"))
         .with(Flag.toggle("use one node, skip the warm-up run, and measure only the report with copies", "--quick"))
         .with(Flag.value("N", "number of runs of each form", "--times").withDefault(5))
-        .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version", BASELINE))
+        .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version", BaselineLauncher.FLAG))
         .with(jsonFlag());
   }
 
@@ -51,7 +49,7 @@ final class RotationDebtCommand extends ReportingCommand {
     fileType = given.value("--file-type", "mixed");
     isQuick = given.has("--quick");
     repetitions = given.number("--times");
-    baseline = given.has(BASELINE) ? Path.of(given.value(BASELINE, "")).toAbsolutePath() : null;
+    baseline = given.has(BaselineLauncher.FLAG) ? BaselineLauncher.require(given) : null;
     readJsonFlag(given);
     if (secrets <= 0 || repetitions <= 0)
       throw CommandException.usage((secrets <= 0 ? "--secrets" : "--times") + " must be positive.");
@@ -61,9 +59,7 @@ final class RotationDebtCommand extends ReportingCommand {
       throw CommandException.usage("--file-type must be one of " + String.join(", ", SecretFiles.TYPES) + ".");
     if (fileBytes < 0 || fileBytes > MAX_FILE_BYTES)
       throw CommandException.usage("--file-size must be between 0 and " + MAX_FILE_BYTES + ".");
-    if (baseline != null && (!Files.isRegularFile(baseline) || !Files.isExecutable(baseline)))
-      throw CommandException.usage(BASELINE + " must be the 'spike' command of a built source tree or a package.");
-  }
+    }
 
   @Override
   public int call() throws BenchException, InterruptedException {

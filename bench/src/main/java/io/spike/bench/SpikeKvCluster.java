@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.MemberDetails;
 import io.spike.cli.context.DevFile;
 import io.spike.client.SpikeClient;
 import io.spike.identity.ExternalTls;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +28,14 @@ final class SpikeKvCluster implements VaultApiCluster {
 
   private static final Pattern TOKEN = Pattern.compile("export VAULT_TOKEN='(.*)'");
 
+  private final String name;
   private final HeldPorts ports;
   private final TemporaryCluster cluster;
   private final DevProcesses nodes;
   private final SpikeKvClient client;
 
-  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, SpikeKvClient client) {
+  private SpikeKvCluster(String name, HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, SpikeKvClient client) {
+    this.name = name;
     this.ports = ports;
     this.cluster = cluster;
     this.nodes = nodes;
@@ -41,6 +45,23 @@ final class SpikeKvCluster implements VaultApiCluster {
   /** Returns a stopped cluster. */
   static SpikeKvCluster create(int nodeCount, boolean nativeTls, int valueBytes)
       throws BenchException, IOException, InterruptedException {
+    return create(nodeCount, nativeTls, valueBytes, new DelayedNetwork(Duration.ZERO));
+  }
+
+  /** Returns a stopped cluster whose nodes reach each other through {@code network}. */
+  static SpikeKvCluster create(int nodeCount, boolean nativeTls, int valueBytes, DelayedNetwork network)
+      throws BenchException, IOException, InterruptedException {
+    return create(Bench.launcher(), NAME, nodeCount, nativeTls, valueBytes, network);
+  }
+
+  /** Returns a stopped cluster of the version that {@code launcher} runs. */
+  static SpikeKvCluster createFrom(Path launcher, String name, int nodeCount, int valueBytes)
+      throws BenchException, IOException, InterruptedException {
+    return create(launcher, name, nodeCount, /* nativeTls= */ false, valueBytes, new DelayedNetwork(Duration.ZERO));
+  }
+
+  private static SpikeKvCluster create(Path launcher, String name, int nodeCount, boolean nativeTls, int valueBytes,
+      DelayedNetwork network) throws BenchException, IOException, InterruptedException {
     HeldPorts reservedPorts = new HeldPorts();
     List<Integer> ports = reservedPorts.next(nodeCount);
     List<String> variables = new ArrayList<>();
@@ -50,14 +71,18 @@ final class SpikeKvCluster implements VaultApiCluster {
     if (nativeTls) {
       variables.add("SPIKE_NEXUS_TOKEN_LISTENER_TLS=native");
     }
-    TemporaryCluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(), nodeCount, variables);
+    TemporaryCluster cluster = TemporaryCluster.start(launcher, Bench.workDirectory(), nodeCount, variables);
     try {
+      if (network.hasDelay()) {
+        // The ports are known only after the first start.
+        cluster.restartWith(routeMembers(cluster, network));
+      }
       DevFile dev = cluster.devFile().orElseThrow();
-      KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
+      KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(launcher, dev), valueBytes);
       client.createKeyAndRole();
       KvClient mtls = new KvClient(Tls.client(cluster.settings().identity(), cluster.settings().isNexus()),
           dev.addresses().stream().map(address -> URI.create(address).getPort()).toList(), "", valueBytes);
-      SpikeKvCluster created = new SpikeKvCluster(reservedPorts, cluster, new DevProcesses(dev),
+      SpikeKvCluster created = new SpikeKvCluster(name, reservedPorts, cluster, new DevProcesses(dev),
           new SpikeKvClient(client, mtls));
       created.stop();
       return created;
@@ -68,8 +93,26 @@ final class SpikeKvCluster implements VaultApiCluster {
     }
   }
 
-  static String token(DevFile dev) throws BenchException, IOException {
-    ProcessBuilder command = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data",
+  /** Returns a member list for each node, with its own Raft address and the proxies of the others. */
+  private static List<String> routeMembers(Cluster cluster, DelayedNetwork network) throws IOException {
+    List<String> variables = new ArrayList<>();
+    try (SpikeClient spike = SpikeClient.open(cluster.settings())) {
+      List<MemberDetails> members = spike.members().list();
+      for (MemberDetails node : members) {
+        List<String> entries = new ArrayList<>();
+        for (MemberDetails peer : members) {
+          int port = URI.create("//" + peer.raftAddress()).getPort();
+          entries.add(peer.name() + "@127.0.0.1:" + (peer.equals(node) ? port : network.routeTo(port)) + "="
+              + peer.address());
+        }
+        variables.add(node.name() + ":SPIKE_NEXUS_MEMBERS=" + String.join(",", entries));
+      }
+    }
+    return variables;
+  }
+
+  static String token(Path launcher, DevFile dev) throws BenchException, IOException {
+    ProcessBuilder command = new ProcessBuilder(launcher.toString(), "dev", "env", "--data",
         dev.bundle().resolveSibling("").toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
     TemporaryCluster.isolateEnvironment(command.environment());
     try (InputStream output = command.start().getInputStream()) {
@@ -88,7 +131,7 @@ final class SpikeKvCluster implements VaultApiCluster {
 
   @Override
   public String name() {
-    return NAME;
+    return name;
   }
 
   @Override

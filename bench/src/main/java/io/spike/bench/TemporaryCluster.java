@@ -3,11 +3,11 @@ package io.spike.bench;
 import io.spike.cli.context.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.dev.Trees;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class TemporaryCluster implements Cluster {
 
   static final int DEFAULT_NODES = 3;
+  private static final String DATA_DIRECTORY = "data";
+  private static final String LOG_FILE = "dev.log";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -36,14 +38,16 @@ final class TemporaryCluster implements Cluster {
   /** The JVM options under test, and the marker by which CI finds the processes that its tests started. */
   private static final Set<String> INHERITED_VARIABLES = Set.of("SPIKE_JVM_OPTIONS", "SPIKE_CI_MARK");
 
-  private final Process devProcess;
+  private final List<String> command;
   private final Path directory;
   private final Thread shutdownHook;
+  private volatile Process devProcess;
   private @Nullable Cluster connectedCluster;
 
-  private TemporaryCluster(Process devProcess, Path directory) {
-    this.devProcess = devProcess;
+  private TemporaryCluster(List<String> command, Path directory) throws IOException {
+    this.command = command;
     this.directory = directory;
+    this.devProcess = launch(command, directory);
     this.shutdownHook = new Thread(this::removeAtExit, "stop-cluster");
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
@@ -66,22 +70,51 @@ final class TemporaryCluster implements Cluster {
 
   static TemporaryCluster start(Path launcher, Path parent, int nodes, List<String> variables)
       throws BenchException, InterruptedException {
+    return startWithFlags(launcher, parent, nodes, setFlags(variables));
+  }
+
+  /** Starts a cluster without bootstrapping it, so that a backup can be restored. */
+  static TemporaryCluster startEmpty(Path launcher, Path parent) throws BenchException, InterruptedException {
+    return startWithFlags(launcher, parent, DEFAULT_NODES, List.of("--empty"));
+  }
+
+  private static TemporaryCluster startWithFlags(Path launcher, Path parent, int nodes, List<String> flags)
+      throws BenchException, InterruptedException {
     try {
       Path directory = Files.createTempDirectory(parent, "cluster-");
-      Path data = directory.resolve("data");
-      File log = directory.resolve("dev.log").toFile();
-      ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
-          HEAP_MIB, "--nodes", Integer.toString(nodes), "--set",
-          "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
-      variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
-      isolateEnvironment(builder.environment());
-      TemporaryCluster cluster = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),
-          directory);
-      cluster.connect(data, log.toPath());
+      List<String> command = new ArrayList<>(List.of(launcher.toString(), "dev", "--data",
+          directory.resolve(DATA_DIRECTORY).toString(), "--heap", HEAP_MIB, "--nodes", Integer.toString(nodes), "--set",
+          "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT));
+      command.addAll(flags);
+      TemporaryCluster cluster = new TemporaryCluster(command, directory);
+      cluster.connect();
       return cluster;
     } catch (IOException e) {
       throw new BenchException("cannot start a cluster in " + parent + ": " + e.getMessage(), e);
     }
+  }
+
+  private static List<String> setFlags(List<String> variables) {
+    return variables.stream().flatMap(variable -> Stream.of("--set", variable)).toList();
+  }
+
+  private static Process launch(List<String> command, Path directory) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    isolateEnvironment(builder.environment());
+    return builder.redirectErrorStream(true).redirectOutput(directory.resolve(LOG_FILE).toFile()).start();
+  }
+
+  /** Restarts the cluster on the same data and ports, with more values for {@code spike dev --set}. */
+  void restartWith(List<String> variables) throws BenchException, IOException, InterruptedException {
+    connectedCluster().close();
+    connectedCluster = null;
+    devProcess.destroy();
+    if (!devProcess.waitFor(STOP_TIMEOUT))
+      throw new BenchException("'spike dev' did not stop within " + STOP_TIMEOUT.toSeconds() + " s");
+    Files.deleteIfExists(devFilePath());
+    command.addAll(setFlags(variables));
+    devProcess = launch(command, directory);
+    connect();
   }
 
   /** Removes variables that belong to another cluster. */
@@ -92,16 +125,20 @@ final class TemporaryCluster implements Cluster {
     environment.put("SPIKE_BUILD", "never");
   }
 
-  private void connect(Path data, Path log) throws BenchException, InterruptedException, IOException {
+  private void connect() throws BenchException, InterruptedException, IOException {
     boolean succeeded = false;
     try {
-      DevFile file = awaitReady(data.resolve(DevFile.NAME), log);
+      DevFile file = awaitReady(devFilePath(), directory.resolve(LOG_FILE));
       connectedCluster = RunningCluster.ofDev(file, file.addresses());
       succeeded = true;
     } finally {
       if (!succeeded)
         close();
     }
+  }
+
+  private Path devFilePath() {
+    return directory.resolve(DATA_DIRECTORY).resolve(DevFile.NAME);
   }
 
   private DevFile awaitReady(Path file, Path log) throws BenchException, InterruptedException, IOException {

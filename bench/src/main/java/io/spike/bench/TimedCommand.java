@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import io.spike.cli.context.DevFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,9 @@ final class TimedCommand {
 
   static Duration run(Cluster cluster, String... arguments) throws BenchException, InterruptedException {
     DevFile dev = cluster.devFile().orElseThrow();
-    ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString());
-    builder.command().addAll(List.of(arguments));
-    TemporaryCluster.isolateEnvironment(builder.environment());
-    // The user's own contexts and tokens belong to other clusters.
+    ProcessBuilder builder = isolated(cluster.directory(), arguments);
     builder.environment()
-        .putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "SPIKE_ADDR", String.join(",", dev.addresses()),
-            "HOME", cluster.directory().toString(), "XDG_CONFIG_HOME", cluster.directory().toString()));
+        .putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "SPIKE_ADDR", String.join(",", dev.addresses())));
     return run(builder, "'spike " + String.join(" ", arguments) + "'");
   }
 
@@ -34,5 +31,14 @@ final class TimedCommand {
       throw new BenchException(name + " cannot be run: " + e.getMessage(), e);
     }
     return Duration.ofNanos(System.nanoTime() - begin);
+  }
+
+  /** A {@code spike} command without the user's own contexts and tokens, which belong to other clusters. */
+  static ProcessBuilder isolated(Path home, String... arguments) throws BenchException {
+    ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString());
+    builder.command().addAll(List.of(arguments));
+    TemporaryCluster.isolateEnvironment(builder.environment());
+    builder.environment().putAll(Map.of("HOME", home.toString(), "XDG_CONFIG_HOME", home.toString()));
+    return builder;
   }
 }

@@ -28,6 +28,7 @@ final class VaultCommand extends ReportingCommand {
   private List<Integer> nodeCounts = List.of();
   private List<KvWorkload> workloads = List.of();
   private boolean nativeTls;
+  private int delayMillis;
   private int connecting;
   private int seconds;
   private int warmUp;
@@ -48,6 +49,8 @@ final class VaultCommand extends ReportingCommand {
         .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
         .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
+        .with(Flag.value("MS", "add this round-trip time between the nodes, in milliseconds; implies --nodes 3",
+ "--delay").withDefault(0))
         .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
         .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload",
             "--connecting").withDefault(1500))
@@ -70,6 +73,13 @@ final class VaultCommand extends ReportingCommand {
     nodeCounts = given.has("--nodes") ? List.of(given.number("--nodes")) : NODE_COUNTS;
     if (!NODE_COUNTS.containsAll(nodeCounts)) {
       throw CommandException.usage("--nodes must be 3 or 1, not " + nodeCounts.getFirst() + ".");
+    }
+    delayMillis = requireAtLeast(0, given, "--delay");
+    if (delayMillis > 0) {
+      if (given.has("--etcd") || !nodeCounts.contains(3)) {
+        throw CommandException.usage("--delay applies to three nodes of SPIKE and Vault; omit --etcd and --nodes.");
+      }
+      nodeCounts = List.of(3);
     }
     workloads = selectWorkloads(given);
     nativeTls = given.has("--native-tls");
@@ -128,10 +138,11 @@ final class VaultCommand extends ReportingCommand {
 
   private List<Series> compare(int nodes) throws BenchException, IOException, InterruptedException {
     printProgress("creating the clusters");
-    try (SpikeKvCluster spike = SpikeKvCluster.create(nodes, nativeTls, valueBytes);
+    try (DelayedNetwork network = new DelayedNetwork(Duration.ofMillis(delayMillis));
+        SpikeKvCluster spike = SpikeKvCluster.create(nodes, nativeTls, valueBytes, network);
         KvCluster vaultCluster = vault == null
             ? null
-            : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), nodes, valueBytes);
+            : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), nodes, valueBytes, network);
         KvCluster etcdCluster = etcd && nodes > 1
             ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1)
             : null) {
@@ -143,6 +154,9 @@ final class VaultCommand extends ReportingCommand {
           Bench.workDirectory(),
           this::printProgress);
       List<Series> measured = comparison.measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+      if (network.hasDelay()) {
+        out().println("Round-trip time between the nodes: " + delayMillis + " ms. Client CPU includes the proxies.");
+      }
       out().println(
           new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency)
               .text());
@@ -161,7 +175,8 @@ final class VaultCommand extends ReportingCommand {
 
   private Report report(List<Series> all) {
     Predicate<Series> isSpike = series -> series.key().startsWith(SpikeKvCluster.NAME.toLowerCase(Locale.ROOT));
-    return new Report("Vault KV v2 requests", "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
+    return new Report("Vault KV v2 requests" + (delayMillis > 0 ? ", " + delayMillis + " ms between the nodes" : ""),
+ "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
         all.stream().filter(isSpike.negate()).toList());
   }
 }

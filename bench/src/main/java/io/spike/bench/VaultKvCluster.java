@@ -42,6 +42,8 @@ final class VaultKvCluster implements VaultApiCluster {
   private final HeldPorts reservedPorts = new HeldPorts();
   /** The API ports of all nodes, then their cluster ports. */
   private final List<Integer> ports;
+  /** The cluster ports as the other nodes reach them. */
+  private final List<Integer> advertisedPorts = new ArrayList<>();
   private final SSLContext tls;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
   private final Thread shutdownHook = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-vault");
@@ -51,11 +53,19 @@ final class VaultKvCluster implements VaultApiCluster {
 
   /** @param directory an empty directory for data and logs; the caller removes it */
   VaultKvCluster(Path program, Path directory, int nodes, int valueBytes) throws IOException {
+    this(program, directory, nodes, valueBytes, new DelayedNetwork(Duration.ZERO));
+  }
+
+  /** The nodes reach each other through {@code network}. */
+  VaultKvCluster(Path program, Path directory, int nodes, int valueBytes, DelayedNetwork network) throws IOException {
     this.nodes = nodes;
     this.program = program;
     this.directory = directory;
     this.valueBytes = valueBytes;
     this.ports = reservedPorts.next(2 * nodes);
+    for (int port : ports.subList(nodes, 2 * nodes)) {
+      advertisedPorts.add(network.routeTo(port));
+    }
     DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, Duration.ofDays(1));
     // Certificates for Nexus IDs are also valid for localhost.
     IssuedSvid server = authority.issue(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
@@ -128,12 +138,12 @@ final class VaultKvCluster implements VaultApiCluster {
           tls_key_file = "%5$s/key.pem"
         }
         api_addr = "https://localhost:%3$d"
-        cluster_addr = "https://127.0.0.1:%4$d"
+        cluster_addr = "https://127.0.0.1:%6$d"
         disable_mlock = true
         # For OpenBao, which otherwise refuses to enable an audit device through the API. Vault ignores it.
         unsafe_allow_api_audit_creation = true
         """.formatted(Files.createDirectories(dataDirectory(node)), node, ports.get(node),
-        ports.get(nodes + node), directory));
+        ports.get(nodes + node), directory, advertisedPorts.get(node)));
     ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
     VaultProgram.isolateEnvironment(server.environment());
     processes.add(server.redirectErrorStream(true).redirectOutput(directory.resolve(node + ".log").toFile()).start());

@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
+import io.spike.testkit.MinioServer;
 import io.spike.testkit.process.Disk;
 import io.spike.testkit.process.DiskFreeze;
 import io.spike.testkit.process.FreezableDisk;
@@ -41,5 +42,5 @@ class ArchitectureTest {
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..")
           .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, KubeApiServer.class, Disk.class,
-              DiskFreeze.class, FreezableDisk.class)));
+              DiskFreeze.class, FreezableDisk.class, MinioServer.class)));
 }

@@ -72,6 +72,15 @@ class BenchCommandLineTest {
     assertThat(err.toString()).contains("--our-client ").hasLineCount(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"vault --delay 2 --nodes 1, --delay", "vault --delay 2 --etcd, --delay", "vault --delay=-1, --delay",
+      "release, --baseline", "release --baseline /no/such/spike, --baseline", "restore --increments 0, --increments"})
+  void comparisonsRejectInvalidFlagsBeforeStarting(String command, String offender) {
+    StringWriter err = new StringWriter();
+    assertThat(run(err, command.split(" "))).isEqualTo(1);
+    assertThat(err.toString()).contains(offender).hasLineCount(1);
+  }
+
   @Test
   void unknownMicrobenchmarkIsUsageError() {
     StringWriter err = new StringWriter();
