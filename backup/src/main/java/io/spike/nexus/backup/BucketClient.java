@@ -96,6 +96,8 @@ final class BucketClient {
       return client;
     }
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), BucketHttp.class.getName());
+    // The JDK would keep only five idle connections, so parallel downloads would keep repeating their handshakes.
+    System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(Increments.MAX_PARALLEL_REQUESTS));
     URI endpoint = address.endpoint();
     Path credentialsFile = credentials;
     UrlConnectionHttpClient.Builder http = endpoint != null && endpoint.getScheme().equals("http")

@@ -4,6 +4,7 @@ import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.Increment;
 import io.spike.store.backup.RootKeySource;
+import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.LogStore;
@@ -31,6 +32,11 @@ public final class ChainReplay {
   private String previous = "";
   private long sequence;
   private int replayedCount;
+
+  @FunctionalInterface
+  private interface Verification {
+    Increment result() throws DamagedException;
+  }
 
   public ChainReplay(Increments increments, LogStore empty, RootKeySource keys) {
     this.increments = increments;
@@ -71,26 +77,59 @@ public final class ChainReplay {
    */
   public void replay(Collection<IncrementName> names, long upTo, LongConsumer progress)
       throws IOException, InterruptedException {
-    increments.download(names.stream().filter(name -> name.last() > sequence() && name.first() <= upTo).toList(),
-        (name, object) -> {
-          long before = sequence();
-          if (name.first() > before + 1) {
-            problems.add("entries " + (before + 1) + " to " + (name.first() - 1) + " are missing between " + previous
-                + " and " + name.file());
-            return false;
-          }
-          apply(name, read(name, object), upTo);
-          if (sequence > before) {
-            replayedCount++;
-          }
-          progress.accept(sequence() - before);
-          return missingKey.isEmpty() && sequence < upTo;
-        });
+    increments.download(select(names, upTo), (name, object) -> advance(name,
+        () -> Increment.read(name.file(), object, log.state().requireCluster()), upTo, progress));
   }
 
-  private List<AppliedBatch> read(IncrementName name, byte[] object) {
+  /**
+   * Like {@link #replay}, but downloads further ahead and verifies signatures on all processors. On a node, that would
+   * delay requests.
+   */
+  public void replayWithPrefetch(Collection<IncrementName> names, long upTo, LongConsumer progress)
+      throws IOException, InterruptedException {
+    // No entry changes the cluster's ID or its log key.
+    Cluster cluster = log.state().requireCluster();
+    increments.prefetch(select(names, upTo), Runtime.getRuntime().maxMemory(),
+        (file, object) -> verifyNow(file, object, cluster),
+        (name, verification) -> advance(name, verification, upTo, progress));
+  }
+
+  private List<IncrementName> select(Collection<IncrementName> names, long upTo) {
+    return names.stream().filter(name -> name.last() > sequence() && name.first() <= upTo).toList();
+  }
+
+  /** Damage is reported only if the replay reaches the object. */
+  private static Verification verifyNow(String file, byte[] object, Cluster cluster) {
     try {
-      Increment increment = Increment.read(name.file(), object, log.state().requireCluster());
+      Increment increment = Increment.read(file, object, cluster);
+      return () -> increment;
+    } catch (DamagedException e) {
+      return () -> {
+        throw e;
+      };
+    }
+  }
+
+  /** Returns whether to go on. */
+  private boolean advance(IncrementName name, Verification verification, long upTo, LongConsumer progress)
+      throws IOException {
+    long before = sequence();
+    if (name.first() > before + 1) {
+      problems.add("entries " + (before + 1) + " to " + (name.first() - 1) + " are missing between " + previous
+          + " and " + name.file());
+      return false;
+    }
+    apply(name, read(name, verification), upTo);
+    if (sequence > before) {
+      replayedCount++;
+    }
+    progress.accept(sequence() - before);
+    return missingKey.isEmpty() && sequence < upTo;
+  }
+
+  private List<AppliedBatch> read(IncrementName name, Verification verification) {
+    try {
+      Increment increment = verification.result();
       Optional<List<AppliedBatch>> batches = increment.batches(keys);
       missingKey = increment.requiredRootKey().filter(_ -> batches.isEmpty());
       return batches.orElse(List.of());

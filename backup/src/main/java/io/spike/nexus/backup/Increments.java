@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** One history's increments at the backup target. Thread-safe. */
@@ -22,18 +23,20 @@ public record Increments(BackupTarget target, String cluster, String history) {
   private static final Duration MIN_UPLOAD_TIMEOUT = Duration.ofSeconds(10);
   private static final int MIN_UPLOAD_BYTES_PER_SECOND = 100_000;
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(2);
-  /** A day has up to 43,200 small objects, so latency would dominate. The JDK keeps five connections open. */
+  /** A day has up to 43,200 small objects, so latency would dominate. */
   private static final int PARALLEL_REQUESTS = 5;
+  /** For a restore, which shares its process with no requests. */
+  static final int MAX_PARALLEL_REQUESTS = 32;
 
   @FunctionalInterface
-  public interface Receiver {
+  public interface Receiver<T> {
     /** Returns whether to go on. */
-    boolean accept(IncrementName name, byte[] object) throws IOException;
+    boolean accept(IncrementName name, T object) throws IOException;
   }
 
   @FunctionalInterface
-  private interface Request {
-    byte[] send(String file) throws IOException, InterruptedException;
+  private interface Request<T> {
+    T send(String file) throws IOException, InterruptedException;
   }
 
   public String nameOf(long first, long last, Instant time) {
@@ -59,8 +62,24 @@ public record Increments(BackupTarget target, String cluster, String history) {
   }
 
   /** Passes the objects in the order of their names, on this thread. */
-  public void download(List<IncrementName> names, Receiver receiver) throws IOException, InterruptedException {
-    sendAll(names, file -> target.getBytes(file, Increment.MAX_BYTES, DOWNLOAD_TIMEOUT), receiver);
+  public void download(List<IncrementName> names, Receiver<byte[]> receiver) throws IOException, InterruptedException {
+    sendAll(names, PARALLEL_REQUESTS, this::fetch, receiver);
+  }
+
+  /**
+   * Like {@link #download}, with more requests in flight if a quarter of the heap can hold that many of the largest
+   * objects.
+   *
+   * @param decoder receives each file name and object on the thread that has downloaded it
+   */
+  <T> void prefetch(List<IncrementName> names, long heapBytes, BiFunction<String, byte[], T> decoder,
+      Receiver<T> receiver) throws IOException, InterruptedException {
+    sendAll(names, Math.clamp(heapBytes / 4 / Increment.MAX_BYTES, PARALLEL_REQUESTS, MAX_PARALLEL_REQUESTS),
+        file -> decoder.apply(file, fetch(file)), receiver);
+  }
+
+  private byte[] fetch(String file) throws IOException, InterruptedException {
+    return target.getBytes(file, Increment.MAX_BYTES, DOWNLOAD_TIMEOUT);
   }
 
   /**
@@ -72,7 +91,7 @@ public record Increments(BackupTarget target, String cluster, String history) {
     Predicate<IncrementName> isObsolete = name -> name.last() <= sequence;
     sendAll(
         target.list(prefix).stream().flatMap(file -> IncrementName.parse(file).stream()).filter(isObsolete).toList(),
-        file -> {
+        PARALLEL_REQUESTS, file -> {
           target.delete(file);
           return new byte[0];
         }, (_, _) -> true);
@@ -81,13 +100,13 @@ public record Increments(BackupTarget target, String cluster, String history) {
         file -> IncrementName.parse(file).orElseThrow().time().isBefore(overdueBefore));
   }
 
-  private static void sendAll(List<IncrementName> names, Request request, Receiver receiver)
+  private static <T> void sendAll(List<IncrementName> names, int parallelRequests, Request<T> request, Receiver<T> receiver)
       throws IOException, InterruptedException {
-    Deque<Future<byte[]>> pending = new ArrayDeque<>();
+    Deque<Future<T>> pending = new ArrayDeque<>();
     Iterator<IncrementName> unsent = names.iterator();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (IncrementName name : names) {
-        while (pending.size() < PARALLEL_REQUESTS && unsent.hasNext()) {
+        while (pending.size() < parallelRequests && unsent.hasNext()) {
           String file = unsent.next().file();
           pending.add(threads.submit(() -> request.send(file)));
         }

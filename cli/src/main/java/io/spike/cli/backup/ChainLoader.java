@@ -56,7 +56,7 @@ record ChainLoader(TargetHistory history, List<RestoreRequest> shards, Console c
         replay.load(base, progress::counting);
       }
       try (Progress progress = Progress.start(console, "replaying increments", "entries", upTo - replay.sequence())) {
-        replay.replay(history.chain(), upTo, progress::advance);
+        replay.replayWithPrefetch(history.chain(), upTo, progress::advance);
       }
       console.notice("increments replayed: " + replay.replayedCount() + (history.chain().isEmpty()
           ? "; the target has none of this history. If continuous backup was on, check that increments/ is not missing"
