@@ -22,6 +22,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,14 +216,9 @@ public final class LeaderKeyTask implements AutoCloseable {
 
   private void transferLeadership(RaftStatus status) throws InterruptedException {
     try {
-      Optional<PeerReport> candidate = Await
-          .on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
-          .stream()
-          .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
-          // Not "unsealed": no node is until a leader with the key has distributed the shards.
-          .filter(peer -> NodeStatus.decode(peer.status()).hasRootKey())
-          .filter(peer -> !NodeStatus.decode(peer.status()).isStalled())
-          .max(Comparator.comparingLong(PeerReport::appliedIndex));
+      Optional<PeerReport> candidate = chooseCandidate(status.self(),
+          () -> Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)),
+          store.sealManager()::isUnsealed);
       if (candidate.isPresent()) {
         LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());
         Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
@@ -232,6 +229,21 @@ public final class LeaderKeyTask implements AutoCloseable {
     } catch (Exception e) {
       LOG.warn("leadership transfer failed: {}", e.getMessage());
     }
+  }
+
+  /** The node that should lead instead of this sealed one, if any. */
+  static Optional<PeerReport> chooseCandidate(String self, Callable<List<PeerReport>> peers, BooleanSupplier isUnsealed)
+      throws Exception {
+    List<PeerReport> reports = peers.call();
+    // Nodes that restart together unseal at about the same time, and a transfer would only delay the first write.
+    if (isUnsealed.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return reports.stream().filter(peer -> peer.reachable() && !peer.id().equals(self))
+        // Not "unsealed": no node is until a leader with the key has distributed the shards.
+        .filter(peer -> NodeStatus.decode(peer.status()).hasRootKey())
+        .filter(peer -> !NodeStatus.decode(peer.status()).isStalled())
+        .max(Comparator.comparingLong(PeerReport::appliedIndex));
   }
 
   @Override
