@@ -65,7 +65,8 @@ final class RestoreCommand extends ReportingCommand {
         chainRounds.add(restore(bucket, CHAIN_FOLDER, position));
       }
     }
-    Series chain = new Series("restore-increments", secrets + " secrets and " + increments + " increments", chainRounds);
+    Series chain = new Series("restore-increments", secrets + " secrets and " + increments + " increments",
+        chainRounds);
     Series full = new Series("restore-full", "full backup", fullRounds);
     String operation = (isDryRun ? "dry run" : "restore") + " from a bucket " + delayMillis + " ms away";
     out().printf(Locale.ROOT, "%s, %s: median %.0f ms; %s: median %.0f ms; ratio %s%n", operation, chain.title(),
@@ -101,7 +102,8 @@ final class RestoreCommand extends ReportingCommand {
         DevFile dev = cluster.devFile().orElseThrow();
         try (ControlClient control = ControlClient.connect(dev)) {
           command.environment().putAll(Map.of("SPIKE_ADDR", String.join(",", dev.addresses()), "SPIFFE_ENDPOINT_SOCKET",
-              control.request("as", "spiffe://" + dev.trustRoot() + "/spike/pilot/role/restore").getFirst().getFirst()));
+              control.request("as", "spiffe://" + dev.trustRoot() + "/spike/pilot/role/restore").getFirst()
+                  .getFirst()));
           return time(command, position, network);
         } catch (DevException e) {
           throw new BenchException("cannot get an identity with the restore role: " + e.getMessage(), e);

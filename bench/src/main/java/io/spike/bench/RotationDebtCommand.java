@@ -37,7 +37,8 @@ final class RotationDebtCommand extends ReportingCommand {
         .with(Flag.value("TYPE", "pem, keystore (base64), properties, or mixed (default)", "--file-type"))
         .with(Flag.toggle("use one node, skip the warm-up run, and measure only the report with copies", "--quick"))
         .with(Flag.value("N", "number of runs of each form", "--times").withDefault(5))
-        .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version", BaselineLauncher.FLAG))
+        .with(Flag.value("FILE", "also measure the report with this 'spike' command of another version",
+            BaselineLauncher.FLAG))
         .with(jsonFlag());
   }
 
@@ -59,7 +60,7 @@ final class RotationDebtCommand extends ReportingCommand {
       throw CommandException.usage("--file-type must be one of " + String.join(", ", SecretFiles.TYPES) + ".");
     if (fileBytes < 0 || fileBytes > MAX_FILE_BYTES)
       throw CommandException.usage("--file-size must be between 0 and " + MAX_FILE_BYTES + ".");
-    }
+  }
 
   @Override
   public int call() throws BenchException, InterruptedException {

@@ -34,7 +34,8 @@ final class SpikeKvCluster implements VaultApiCluster {
   private final DevProcesses nodes;
   private final SpikeKvClient client;
 
-  private SpikeKvCluster(String name, HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, SpikeKvClient client) {
+  private SpikeKvCluster(String name, HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes,
+      SpikeKvClient client) {
     this.name = name;
     this.ports = ports;
     this.cluster = cluster;
@@ -78,7 +79,8 @@ final class SpikeKvCluster implements VaultApiCluster {
         cluster.restartWith(routeMembers(cluster, network));
       }
       DevFile dev = cluster.devFile().orElseThrow();
-      KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(launcher, dev), valueBytes);
+      KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(launcher, dev),
+          valueBytes);
       client.createKeyAndRole();
       KvClient mtls = new KvClient(Tls.client(cluster.settings().identity(), cluster.settings().isNexus()),
           dev.addresses().stream().map(address -> URI.create(address).getPort()).toList(), "", valueBytes);

@@ -50,7 +50,7 @@ final class VaultCommand extends ReportingCommand {
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
         .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
         .with(Flag.value("MS", "add this round-trip time between the nodes, in milliseconds; implies --nodes 3",
- "--delay").withDefault(0))
+            "--delay").withDefault(0))
         .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
         .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload",
             "--connecting").withDefault(1500))
@@ -176,7 +176,7 @@ final class VaultCommand extends ReportingCommand {
   private Report report(List<Series> all) {
     Predicate<Series> isSpike = series -> series.key().startsWith(SpikeKvCluster.NAME.toLowerCase(Locale.ROOT));
     return new Report("Vault KV v2 requests" + (delayMillis > 0 ? ", " + delayMillis + " ms between the nodes" : ""),
- "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
+        "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
         all.stream().filter(isSpike.negate()).toList());
   }
 }

@@ -36,7 +36,8 @@ class BenchmarkRatiosIT {
     Prerequisites.requireCommand("Vault", "vault", "version");
 
     Spike.Result result = Spike.run(Map.of(), "bench", "vault", "--delay", "100", "--only", "single-put",
-        "--connecting", "0", "--concurrency", "2", "--secrets", "4", "--warm-up", "0", "--seconds", "2", "--rounds", "1")
+        "--connecting", "0", "--concurrency", "2", "--secrets", "4", "--warm-up", "0", "--seconds", "2", "--rounds",
+        "1")
         .orFail();
 
     String[] rates = result.out().lines().filter(line -> line.contains("put, one client")).findFirst().orElseThrow()

@@ -100,7 +100,8 @@ public record Increments(BackupTarget target, String cluster, String history) {
         file -> IncrementName.parse(file).orElseThrow().time().isBefore(overdueBefore));
   }
 
-  private static <T> void sendAll(List<IncrementName> names, int parallelRequests, Request<T> request, Receiver<T> receiver)
+  private static <T> void sendAll(List<IncrementName> names, int parallelRequests, Request<T> request,
+      Receiver<T> receiver)
       throws IOException, InterruptedException {
     Deque<Future<T>> pending = new ArrayDeque<>();
     Iterator<IncrementName> unsent = names.iterator();
