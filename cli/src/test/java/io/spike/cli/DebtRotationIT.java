@@ -201,6 +201,12 @@ class DebtRotationIT {
         .contains("random text", "needs --target");
   }
 
+  @Test
+  void noticeOfUnrotatedKeysOmitsDatabaseUser() {
+    assertThat(nexus.run("secret put tenants/advice/db username=shop_a password=p token=t",
+        "secret rotation set tenants/advice/db --target db").err()).contains("can stay in rotation-debt: token.");
+  }
+
   /** Lets an identity of the tenant's name derive the key URL in the secret env, read the password, and lose its access. */
   private static String createWithLeaversKey(String tenant) {
     String root = "tenants/" + tenant + "/";

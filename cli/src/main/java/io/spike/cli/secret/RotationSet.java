@@ -104,7 +104,7 @@ public final class RotationSet extends ClusterVerb {
       List<String> others = keys.stream()
           .filter(key -> stored.derivedKeysIn("").stream().noneMatch(derived -> derived.key().equals(key))
               && !copies.copies().contains(new RotationCopiesResponse.UnmanagedCopy(path, key)))
-          .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
+          .filter(key -> !rule.credentialKeys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
       if (!others.isEmpty())
         console
             .notice(
