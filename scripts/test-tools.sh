@@ -43,7 +43,7 @@ python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 pyt
 # Outside the checkout, because the server runs as nobody. Debian's package would start a cluster.
 if [ ! -x "$(pg_config --bindir 2> /dev/null)/initdb" ]; then
   [ -x /opt/spike-test-postgresql/bin/initdb ] || micromamba create -q -y -p /opt/spike-test-postgresql -c conda-forge postgresql=15
-  ln -sf /opt/spike-test-postgresql/bin/pg_config "$tools/bin"
+  ln -sf /opt/spike-test-postgresql/bin/{pg_config,psql} "$tools/bin"
 fi
 if ! command -v pgbouncer > /dev/null; then
   unpack_debian_package pgbouncer

@@ -16,6 +16,11 @@ record Guide(String page, boolean sharesCluster, List<String> programs) {
   /** The longest come first, so that the last two end together. */
   static final List<Guide> IN_CI = List.of(
       alone("README.md"),
+      alone("docs/guides/incidents.md"),
+      // Starts its own clusters, in a subdirectory.
+      shared("docs/operations/backups.md"),
+      shared("docs/guides/rotation.md", "pg_config", "psql"),
+      shared("docs/guides/audit.md"),
       shared("docs/guides/undo.md"),
       shared("docs/guides/secrets.md"),
       shared("docs/guides/access.md"),

@@ -84,6 +84,7 @@ class GuidesIT {
     Path parent = guide.sharesCluster() ? startSharedCluster(directory) : directory;
     Path home = Files.createDirectory(parent.resolve(guide.name()));
     Files.createSymbolicLink(home.resolve("spike"), Spike.root().resolve("spike"));
+    Files.createSymbolicLink(home.resolve("examples"), Spike.root().resolve("examples"));
     try (PrintStream log = new PrintStream(logFile.toFile(), StandardCharsets.UTF_8);
         ProcessCluster _ = guide.sharesCluster() ? null : startCluster(home)) {
       transcript.assertOutputIn(home, log);

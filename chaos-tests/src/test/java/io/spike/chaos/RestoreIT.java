@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The commands of docs/operations/backups.md, in examples/restore.sh, on real processes. */
+/** Runs examples/restore.sh, which restores a backup into a cluster with more Keepers. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 @Tag("faults")
 class RestoreIT {

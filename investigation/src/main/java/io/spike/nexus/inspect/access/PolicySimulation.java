@@ -101,7 +101,9 @@ public final class PolicySimulation {
     for (String deleted : change.deleted) {
       if (set.policy(deleted).isEmpty()) {
         throw Failure
-            .badRequest("a policy to be deleted does not exist" + (name.isEmpty() ? " in the system tenant; for a tenant's policy, run this as that tenant's pilot" : " in tenant " + name));
+            .badRequest("a policy to be deleted does not exist" + (name.isEmpty()
+                ? " in the system tenant; for a tenant's policy, run this as that tenant's pilot"
+                : " in tenant " + name));
       }
       set = set.without(deleted);
     }
