@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds what is outdated and runs the fault harness of docs/guarantees/fault-testing.md. Run it with --help for the options.
+# Builds what is outdated and runs the fault harness of docs/contributing/fault-harness.md. Run it with --help for the options.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

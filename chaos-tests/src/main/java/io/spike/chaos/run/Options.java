@@ -43,7 +43,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     return """
         Usage: scripts/chaos.sh [OPTION...]
 
-        Inject faults into a real cluster under load, and check the history. Requires root; see docs/guarantees/fault-testing.md.
+        Inject faults into a real cluster under load, and check the history. Requires root; see docs/contributing/fault-harness.md.
 
           --backend netns|docker  run servers in network namespaces (default) or in containers of the shipped image
           --scenario NAME,...     run these scenarios (default: all that the back end supports, except smoke)

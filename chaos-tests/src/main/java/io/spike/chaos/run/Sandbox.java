@@ -73,7 +73,7 @@ final class Sandbox {
     }
     if (!missing.isEmpty()) {
       throw new IOException(
-          String.join(", ", missing) + " not found; see the requirements in docs/guarantees/fault-testing.md");
+          String.join(", ", missing) + " not found; see the requirements in docs/contributing/fault-harness.md");
     }
   }
 
