@@ -213,7 +213,7 @@ class AuditReportRoutesIT {
     Response typo = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate",
         "{\"since\":\"2026-01-01T00:00:00Z\",\"deleted\":[\"simulatd\"]}");
     assertThat(typo.status()).as("a mistyped policy name is an error").isEqualTo(400);
-    assertThat(typo.body()).contains("does not exist in the system tenant");
+    assertThat(typo.header("X-Spike-Message")).contains("does not exist in the system tenant");
   }
 
   @Test
