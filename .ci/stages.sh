@@ -26,7 +26,7 @@ stage_lint() {
   scripts/compatibility.py
   (cd chaos-tests/porcupine && go vet . && ! gofmt -l . | grep .)
   npm run --silent --prefix console check
-  for script in check build test; do npm run --silent --prefix site $script; done
+  npm run --silent --prefix site check
   scripts/test/alert-rules.sh
   scripts/admission-policies.sh opa kyverno
   # Error Prone compiles a copy of the sources, because other stages are using the build's classes.
@@ -63,6 +63,9 @@ stage_system() {
   scripts/test/x86-64-v2.sh
   without_optimizing_compiler scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
   scripts/test/nightly-runner.sh
+  # Not in the stage lint, because Chromium has timeouts of its own that can expire at idle priority.
+  npm run --silent --prefix site build
+  npm run --silent --prefix site test
 }
 
 stage_pods() {

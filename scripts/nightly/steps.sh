@@ -140,6 +140,13 @@ release() {
   scripts/reproduce.sh "$output"
 }
 
+publish_to_local_registry() {
+  install_debian_packages skopeo
+  unpack_debian_package docker-registry
+  install_conda_package cosign cosign=3
+  PATH=$PATH:$root/target/tools/docker-registry/usr/bin scripts/test/publish.sh
+}
+
 oldest_processor() {
   ./spike package "$output"
   scripts/test/x86-64-v2.sh "$output"/spike-*-linux-*.tar.gz
@@ -234,6 +241,7 @@ chaos_step upgrade-faults --scenario upgrade --upgrade-from 4454067
 step arm64 --needs can_emulate_arm64 scripts/test/arm64.sh "$results/arm64"
 step release --needs has_docker release
 step image --needs has_docker scripts/release/image.sh "$results/image/image.tar"
+step publish --needs is_root_on_debian publish_to_local_registry
 step x86-64-v2 --needs is_x86_64 oldest_processor
 step machines --needs can_run_machines scripts/test/machines.sh
 step machines-spire --needs can_run_machines_with_spire scripts/test/init-spire.sh

@@ -36,11 +36,9 @@ before(async () => {
       "--disable-quic",
       "--disable-gpu",
     ],
-    timeout: 0,
   });
   page = await browser.newPage({ offline: true });
-  // CI runs this at idle priority, so it can be paused for minutes.
-  page.setDefaultTimeout(30 * 60_000);
+  page.setDefaultTimeout(120_000);
   page.on("request", (request) => request.url().startsWith(SITE) || faults.push(request.url()));
   page.on("console", (message) => message.type() === "error" && faults.push(message.text()));
   page.on("pageerror", (error) => browser.close({ reason: error.stack }));
