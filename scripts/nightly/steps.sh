@@ -156,6 +156,7 @@ oldest_processor() {
 compare_with_previous_release() {
   local directory
   . scripts/release/releases.sh
+  # shellcheck disable=SC2119 # without arguments, it lists all releases
   directory=$(build_release "$(select_releases | tail -n 1)")
   ./spike bench release --baseline "$directory/spike" --at-least 0.9 --json "$output/release.json"
 }
