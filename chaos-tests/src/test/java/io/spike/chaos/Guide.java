@@ -8,7 +8,8 @@ import java.util.List;
 /**
  * A page whose commands {@link GuidesIT} runs.
  *
- * @param sharesCluster whether the page neither sees nor changes anything outside its own paths and identities
+ * @param sharesCluster whether the page neither sees nor changes anything outside its own paths and identities. Its
+ *   values must be its own too, because SPIKE reports the copies of an exposed value.
  * @param programs the third-party programs that it needs
  */
 record Guide(String page, boolean sharesCluster, List<String> programs) {
