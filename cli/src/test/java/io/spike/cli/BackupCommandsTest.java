@@ -96,6 +96,21 @@ class BackupCommandsTest {
   }
 
   @Test
+  void saveKeepsRecoveryShard() throws Exception {
+    String shard = "spike:1:" + "ab".repeat(32);
+    Path link = Files.createSymbolicLink(directory.resolve("latest"), Path.of("shard.txt"));
+    byte[] backup = backup();
+    for (String text : List.of(shard, "\ufeff" + shard + "\r\n")) {
+      Path file = Files.writeString(directory.resolve("shard.txt"), text);
+      for (Path name : List.of(file, link)) {
+        nexus.respond(Routes.BACKUP_SAVE, backup);
+        assertThat(nexus.shell().run("operator backup save " + name).err()).contains("holds a recovery shard");
+        assertThat(Files.readString(file)).isEqualTo(text);
+      }
+    }
+  }
+
+  @Test
   void saveRefusesDevicesAndStandardOutput() {
     assertThat(nexus.shell().run("operator backup save /dev/null").err()).contains("is not a regular file");
     assertThat(nexus.shell().run("operator backup save /dev/stdout").err())

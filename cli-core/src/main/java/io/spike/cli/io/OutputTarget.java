@@ -29,19 +29,26 @@ public final class OutputTarget extends OutputStream {
 
   private final String name;
   private final Console console;
+  private final boolean keepsShard;
   private @Nullable Path file;
   private @Nullable Path temporary;
   private @Nullable FileChannel channel;
   private boolean finished;
 
-  private OutputTarget(String name, Console console) {
+  private OutputTarget(String name, Console console, boolean keepsShard) {
     this.name = name;
     this.console = console;
+    this.keepsShard = keepsShard;
   }
 
   /** The named file, or standard output if the name is empty. */
   public static OutputTarget of(String name, Console console) {
-    return new OutputTarget(name, console);
+    return new OutputTarget(name, console, /* keepsShard= */ false);
+  }
+
+  /** Like {@link #of}, but never replaces a recovery shard. A secret's value may do that, because it can be a shard itself. */
+  public static OutputTarget forExport(String name, Console console) {
+    return new OutputTarget(name, console, /* keepsShard= */ true);
   }
 
   /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
@@ -111,6 +118,8 @@ public final class OutputTarget extends OutputStream {
         channel = FileChannel.open(file, Set.of(StandardOpenOption.WRITE));
       } else {
         file = followLinks(file);
+        if (keepsShard)
+          ShardFileGuard.requireNoShard(file);
         channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
       }
     }

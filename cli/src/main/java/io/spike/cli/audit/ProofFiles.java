@@ -79,7 +79,7 @@ final class ProofFiles {
     if (json.length >= MAX_FILE_BYTES)
       throw CommandException.usage("the proof is " + json.length + " bytes, but 'spike audit verify' reads at most "
           + MAX_FILE_BYTES + "; prove a smaller range of entries.");
-    try (OutputTarget file = OutputTarget.of(name, console)) {
+    try (OutputTarget file = OutputTarget.forExport(name, console)) {
       file.write(json);
       file.write('\n');
       file.finish();

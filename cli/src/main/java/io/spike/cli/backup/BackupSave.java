@@ -40,7 +40,7 @@ public final class BackupSave extends ClusterVerb {
           .usage("'" + name + "' is not a regular file, so the backup might not be kept; name a file.");
     return client -> {
       Backup backup;
-      try (OutputTarget file = OutputTarget.of(name, console);
+      try (OutputTarget file = OutputTarget.forExport(name, console);
           Progress progress = Progress.start(console, "saving the backup")) {
         backup = VerifiedDownload.copy(client.backups()::save, progress.counting(file));
         file.finish();

@@ -44,7 +44,7 @@ public final class RaftExport implements Verb {
     if (dataDirectory.isEmpty())
       throw CommandException.usage("specify the node's data directory with " + DATA_DIR + ".");
     SurvivingLog log;
-    try (OutputTarget file = OutputTarget.of(name, console)) {
+    try (OutputTarget file = OutputTarget.forExport(name, console)) {
       log = write(console.directory().resolve(dataDirectory), file);
       file.finish();
     } catch (IOException e) {

@@ -50,7 +50,7 @@ public final class TenantExport extends ClusterVerb {
     if (importKey.isEmpty() || out.isEmpty())
       throw CommandException.usage((importKey.isEmpty() ? FOR : OUT) + " is required.");
     return client -> {
-      try (OutputTarget file = OutputTarget.of(out, console)) {
+      try (OutputTarget file = OutputTarget.forExport(out, console)) {
         Tenants.Exported exported;
         try (Progress progress = Progress.start(console, "exporting")) {
           exported = parsed.has(NO_HISTORY)

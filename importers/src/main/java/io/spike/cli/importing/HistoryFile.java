@@ -25,7 +25,7 @@ final class HistoryFile implements AutoCloseable {
 
   /** Fails before the import starts if the file cannot be written. */
   static HistoryFile open(String name, Console console) throws CommandException {
-    HistoryFile file = new HistoryFile(name, OutputTarget.of(name, console));
+    HistoryFile file = new HistoryFile(name, OutputTarget.forExport(name, console));
     file.write(new byte[0]);
     if (file.error != null)
       throw CommandException.usage(file.error + ".");
