@@ -259,17 +259,18 @@ final class DevCluster implements AutoCloseable {
     try (ControlServer _ = ControlServer.start(socket, new ControlRequestHandler(this));
         DevConsole console = DevConsole.start(addresses(), identities)) {
       Readiness readiness = new Readiness(() -> Readiness.fetchVoters(addresses(), identities), System::nanoTime);
-      boolean ready = !startProcesses() || awaitMembers(readiness);
+      DevGreeting.State state = startProcesses() ? DevGreeting.State.SERVING : DevGreeting.State.WAITING_FOR_OPERATOR;
+      boolean ready = state != DevGreeting.State.SERVING || awaitMembers(readiness);
       writeDiscoveryFile();
       if (ready)
-        DevGreeting.print(out, directory.root(), layout, console.proxy().link());
+        DevGreeting.print(out, directory.root(), layout, console.proxy().link(), state);
       SuspendDetector suspendDetector = new SuspendDetector(InstantSource.system(), System::nanoTime);
       Optional<Position> savedPosition = Optional.empty();
       while (true) {
         shutdown.await(SHARD_CHECK_INTERVAL);
         if (!ready && readiness.awaitedNodes(nodesNotServing()).isEmpty()) {
           ready = true;
-          DevGreeting.print(out, directory.root(), layout, console.proxy().link());
+          DevGreeting.print(out, directory.root(), layout, console.proxy().link(), state);
         }
         if (suspendDetector.hasSlept())
           identities.reissueAll();
@@ -310,8 +311,7 @@ final class DevCluster implements AutoCloseable {
 
   /** False if the nodes cannot serve until an operator acts: the cluster is empty or sealed. */
   private boolean startProcesses() throws IOException, DevException {
-    err.println("starting " + layout.keepers().size() + " Keepers and " + layout.nodes().size() + " Nexus nodes in "
-        + directory.root());
+    err.println("starting " + DevGreeting.describe(layout) + " in " + directory.root());
     if (settings.port != ClusterLayout.FIRST_PORT && settings.port != layout.keepers().getFirst().port())
       err.println("--port " + settings.port
           + " is in use, or the cluster was created with a different port; its ports start at "

@@ -171,7 +171,8 @@ public final class RootKeyRestorer implements AutoCloseable {
     reader.catchUpNow(deadline);
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.shardsDistributed()) {
-      return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the cluster is not initialized");
+      return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
+          "the cluster is not initialized; restore the backup first, and then submit its shards");
     }
     ShardMatch match = ShardMatch.of(store, cluster, index, shard, label);
     if (match instanceof ShardMatch.Invalid(String error)) {
