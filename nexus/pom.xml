@@ -54,6 +54,19 @@
         <integration.test.jvm.flags>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=../config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr</integration.test.jvm.flags>
       </properties>
     </profile>
+    <profile>
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <!-- The token and issuer classes are in the module services, but their tests are here. -->
+            <configuration><crossModule>true</crossModule></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
 </project>
