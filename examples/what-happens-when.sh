@@ -156,8 +156,10 @@ upgrade_half_way() {
     say "upgrading $name"
     by_hand "$name" "$root/spike"
   done
-  say 'all nodes are upgraded; waiting for the feature level to rise'
-  await 120 eval '[ "$(levels)" -gt "$before" ]'
+  if ! has_released_level; then
+    say 'all nodes are upgraded; waiting for the feature level to rise'
+    await 120 eval '[ "$(levels)" -gt "$before" ]'
+  fi
   for name in keeper-1 keeper-2 keeper-3; do
     say "upgrading $name; the leader resends its shard"
     by_hand "$name" "$root/spike"
@@ -167,11 +169,12 @@ upgrade_half_way() {
 }
 
 upgrade_held() {
-  local level
+  local level state=held
+  ! has_released_level || state=finalized
   store_records released
   level=$(levels)
   restart_all "$root/spike"
-  spike operator upgrade status | grep '^State *held' >&2
+  spike operator upgrade status | grep "^State *$state" >&2
   store_records held
   read_records released held
   restart_all "$RELEASED/spike"
@@ -180,7 +183,7 @@ upgrade_held() {
   restart_all "$root/spike"
   [ "$(levels)" = "$level" ]
   spike operator upgrade finalize --yes >&2
-  [ "$(levels)" -gt "$level" ]
+  has_released_level || [ "$(levels)" -gt "$level" ]
   read_records released held rolled-back
 }
 restart_all() { # launcher
@@ -201,6 +204,11 @@ read_records() {
   for tenant in "$@"; do "$root/scripts/test/upgrade-records.sh" read "$RELEASED/spike" "$WORK" "$tenant" >&2; done
 }
 levels() { spike operator log --kind FeatureLevelRaised | wc -l; }
+# After a release, the checkout has the same feature level until a change needs a new one.
+has_released_level() {
+  local file=store/src/main/java/io/spike/store/cluster/FeatureLevel.java newest
+  newest=$(grep -oE 'NEWEST = [0-9]+;' "$root/$file") && grep -qsF "$newest" "$RELEASED/$file"
+}
 released() { # commit: builds that release, unless it is already built
   local commit=$1
   RELEASED=$root/target/released-$commit
