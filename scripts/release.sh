@@ -95,7 +95,7 @@ jar_checksums() {
 }
 if [ -n "$other" ]; then
   diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has different jars; build it from this commit, with the same JDK version"
-  [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/spike.aot' > /dev/null ||
+  [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/keeper.aot' '*/spike.aot' > /dev/null ||
     fail "the archive in $other lacks an AOT cache"
   cp "$other"/{spike-*-linux-*.tar.gz,spike_*.deb} "$files"
 else

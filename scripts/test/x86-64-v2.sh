@@ -54,7 +54,9 @@ if [ -n "$package" ]; then
   mv "$dist"/runtime/bin/java{,.native}
   emulate "$dist"/runtime/bin/java{.native,}
 fi
-if [ ! -s "$dist/spike.aot" ] || [ ! -s "$dist/server.aot" ]; then fail "$dist has no AOT caches to test"; fi
+for cache in spike server keeper; do
+  [ -s "$dist/$cache.aot" ] || fail "$dist has no $cache.aot to test"
+done
 
 "$spike" version
 "$spike" nexus --help > help.txt || fail "the server did not start: $(cat help.txt)"
