@@ -144,9 +144,8 @@ public final class UnsealLoop implements AutoCloseable {
           + unreadable.stream().map(report -> names.get(report.index() - 1)).collect(Collectors.joining(", "))
           + "), or run 'spike operator shards submit' with the recovery shards";
     }
-    return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed"
-        + wrongShardDetails + "; "
-        + remedy;
+    return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed
+        + (needed == 1 ? " is" : " are") + " needed" + wrongShardDetails + "; " + remedy;
   }
 
   private static long count(List<KeeperReport> keepers, KeeperState state) {
