@@ -162,6 +162,12 @@ class AuditExportTest {
   }
 
   @Test
+  void fileWithRecoveryShardIsRejected() throws IOException {
+    Path file = Files.writeString(directory.resolve("shard.txt"), "spike:1:" + "ab".repeat(32));
+    assertThat(export(file.toString()).err()).contains("holds a recovery shard");
+  }
+
+  @Test
   void httpSinkRetriesFailedBatch() throws IOException {
     List<String> bodies = new CopyOnWriteArrayList<>();
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

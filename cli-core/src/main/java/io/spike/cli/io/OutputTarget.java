@@ -29,26 +29,26 @@ public final class OutputTarget extends OutputStream {
 
   private final String name;
   private final Console console;
-  private final boolean keepsShard;
+  private final boolean isExport;
   private @Nullable Path file;
   private @Nullable Path temporary;
   private @Nullable FileChannel channel;
   private boolean finished;
 
-  private OutputTarget(String name, Console console, boolean keepsShard) {
+  private OutputTarget(String name, Console console, boolean isExport) {
     this.name = name;
     this.console = console;
-    this.keepsShard = keepsShard;
+    this.isExport = isExport;
   }
 
   /** The named file, or standard output if the name is empty. */
   public static OutputTarget of(String name, Console console) {
-    return new OutputTarget(name, console, /* keepsShard= */ false);
+    return new OutputTarget(name, console, /* isExport= */ false);
   }
 
-  /** Like {@link #of}, but never replaces a recovery shard. A secret's value may do that, because it can be a shard itself. */
+  /** Like {@link #of}, for output that has no secret's value. It refuses a file with shards before anything is written. */
   public static OutputTarget forExport(String name, Console console) {
-    return new OutputTarget(name, console, /* keepsShard= */ true);
+    return new OutputTarget(name, console, /* isExport= */ true);
   }
 
   /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
@@ -92,6 +92,7 @@ public final class OutputTarget extends OutputStream {
         channel.force(true);
       channel.close();
       if (temporary != null) {
+        ShardFileGuard.requireReplaceable(file, temporary);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         syncDirectoryOf(file);
       }
@@ -118,7 +119,7 @@ public final class OutputTarget extends OutputStream {
         channel = FileChannel.open(file, Set.of(StandardOpenOption.WRITE));
       } else {
         file = followLinks(file);
-        if (keepsShard)
+        if (isExport)
           ShardFileGuard.requireNoShard(file);
         channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
       }

@@ -1,32 +1,88 @@
 package io.spike.cli.io;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.spike.api.RestoreRequest;
 import io.spike.api.wire.RecoveryText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Keeps a mistyped output name from destroying a recovery shard, which often lies beside the backups. */
-final class ShardFileGuard {
+/** Keeps a mistyped output name from destroying key shards, which often lie beside the backups. */
+public final class ShardFileGuard {
 
-  private static final int MAX_SHARD_FILE_BYTES = 4096;
+  private static final String HOLDS_SHARD = "it holds a recovery shard; name another file";
 
   private ShardFileGuard() {}
 
-  static void requireNoShard(Path file) throws IOException {
-    if (Files.isReadable(file) && Files.size(file) <= MAX_SHARD_FILE_BYTES && holdsShard(file))
-      throw new IOException("it holds a recovery shard; name another file");
+  /** For output that is never a shard. Also refuses a file that may be one. */
+  public static void requireNoShard(Path file) throws IOException {
+    if (!isCandidate(file))
+      return;
+    if (!Files.isReadable(file))
+      throw new IOException("it is unreadable, and may hold a recovery shard; remove it or name another file");
+    if (holdsShard(file))
+      throw new IOException(HOLDS_SHARD);
+    if (startsWith(file, "-----BEGIN PGP MESSAGE-----"))
+      throw new IOException("it holds an OpenPGP message, such as a holder's shard; name another file");
   }
 
+  /** For secret values. A secret can be a shard itself, and then replaces the file of its previous version. */
+  static void requireReplaceable(Path file, Path replacement) throws IOException {
+    if (isCandidate(file) && Files.isReadable(file) && holdsShard(file) && !holdsShard(replacement))
+      throw new IOException(HOLDS_SHARD);
+  }
+
+  private static boolean isCandidate(Path file) throws IOException {
+    return Files.isRegularFile(file) && Files.size(file) > 0 && Files.size(file) <= ShardReader.MAX_INPUT_BYTES;
+  }
+
+  /**
+   * Whether the file is a Keeper's sealed file, or has a shard on a line of its own. Indented lines do not count, because
+   * a user's text in an earlier YAML export must not block the next one.
+   */
   private static boolean holdsShard(Path file) throws IOException {
-    byte[] text = Files.readAllBytes(file);
-    try (RestoreRequest _ = RecoveryText.parse(text)) {
+    byte[] text = readStart(file, ShardReader.MAX_INPUT_BYTES);
+    try {
+      int from = 0;
+      for (int to = 0; to <= text.length; to++) {
+        if (to < text.length && text[to] != '\n')
+          continue;
+        if (from < to && text[from] != ' ' && isShard(Arrays.copyOfRange(text, from, to)))
+          return true;
+        from = to + 1;
+      }
+      return isShard(text) || startsWith(file, "spike-shards 1 ");
+    } finally {
+      Arrays.fill(text, (byte) 0);
+    }
+  }
+
+  /** Wipes {@code line}. */
+  private static boolean isShard(byte[] line) {
+    try (RestoreRequest _ = RecoveryText.parse(line)) {
       return true;
     } catch (IllegalArgumentException _) {
       return false;
     } finally {
-      Arrays.fill(text, (byte) 0);
+      Arrays.fill(line, (byte) 0);
+    }
+  }
+
+  private static boolean startsWith(Path file, String prefix) throws IOException {
+    byte[] start = readStart(file, prefix.length());
+    try {
+      return Arrays.equals(start, prefix.getBytes(US_ASCII));
+    } finally {
+      Arrays.fill(start, (byte) 0);
+    }
+  }
+
+  private static byte[] readStart(Path file, int length) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.readNBytes(length);
     }
   }
 }

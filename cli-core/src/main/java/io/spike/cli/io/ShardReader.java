@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class ShardReader {
 
   /** Enough for 255 shards, one per line. */
-  private static final int MAX_INPUT_BYTES = 255 * 300;
+  static final int MAX_INPUT_BYTES = 255 * 300;
   private static final byte[] ARMOR = "-----BEGIN".getBytes(US_ASCII);
 
   private ShardReader() {}

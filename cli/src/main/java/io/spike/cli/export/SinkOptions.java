@@ -2,6 +2,7 @@ package io.spike.cli.export;
 
 import io.spike.api.platform.Platform;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.ShardFileGuard;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -51,7 +52,7 @@ record SinkOptions(ParsedArguments parsed, Console console) {
       throw CommandException.usage(maxMegabytes < 1 ? ROTATE + " must be 1 or more." : KEEP + " must not be negative.");
     if (!name.contains("://")) {
       rejectFlags("a file", CERT, KEY, HEADERS);
-      return new FileSink(console.directory().resolve(name), maxMegabytes * MEGABYTE, maxRotatedFiles);
+      return new FileSink(outputFile(name), maxMegabytes * MEGABYTE, maxRotatedFiles);
     }
     URI uri = url(name);
     return switch (String.valueOf(uri.getScheme())) {
@@ -69,6 +70,16 @@ record SinkOptions(ParsedArguments parsed, Console console) {
       default ->
         throw CommandException.usage("unsupported sink " + name + "; use a file name, syslog+tls://... or https://...");
     };
+  }
+
+  private Path outputFile(String name) throws CommandException {
+    Path file = console.directory().resolve(name);
+    try {
+      ShardFileGuard.requireNoShard(file);
+    } catch (IOException e) {
+      throw CommandException.usage("the file '" + name + "' cannot be written: " + e.getMessage() + ".");
+    }
+    return file;
   }
 
   private static URI url(String name) throws CommandException {
