@@ -63,6 +63,14 @@ class DevClusterRestartIT {
     }
   }
 
+  @Test
+  void envNamesTheStoppedNodeThatIssuesItsToken() throws Exception {
+    try (ProcessCluster cluster = start()) {
+      cluster.stop(NODE);
+      assertThat(cluster.spike("dev", "env").err()).contains("cannot obtain a VAULT_TOKEN", "spike dev start " + NODE);
+    }
+  }
+
   private ProcessCluster start() throws Exception {
     return ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
   }

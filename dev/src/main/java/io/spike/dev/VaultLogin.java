@@ -9,6 +9,7 @@ import io.spike.identity.Tls;
 import io.spike.identity.WorkloadSvidSource;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -41,6 +42,8 @@ final class VaultLogin {
         Map.of("VAULT_ADDR", cluster.vault(), "VAULT_CACERT", cluster.bundle().toString()));
     try {
       variables.put("VAULT_TOKEN", token(cluster, socket));
+    } catch (ConnectException _) {
+      err.println("cannot obtain a VAULT_TOKEN: nexus-1 is not running; run 'spike dev start nexus-1'");
     } catch (IOException | BadMessageException e) {
       err.println("cannot obtain a VAULT_TOKEN: " + e.getMessage());
     } catch (InterruptedException _) {
