@@ -6,6 +6,7 @@ import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.ResultCode;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.io.ShardFileGuard;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -53,7 +54,7 @@ public final class Spike {
         StandalonePrograms.run(arguments);
         return ExitCode.OK;
       }
-      ResultCode.start(console);
+      ResultCode.start(console, ShardFileGuard::requireNoShard);
       return execute(arguments, console);
     } catch (CommandException e) {
       return printError(e, console);

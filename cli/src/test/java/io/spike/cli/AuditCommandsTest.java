@@ -53,11 +53,25 @@ class AuditCommandsTest {
     assertThat(online("audit key")).isEqualTo(new Result(ExitCode.OK, log.key() + "\n", ""));
   }
 
-  @Test
-  void erasureCertificateIsOwnerOnlyAndLeavesNoTempFile() throws IOException {
+  private static void respondWithErasedTenant() {
     nexus.respond("/v1/tenants?action=erase", 200, "{'tenants':[{'name':'acme','number':3,'state':'erased','createdAt':"
         + "'2026-01-02T03:04:05Z','class':'','labels':{},'limits':{},'closedToOperator':false,'certificate':4}]}")
         .respond("/v1/audit/prove", 200, log.json(SECRET));
+  }
+
+  @Test
+  void erasureCertificateDoesNotReplaceEncryptedShard() throws IOException {
+    respondWithErasedTenant();
+    String message = "-----BEGIN PGP MESSAGE-----\n\nwV4D\n-----END PGP MESSAGE-----\n";
+    Path shard = file("alice", message);
+
+    assertThat(online("tenant erase acme --confirm acme -o " + shard).err()).contains("a holder's shard");
+    assertThat(shard).hasContent(message);
+  }
+
+  @Test
+  void erasureCertificateIsOwnerOnlyAndLeavesNoTempFile() throws IOException {
+    respondWithErasedTenant();
     Path folder = Files.createDirectory(directory.resolve("certificates"));
     assertThat(online("tenant erase acme --confirm acme -o " + folder.resolve("acme")))
         .isEqualTo(new Result(ExitCode.OK, "Tenant acme is erased.\n", ""));

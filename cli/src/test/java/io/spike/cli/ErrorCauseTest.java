@@ -3,6 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,16 @@ class ErrorCauseTest {
         cause,
         Headers.MESSAGE, message);
     assertThat(shell.run("secret get a").err()).contains(expected);
+  }
+
+  @Test
+  void resultFileDoesNotReplaceShard(@TempDir Path directory) throws Exception {
+    String shard = "spike:1:" + "ab".repeat(32);
+    Path file = Files.writeString(directory.resolve("shard"), shard);
+    shell.environment.put("SPIKE_RESULT_FILE", file.toString());
+
+    assertThat(shell.run("version").err()).contains("SPIKE_RESULT_FILE", "it holds a recovery shard");
+    assertThat(file).hasContent(shard);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.spike.cli.command;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
@@ -42,9 +43,19 @@ public enum ResultCode {
 
   private static final String VARIABLE = "SPIKE_RESULT_FILE";
 
+  /** Throws if a file must not be replaced. */
+  @FunctionalInterface
+  public interface FileGuard {
+    void check(Path file) throws IOException;
+  }
+
   /** Replaces the file, if one is requested, before the command changes anything. */
-  public static void start(Console console) throws CommandException {
+  public static void start(Console console, FileGuard guard) throws CommandException {
+    String file = console.variable(VARIABLE);
+    if (file.isEmpty())
+      return;
     try {
+      guard.check(console.directory().resolve(file));
       STARTED.write(console, StandardOpenOption.TRUNCATE_EXISTING);
     } catch (IOException e) {
       throw CommandException.usage(describe(e) + "; name a writable file, or unset it.");

@@ -64,7 +64,7 @@ final class ConfigExport extends ClusterVerb {
         throw new CommandException(ExitCode.NOT_FOUND,
             "Nothing was exported: nothing is configured in the selected tenants and kinds.");
       String text = format.equals("json") ? ConfigWriter.json(configuration) : ConfigWriter.yaml(configuration);
-      OutputTarget.writeAll(file, console, text.getBytes(StandardCharsets.UTF_8));
+      OutputTarget.writeExport(file, console, text.getBytes(StandardCharsets.UTF_8));
       return ExitCode.OK;
     };
   }

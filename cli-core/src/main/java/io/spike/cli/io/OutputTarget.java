@@ -53,7 +53,16 @@ public final class OutputTarget extends OutputStream {
 
   /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
   public static void writeAll(String name, Console console, byte[] bytes) throws CommandException {
-    try (OutputTarget target = of(name, console)) {
+    writeAndClose(of(name, console), bytes);
+  }
+
+  /** Like {@link #writeAll}, with the check of {@link #forExport}. */
+  public static void writeExport(String name, Console console, byte[] bytes) throws CommandException {
+    writeAndClose(forExport(name, console), bytes);
+  }
+
+  private static void writeAndClose(OutputTarget target, byte[] bytes) throws CommandException {
+    try (target) {
       target.write(bytes);
       target.finish();
     } catch (IOException e) {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 public final class ShardFileGuard {
 
   private static final String HOLDS_SHARD = "it holds a recovery shard; name another file";
+  private static final String HOLDS_MESSAGE = "it holds an OpenPGP message, such as a holder's shard; name another file";
 
   private ShardFileGuard() {}
 
@@ -25,14 +26,23 @@ public final class ShardFileGuard {
       throw new IOException("it is unreadable, and may hold a recovery shard; remove it or name another file");
     if (holdsShard(file))
       throw new IOException(HOLDS_SHARD);
-    if (startsWith(file, "-----BEGIN PGP MESSAGE-----"))
-      throw new IOException("it holds an OpenPGP message, such as a holder's shard; name another file");
+    if (holdsMessage(file))
+      throw new IOException(HOLDS_MESSAGE);
   }
 
   /** For secret values. A secret can be a shard itself, and then replaces the file of its previous version. */
   static void requireReplaceable(Path file, Path replacement) throws IOException {
-    if (isCandidate(file) && Files.isReadable(file) && holdsShard(file) && !holdsShard(replacement))
+    if (!isCandidate(file) || !Files.isReadable(file))
+      return;
+    if (holdsShard(file) && !holdsShard(replacement))
       throw new IOException(HOLDS_SHARD);
+    // Holders' files have this extension. A script may reuse another file for several secrets, encrypted or not.
+    if (file.toString().endsWith(".asc") && holdsMessage(file) && !holdsMessage(replacement))
+      throw new IOException(HOLDS_MESSAGE);
+  }
+
+  private static boolean holdsMessage(Path file) throws IOException {
+    return startsWith(file, "-----BEGIN PGP MESSAGE-----");
   }
 
   private static boolean isCandidate(Path file) throws IOException {

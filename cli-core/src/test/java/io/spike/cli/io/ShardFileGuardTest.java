@@ -43,6 +43,25 @@ class ShardFileGuardTest {
   }
 
   @Test
+  void valueKeepsHoldersFile() throws Exception {
+    Path file = Files.writeString(directory.resolve("shard.asc"), MESSAGE);
+
+    assertThatThrownBy(() -> write(OutputTarget.of("shard.asc", console()), "password"))
+        .hasMessageContaining("a holder's shard");
+    assertThat(file).hasContent(MESSAGE);
+  }
+
+  @Test
+  void encryptedValueReplacesItsPreviousVersion() throws Exception {
+    Path file = Files.writeString(directory.resolve("value.asc"), MESSAGE);
+    String next = MESSAGE.replace("wV4D", "hF4D");
+
+    write(OutputTarget.of("value.asc", console()), next);
+
+    assertThat(file).hasContent(next);
+  }
+
+  @Test
   void valueReplacesItsPreviousVersion() throws Exception {
     for (String text : List.of("", MESSAGE, "note: |\n  " + SHARD, "password", SHARD, "spike:1:" + "cd".repeat(32))) {
       write(OutputTarget.of("out", console()), text);

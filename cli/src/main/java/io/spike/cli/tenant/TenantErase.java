@@ -108,6 +108,6 @@ public final class TenantErase extends ClusterVerb {
 
   private static void writeCertificate(SpikeClient client, TenantDetails tenant, String file, Console console)
       throws CommandException {
-    OutputTarget.writeAll(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
+    OutputTarget.writeExport(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
   }
 }

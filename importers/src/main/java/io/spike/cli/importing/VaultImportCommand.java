@@ -172,7 +172,7 @@ final class VaultImportCommand {
   private static void writeConfiguration(ConfigWrites writes, String file, Console console, ImportReport report)
       throws CommandException {
     String text = file.endsWith(".json") ? ConfigWriter.json(writes.desired()) : ConfigWriter.yaml(writes.desired());
-    OutputTarget.writeAll(file, console, text.getBytes(UTF_8));
+    OutputTarget.writeExport(file, console, text.getBytes(UTF_8));
     if (!writes.pending().isEmpty())
       report.addStep("roles, policies and aliases",
           "they are only in the file; review it, and run 'spike config apply -f " + file + "'");
