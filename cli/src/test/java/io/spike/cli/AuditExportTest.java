@@ -162,6 +162,13 @@ class AuditExportTest {
   }
 
   @Test
+  void invalidStateFileIsNotQuoted() throws IOException {
+    Files.writeString(directory.resolve("state"), "hunter2\n");
+    assertThat(export(directory.resolve("out").toString()).err()).contains("is not a valid state file")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
   void fileWithRecoveryShardIsRejected() throws IOException {
     Path file = Files.writeString(directory.resolve("shard.txt"), "spike:1:" + "ab".repeat(32));
     assertThat(export(file.toString()).err()).contains("holds a recovery shard");

@@ -33,6 +33,12 @@ class ErrorCauseTest {
   }
 
   @Test
+  void errorHidesMisplacedShard() {
+    assertThat(shell.run("watch --from spike:1:" + "ab".repeat(32)).err()).contains("spike:1:<hidden>")
+        .doesNotContain("abab");
+  }
+
+  @Test
   void resultFileDoesNotReplaceShard(@TempDir Path directory) throws Exception {
     String shard = "spike:1:" + "ab".repeat(32);
     Path file = Files.writeString(directory.resolve("shard"), shard);

@@ -22,8 +22,7 @@ public final class ShardFileGuard {
   public static void requireNoShard(Path file) throws IOException {
     if (!isCandidate(file))
       return;
-    if (!Files.isReadable(file))
-      throw new IOException("it is unreadable, and may hold a recovery shard; remove it or name another file");
+    requireReadable(file);
     if (holdsShard(file))
       throw new IOException(HOLDS_SHARD);
     if (holdsMessage(file))
@@ -32,13 +31,19 @@ public final class ShardFileGuard {
 
   /** For secret values. A secret can be a shard itself, and then replaces the file of its previous version. */
   static void requireReplaceable(Path file, Path replacement) throws IOException {
-    if (!isCandidate(file) || !Files.isReadable(file))
+    if (!isCandidate(file))
       return;
+    requireReadable(file);
     if (holdsShard(file) && !holdsShard(replacement))
       throw new IOException(HOLDS_SHARD);
     // Holders' files have this extension. A script may reuse another file for several secrets, encrypted or not.
     if (file.toString().endsWith(".asc") && holdsMessage(file) && !holdsMessage(replacement))
       throw new IOException(HOLDS_MESSAGE);
+  }
+
+  private static void requireReadable(Path file) throws IOException {
+    if (!Files.isReadable(file))
+      throw new IOException("it is unreadable, and may hold a recovery shard; remove it or name another file");
   }
 
   private static boolean holdsMessage(Path file) throws IOException {
@@ -50,8 +55,8 @@ public final class ShardFileGuard {
   }
 
   /**
-   * Whether the file is a Keeper's sealed file, or has a shard on a line of its own. Indented lines do not count, because
-   * a user's text in an earlier YAML export must not block the next one.
+   * Whether the file is a Keeper's sealed file, starts with a shard, or has one on a line of its own. Indented lines
+   * do not count, because a user's text in an earlier YAML export must not block the next one.
    */
   private static boolean holdsShard(Path file) throws IOException {
     byte[] text = readStart(file, ShardReader.MAX_INPUT_BYTES);
@@ -64,10 +69,22 @@ public final class ShardFileGuard {
           return true;
         from = to + 1;
       }
-      return isShard(text) || startsWith(file, "spike-shards 1 ");
+      return isShard(firstWord(text)) || startsWith(file, "spike-shards 1 ");
     } finally {
       Arrays.fill(text, (byte) 0);
     }
+  }
+
+  private static byte[] firstWord(byte[] text) {
+    int from = 0;
+    while (from < text.length && text[from] <= ' ') {
+      from++;
+    }
+    int to = from;
+    while (to < text.length && text[to] > ' ') {
+      to++;
+    }
+    return Arrays.copyOfRange(text, from, to);
   }
 
   /** Wipes {@code line}. */

@@ -20,7 +20,8 @@ public final class CommandException extends Exception {
   }
 
   private CommandException(String rendered, int exitCode) {
-    super(rendered, null, false, false);
+    // An error can quote a shard that was given in the wrong argument or file.
+    super(rendered.replaceAll("(spike:[0-9]{1,4}:)\\p{XDigit}{16,}", "$1<hidden>"), null, false, false);
     this.exitCode = exitCode;
   }
 

@@ -18,6 +18,7 @@ class ShardFileGuardTest {
   private static final String SHARD = "spike:1:" + "ab".repeat(32);
   private static final String MESSAGE = "-----BEGIN PGP MESSAGE-----\n\nwV4D\n-----END PGP MESSAGE-----\n";
   private static final List<String> SHARD_FILES = List.of(SHARD, (SHARD + "\r\n").repeat(255),
+      (SHARD + " ").repeat(3), ("  " + SHARD + "\n").repeat(3),
       "# Alice\n" + SHARD + "\n", "spike-shards 1 transit keeper-1\nciphertext");
 
   @TempDir

@@ -32,7 +32,7 @@ record ExportCursor(Position position, Map<Long, Long> pending) {
   /** Reads a state file: the position, then a line {@code pending TENANT SEQUENCE} for each tenant. */
   static ExportCursor read(Path file) throws IOException {
     List<String> lines = Files.readString(file, UTF_8).strip().lines().toList();
-    Position position = Position.parse(lines.isEmpty() ? "" : lines.getFirst());
+    Position position = parsePosition(lines.isEmpty() ? "" : lines.getFirst());
     Map<Long, Long> pending = new HashMap<>();
     for (int i = 1; i < lines.size(); i++) {
       if (!lines.get(i).matches("pending [0-9]{1,10} [1-9][0-9]{0,17}"))
@@ -41,6 +41,15 @@ record ExportCursor(Position position, Map<Long, Long> pending) {
       pending.put(Long.parseLong(words[1]), Long.parseLong(words[2]));
     }
     return new ExportCursor(position, pending);
+  }
+
+  /** The error omits the line, because a mistyped name can point at a file with a secret. */
+  private static Position parsePosition(String line) {
+    try {
+      return Position.parse(line);
+    } catch (IllegalArgumentException _) {
+      throw new IllegalArgumentException("line 1 is not a position of the form <epoch>.<sequence>");
+    }
   }
 
   /** Replaces the file atomically. */
