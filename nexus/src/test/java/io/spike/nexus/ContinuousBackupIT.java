@@ -21,9 +21,12 @@ import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.PayloadType;
+
+import io.spike.store.proposal.Caller;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.StoredEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +43,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -335,6 +339,30 @@ class ContinuousBackupIT {
 
     awaitSafe(last);
     assertThat(replay()).isGreaterThanOrEqualTo(last);
+  }
+
+  @Test
+  void shutdownUploadsProposalOfStoppedTask() throws Exception {
+    start(1, "24h");
+    EventStore store = cluster.leaderStore();
+    long written = put("tenants/acme/last");
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    store.log().await(written).get();
+    store.log().addApplyListener(new LogStore.ApplyListener() {
+      @Override
+      public void onApplied(List<? extends StoredEntry> entries) {
+        if (isFirst.getAndSet(false)) {
+          Awaitility.await().pollDelay(Duration.ofMillis(500)).until(() -> true);
+        }
+      }
+    });
+    byte[] proposal = store.controlProposals().checkpoint(new Caller(TestCluster.SUPERUSER, "", ""), written);
+    var outcome = cluster.node(0).raft().submit(proposal, Instant.now().plus(TestCluster.TIMEOUT));
+
+    cluster.stop(0);
+
+    assertThat(history().end()).isGreaterThan(written).isEqualTo(store.state().sequence());
+    assertThat(outcome).isCompleted();
   }
 
   private void restart() throws IOException {

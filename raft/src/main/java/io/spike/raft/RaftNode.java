@@ -136,6 +136,11 @@ public final class RaftNode implements AutoCloseable {
     return components.reads.confirm(deadline);
   }
 
+  /** Waits until this node's current requests have ended, including proposals whose callers no longer wait. */
+  public CompletableFuture<Void> awaitRunningRequests() {
+    return components.retrier.awaitRunning();
+  }
+
   /** Waits until the local replica has applied {@code raftIndex}; fails with LAGGING at the deadline. */
   public CompletableFuture<@Nullable Void> awaitApplied(long raftIndex, Instant deadline) {
     return components.reads.awaitApplied(raftIndex, deadline);

@@ -61,6 +61,12 @@ public final class RequestRetrier {
     return request.result;
   }
 
+  /** Completes once the requests that are running now have succeeded or failed. */
+  public CompletableFuture<Void> awaitRunning() {
+    return CompletableFuture.allOf(
+        running.stream().map(request -> request.result.handle((_, _) -> true)).toArray(CompletableFuture<?>[]::new));
+  }
+
   /** Fails the requests whose deadline has passed; returns whether any request was running. */
   public boolean expire() {
     // The set's isEmpty() is only an estimate during concurrent changes.

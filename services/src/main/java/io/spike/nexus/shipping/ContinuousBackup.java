@@ -7,6 +7,7 @@ import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backupservice.Shipping;
+import io.spike.nexus.log.Await;
 import io.spike.nexus.log.BackupBarrier;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's part in continuous backup. An entry is <em>safe</em> once a verified full backup and unbroken increments reach
@@ -33,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContinuousBackup implements Shipping, BackupBarrier, AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ContinuousBackup.class);
   private static final Duration TICK = Duration.ofSeconds(1);
   /** After four seconds, our clients would try the next node, and wait again. */
   private static final Duration MAX_WAIT = Duration.ofMillis(3500);
   private static final Duration RESPONSE_TIME = Duration.ofMillis(500);
+  private static final Duration COMMIT_WAIT = Duration.ofSeconds(2);
   private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(3);
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
@@ -228,11 +233,26 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
     }
   }
 
+  /** A stopped task's last proposal can still commit, and an entry is acknowledged before the state shows it. */
+  private void awaitOwnEntries() throws InterruptedException {
+    Instant deadline = Instant.now().plus(COMMIT_WAIT);
+    try {
+      Await.on(raft.awaitRunningRequests(), deadline);
+      Await.on(raft.confirmRead(deadline));
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      // If this leaves a gap, the next leader reports it and takes a full backup.
+      LOG.debug("the last entries may not be uploaded: {}", e.toString());
+    }
+  }
+
   /** Has the rest uploaded first, because a restart empties this node's buffer. */
   @Override
   public void close() {
     try {
-      if (store.sealManager().isUnsealed() && raft.status().leader() != null) {
+      if (isActive() && store.sealManager().isUnsealed() && raft.status().leader() != null) {
+        awaitOwnEntries();
         flush(SHUTDOWN_WAIT);
       }
     } catch (InterruptedException _) {
