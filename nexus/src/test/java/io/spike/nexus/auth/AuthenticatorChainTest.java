@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,6 +80,26 @@ class AuthenticatorChainTest {
     String token = node.issue(workload);
     node.onNextContact(() -> node.revoke(token));
     assertThatThrownBy(() -> chain.authenticate(request(method, token), operation)).hasMessage("the token was revoked");
+  }
+
+  @Test
+  void nodeCatchesUpBeforeRejectingTokenWithNewerKey(@TempDir Path directory) throws Exception {
+    String token;
+    try (TokenFixture other = new TokenFixture(directory)) {
+      other.replaceTokenKey();
+      token = other.issue(workload);
+    }
+    AtomicInteger contacts = new AtomicInteger();
+
+    node.onNextContact(contacts::incrementAndGet);
+    assertThatThrownBy(() -> read(token)).isSameAs(Failure.INVALID_TOKEN);
+    assertThat(contacts).hasValue(1);
+
+    node.onNextContact(contacts::incrementAndGet);
+    assertThatThrownBy(() -> read("s.unknown")).isSameAs(Failure.INVALID_TOKEN);
+    assertThat(contacts).hasValue(1);
+    assertThat(node.tokens.find(token)).isEmpty();
+    assertThat(contacts).hasValue(2);
   }
 
   @Test

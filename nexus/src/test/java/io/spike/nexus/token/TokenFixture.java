@@ -35,6 +35,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -42,6 +43,7 @@ import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.metadata.GroupMembership;
+import io.spike.store.metadata.IdBlockChange;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -54,6 +56,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +112,7 @@ public final class TokenFixture implements AutoCloseable {
         (write, attempt) -> gate.pass(write, attempt), _ -> Optional.empty());
     reader = new LogReader(store, _ -> contactLeader(), this::now);
     registry = new IssuerRegistry(store, ROLES, this::now);
-    tokens = new Tokens(store, reader, writer, registry, this::now, DEFAULT_TTL);
+    tokens = newTokens(this::now);
   }
 
   public Logins newLogins() {
@@ -205,6 +208,23 @@ public final class TokenFixture implements AutoCloseable {
     write(cutoff.tenant(), cutoff.record().replace(cutoff.value().next(Clocks.nanos(now())), ""));
   }
 
+  void setBlocked(Credential caller, boolean isBlocked) throws Exception {
+    write(0, store.metadata().read(0, RecordKind.ID_BLOCKS, "")
+        .replace(new IdBlockChange(caller.id().toString(), isBlocked, Clocks.nanos(now())), ""));
+  }
+
+  /** Starts the recovery from a compromise. Call it at most once. */
+  public void replaceTokenKey() {
+    try (SecretBytes key = Crypto.randomKey(); SecretBytes coefficients = Crypto.randomKey()) {
+      apply(store.rootRotation().proposeStart(2, key, 2, List.of(Crypto.random(32), Crypto.random(32)), coefficients,
+          NODE, RotationMode.AFTER_COMPROMISE, "recovery"));
+    }
+  }
+
+  Tokens newTokens(InstantSource clock) {
+    return new Tokens(store, reader, writer, registry, clock, DEFAULT_TTL);
+  }
+
   public Optional<Token> renew(String token, Duration ttl) throws Exception {
     return tokens.renew(call(), token, ttl.toNanos());
   }
@@ -236,7 +256,8 @@ public final class TokenFixture implements AutoCloseable {
   }
 
   public Call call(Credential caller) {
-    Authorizer authorizer = new Authorizer(ROLES, store.policies()::findAllowingPolicy, store.tenants()::number);
+    Authorizer authorizer = new Authorizer(ROLES, store.policies()::findAllowingPolicy, store.tenants()::number,
+        store.idBlocks()::isKnownToBeBlocked);
     Access access = new Access(authorizer.principal(caller), Operation.TOKEN_CHANGE, "");
     return new Call(new Permissions(authorizer, access, ""), UUID.randomUUID().toString(), ReadMode.DEFAULT,
         Call.deadlineFromNow());

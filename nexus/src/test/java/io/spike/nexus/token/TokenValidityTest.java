@@ -264,6 +264,30 @@ class TokenValidityTest {
     assertThat(node.writesOf(() -> node.revoke(token))).map(LogWriter.Authorized::onlyRevokes).containsOnly(true);
   }
 
+  @Test
+  void unblockingIdRevivesNoToken() throws Exception {
+    String token = node.issue(workload);
+    node.setBlocked(workload, true);
+    assertInvalid(token, "the token's SPIFFE ID was blocked");
+
+    node.setBlocked(workload, false);
+    node.advance(Duration.ofSeconds(1));
+
+    assertInvalid(token, "the token's SPIFFE ID was blocked");
+    assertValid(node.issue(workload));
+  }
+
+  @Test
+  void laggingNodeRefusesLoginOfBlockedId() throws Exception {
+    Tokens.Lifetime lifetime = new Tokens.Lifetime(SERVICE, 0, 0);
+    assertValid(tokens.logInWithSvid(node.call(), workload, lifetime).text());
+
+    node.onNextContact(() -> node.setBlocked(workload, true));
+
+    assertThatThrownBy(() -> tokens.logInWithSvid(node.call(), workload, lifetime))
+        .hasMessageEndingWith("the SPIFFE ID is blocked");
+  }
+
   private static void setRoleCutoff(Credential login, String role, TokenCutoff cutoff) throws Exception {
     node.writeRecord(login, RecordKind.LOGIN_ROLES, TokenCutoff.loginKey(ISSUER, SUBJECT),
         List.of(new RoleStatus(role, true, node.now(), node.now(), cutoff)));

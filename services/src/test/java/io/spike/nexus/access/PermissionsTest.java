@@ -12,10 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.identity.Roles;
 import io.spike.nexus.access.DeniedException.Disclosure;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.TenantPath;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,30 @@ class PermissionsTest {
     Credential revoked = new Credential(id(WORKLOAD), Credential.Method.TOKEN, "", null, () -> Optional.of("revoked"));
     assertThatThrownBy(() -> toRead(AUTHORIZER.principal(revoked)).authorize(LogState.EMPTY)).isInstanceOfSatisfying(
         DeniedException.class, denial -> assertThat(denial.disclosure()).isEqualTo(Disclosure.INVALID_TOKEN));
+  }
+
+  @Test
+  void blockedIdIsDeniedAsCallerPresenterAndLogin() throws Exception {
+    String blocked = id(WORKLOAD).toString();
+    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), AUTHORIZER.policies(), _ -> Optional.of(1),
+        blocked::equals);
+    Permissions own = new Permissions(authorizer, toRead(certificate(WORKLOAD)).access(), "");
+    Permissions other = new Permissions(authorizer, toRead(token(WORKLOAD + "-2", "acme")).access(), "");
+    other.authorize(LogState.EMPTY);
+
+    assertThatThrownBy(() -> own.authorize(LogState.EMPTY)).hasMessageEndingWith(": the SPIFFE ID is blocked");
+    assertThatThrownBy(() -> other.presentedBy(blocked).authorize(LogState.EMPTY))
+        .hasMessageEndingWith("a certificate whose SPIFFE ID is blocked");
+    assertThatThrownBy(() -> other.requireNotBlocked(Credential.certificate(id(WORKLOAD))))
+        .hasMessageEndingWith(blocked + ": the SPIFFE ID is blocked");
+  }
+
+  @Test
+  void givenPoliciesReplaceActiveOnes() {
+    Permissions workload = toRead(certificate(WORKLOAD));
+    assertThat(workload.allowsWith(AUTHORIZER.policies(), Operation.SECRET_GET, SECRET, LogState.EMPTY)).isTrue();
+    assertThat(workload.allowsWith((_, _, _) -> Optional.empty(), Operation.SECRET_GET, SECRET, LogState.EMPTY))
+        .isFalse();
   }
 
   @Test

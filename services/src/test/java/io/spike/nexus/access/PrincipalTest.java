@@ -21,6 +21,21 @@ class PrincipalTest {
     return Principal.of(Roles.from(Map.of()), SpiffeId.parse("spiffe://spike.ist" + path));
   }
 
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      /spike/pilot/role/superuser,                  true,  true
+      /spike/pilot/role/auditor,                    true,  true
+      /spike/pilot/scope/tenants/acme,              true,  false
+      /spike/pilot/scope/tenants/acme/role/auditor, true,  false
+      /spike/pilot/scope/tenants/acme/team-a,       false, false
+      /spike/pilot/scope/tenants/other,             false, false
+      /tenant/acme/web,                             false, false
+      """)
+  void auditRequiresRoleOrScopeOfWholeTenant(String path, boolean mayAuditAcme, boolean mayAuditSystem) {
+    assertThat(principal(path).mayAudit("acme")).isEqualTo(mayAuditAcme);
+    assertThat(principal(path).mayAudit("")).isEqualTo(mayAuditSystem);
+  }
+
   /** Only the first tenant name counts, as a whole segment at the start of the path, in any trust domain. */
   @ParameterizedTest
   @CsvSource({"/tenant/pepsi/workload/app,pepsi", "/tenant/pepsi,pepsi", "/tenant/pepsi/spike/workload/role/lite,pepsi",
