@@ -23,8 +23,9 @@ export JAVA_HOME=${java%/bin/java}
 mkdir -p "$output"
 # The agent appends to its file, and Failsafe would report the failures of an earlier run again.
 rm -f ./*/target/{jacoco.exec,failsafe-reports/failsafe-summary.xml}
-# A failed test must not hide the coverage of later modules.
-mvn -B verify -Pcoverage -Dmaven.test.failure.ignore "$@" > "$output/maven.log" 2>&1 || fail "the build failed; see $output/maven.log"
+# A failed test must not hide the coverage of later modules. They run one at a time, because the load tests of one would starve
+# the short timeouts of another.
+mvn -B -T1 verify -Pcoverage -Dmaven.test.failure.ignore "$@" > "$output/maven.log" 2>&1 || fail "the build failed; see $output/maven.log"
 compgen -G './*/target/jacoco.exec' > /dev/null || fail "no test ran; see $output/maven.log"
 
 inputs=(./*/target/jacoco.exec)

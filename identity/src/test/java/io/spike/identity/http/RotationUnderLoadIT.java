@@ -101,16 +101,24 @@ class RotationUnderLoadIT {
       }
     }
 
+    /** The server controls neither how long a request travels, nor when it next gets the chance to close with a response. */
+    private void recordAge(HttpResponse<String> response, long roundTripMillis) {
+      if (!response.headers().allValues("Connection").contains("close")) {
+        long age = response.headers().firstValueAsLong("X-Age").orElse(Long.MAX_VALUE);
+        oldestMillis.accumulateAndGet(age - roundTripMillis, Math::max);
+      }
+    }
+
     private void callUntil(long end, int requests) {
       while (System.nanoTime() < end || (completed.get() < requests && failures.isEmpty())) {
         try {
+          long sentMillis = System.currentTimeMillis();
           HttpResponse<String> response = http.send(TestNet.request(port, "/").build(),
               HttpResponse.BodyHandlers.ofString());
           if (response.statusCode() != 200 || !response.body().equals(TestNet.PILOT.toString())) {
             failures.add(response.statusCode() + " " + response.body());
           }
-          long age = response.headers().firstValueAsLong("X-Age").orElse(Long.MAX_VALUE);
-          oldestMillis.accumulateAndGet(age, Math::max);
+          recordAge(response, System.currentTimeMillis() - sentMillis);
           completed.incrementAndGet();
         } catch (Exception e) {
           failures.add(e + " " + List.of(e.getStackTrace()).subList(0, 3));
