@@ -96,11 +96,13 @@ public final class ReplayCommand extends BenchSubcommand {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (!flag.startsWith("-Xmx") && !flag.startsWith("-D")) {
+      // An inherited initial heap size could exceed --heap.
+      if (!flag.matches("-Xm[xsn][0-9].*") && !flag.startsWith("-D")) {
         command.add(flag);
       }
     }
-    command.addAll(List.of("-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"),
+    command.addAll(List.of("-Xmx" + heap + "m", "-XX:+DisplayVMOutputToStderr",
+        "-cp", System.getProperty("java.class.path"),
         ReplayPhase.class.getName(), phase, directory.toString(), String.valueOf(secrets),
         String.valueOf(valueBytes)));
     ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
