@@ -21,12 +21,11 @@ import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.PayloadType;
-
-import io.spike.store.proposal.Caller;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
+import io.spike.store.proposal.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -351,6 +350,7 @@ class ContinuousBackupIT {
     store.log().addApplyListener(new LogStore.ApplyListener() {
       @Override
       public void onApplied(List<? extends StoredEntry> entries) {
+        // Keeps the entry unapplied until the shutdown has begun.
         if (isFirst.getAndSet(false)) {
           Awaitility.await().pollDelay(Duration.ofMillis(500)).until(() -> true);
         }
