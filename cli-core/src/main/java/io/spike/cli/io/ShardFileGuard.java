@@ -15,14 +15,14 @@ public final class ShardFileGuard {
 
   private static final String HOLDS_SHARD = "it holds a recovery shard; name another file";
   private static final String HOLDS_MESSAGE = "it holds an OpenPGP message, such as a holder's shard; name another file";
+  private static final String SHARD_NAMES = "spike\\.recovery\\..*|shards?\\..*|.*-root\\d+-set\\d+-need\\d+-.*\\.asc";
 
   private ShardFileGuard() {}
 
   /** For output that is never a shard. Also refuses a file that may be one. */
   public static void requireNoShard(Path file) throws IOException {
-    if (!isCandidate(file))
+    if (!needsContentCheck(file))
       return;
-    requireReadable(file);
     if (holdsShard(file))
       throw new IOException(HOLDS_SHARD);
     if (holdsMessage(file))
@@ -31,9 +31,8 @@ public final class ShardFileGuard {
 
   /** For secret values. A secret can be a shard itself, and then replaces the file of its previous version. */
   static void requireReplaceable(Path file, Path replacement) throws IOException {
-    if (!isCandidate(file))
+    if (!needsContentCheck(file))
       return;
-    requireReadable(file);
     if (holdsShard(file) && !holdsShard(replacement))
       throw new IOException(HOLDS_SHARD);
     // Holders' files have this extension. A script may reuse another file for several secrets, encrypted or not.
@@ -41,17 +40,23 @@ public final class ShardFileGuard {
       throw new IOException(HOLDS_MESSAGE);
   }
 
-  private static void requireReadable(Path file) throws IOException {
-    if (!Files.isReadable(file))
-      throw new IOException("it is unreadable, and may hold a recovery shard; remove it or name another file");
+  /** An unreadable file is judged by its name, because scripts hand their output to another user and replace it later. */
+  private static boolean needsContentCheck(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || Files.size(file) == 0 || Files.size(file) > ShardReader.MAX_INPUT_BYTES)
+      return false;
+    if (Files.isReadable(file))
+      return true;
+    if (isNamedLikeShard(file))
+      throw new IOException("it is unreadable, and named like a recovery shard; remove it or name another file");
+    return false;
+  }
+
+  static boolean isNamedLikeShard(Path file) {
+    return String.valueOf(file.getFileName()).matches(SHARD_NAMES);
   }
 
   private static boolean holdsMessage(Path file) throws IOException {
     return startsWith(file, "-----BEGIN PGP MESSAGE-----");
-  }
-
-  private static boolean isCandidate(Path file) throws IOException {
-    return Files.isRegularFile(file) && Files.size(file) > 0 && Files.size(file) <= ShardReader.MAX_INPUT_BYTES;
   }
 
   /**

@@ -70,6 +70,14 @@ class ShardFileGuardTest {
     }
   }
 
+  @Test
+  void onlyNamesOfShardFilesProtectUnreadableFiles() {
+    assertThat(List.of("spike.recovery.1.txt", "shards.sealed", "shard.asc", "a.b-1-root1-set2-need2-0a1b2c3d-bo.asc"))
+        .map(directory::resolve).allMatch(ShardFileGuard::isNamedLikeShard);
+    assertThat(List.of("password", "key.asc", "db-shard-1.env", "shards.d/password")).map(directory::resolve)
+        .noneMatch(ShardFileGuard::isNamedLikeShard);
+  }
+
   private void assertKept(String text, OutputTarget target) throws IOException {
     Path file = Files.writeString(directory.resolve("out"), text);
 
