@@ -365,6 +365,19 @@ class ContinuousBackupIT {
     assertThat(outcome).isCompleted();
   }
 
+  @Test
+  void shutdownRetriesFailedUpload() throws Exception {
+    start(1, "24h");
+    Path aside = Files.move(target, data.resolve("aside"));
+    long written = put("tenants/acme/last");
+    await(() -> String.valueOf(status().problem()).contains("does not exist"));
+    Files.move(aside, target);
+
+    cluster.stop(0);
+
+    assertThat(history().end()).isGreaterThanOrEqualTo(written);
+  }
+
   private void restart() throws IOException {
     cluster.stop(0);
     cluster.restart(0);

@@ -247,13 +247,20 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
     }
   }
 
+  /** Unlike {@link #flush}, this also waits for a target that has just failed, because no later attempt follows. */
+  private void awaitLastUpload() throws InterruptedException {
+    long last = store.state().sequence();
+    request(last);
+    progress.await(state -> state.uploaded() >= last, Instant.now().plus(SHUTDOWN_WAIT));
+  }
+
   /** Has the rest uploaded first, because a restart empties this node's buffer. */
   @Override
   public void close() {
     try {
       if (isActive() && store.sealManager().isUnsealed() && raft.status().leader() != null) {
         awaitOwnEntries();
-        flush(SHUTDOWN_WAIT);
+        awaitLastUpload();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
