@@ -15,7 +15,10 @@ public final class ShardFileGuard {
 
   private static final String HOLDS_SHARD = "it holds a recovery shard; name another file";
   private static final String HOLDS_MESSAGE = "it holds an OpenPGP message, such as a holder's shard; name another file";
-  private static final String SHARD_NAMES = "spike\\.recovery\\..*|shards?\\..*|.*-root\\d+-set\\d+-need\\d+-.*\\.asc";
+  /** The names that the product and its manual give to shard files. */
+  private static final String SHARD_NAMES = "spike\\.recovery\\..*|dev-recovery"
+      + "|shards?(-\\d+)?\\.(txt|asc|sealed)(\\..*)?"
+      + "|.*-(shard|root\\d+-set\\d+-need\\d+-.*)\\.asc";
 
   private ShardFileGuard() {}
 

@@ -72,9 +72,11 @@ class ShardFileGuardTest {
 
   @Test
   void onlyNamesOfShardFilesProtectUnreadableFiles() {
-    assertThat(List.of("spike.recovery.1.txt", "shards.sealed", "shard.asc", "a.b-1-root1-set2-need2-0a1b2c3d-bo.asc"))
+    assertThat(List.of("spike.recovery.1.txt", "shards.sealed", "shard.asc", "a.b-1-root1-set2-need2-0a1b2c3d-bo.asc",
+        "alice-shard.asc", "shard-1.txt", "shards.txt.gpg", "dev-recovery"))
         .map(directory::resolve).allMatch(ShardFileGuard::isNamedLikeShard);
-    assertThat(List.of("password", "key.asc", "db-shard-1.env", "shards.d/password")).map(directory::resolve)
+    assertThat(List.of("password", "key.asc", "db-shard-1.txt", "shard.env", "shards.d/password"))
+        .map(directory::resolve)
         .noneMatch(ShardFileGuard::isNamedLikeShard);
   }
 
