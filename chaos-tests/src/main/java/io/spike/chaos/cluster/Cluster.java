@@ -211,7 +211,7 @@ public final class Cluster {
   }
 
   /** Acts as the service manager: records and restarts servers that have exited. Call it only between faults. */
-  public void restartExited() throws IOException, InterruptedException {
+  public synchronized void restartExited() throws IOException, InterruptedException {
     for (Server server : servers) {
       if (server.recordExit()) {
         start(server);

@@ -33,6 +33,8 @@ record AuditLogCollector(Cluster cluster, Operator operator, Recorder recorder) 
   /** A node's buffered records enter the log in order per tenant, so all have arrived once a new read appears there. */
   private void awaitBufferedRecords(Server node) throws IOException, InterruptedException {
     Await.until("the access records of " + node + " are in the log", () -> {
+      // A node may find a flipped bit only now, and exit to repair it.
+      cluster.restartExited();
       boolean all = true;
       for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
         String marker = modeTenant.pathPrefix() + "markers/" + node;

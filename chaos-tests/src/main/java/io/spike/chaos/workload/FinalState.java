@@ -16,7 +16,9 @@ import io.spike.chaos.http.Client;
 import io.spike.chaos.http.Response;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,7 +59,23 @@ final class FinalState {
     });
   }
 
+  /** A node may find a flipped bit only now, and exit to repair it. The copies are then read again. */
   void recordReplicas() throws IOException, InterruptedException {
+    Await.until("the cluster stays healthy while the nodes' copies are read", () -> {
+      cluster.restartExited();
+      if (!operator.healthProblems().isEmpty()) {
+        return false;
+      }
+      List<Event.Replica> replicas = readReplicas();
+      if (!operator.healthProblems().isEmpty()) {
+        return false;
+      }
+      replicas.forEach(recorder::add);
+      return true;
+    });
+  }
+
+  private List<Event.Replica> readReplicas() throws IOException, InterruptedException {
     Map<Server, String> treeHeads = new HashMap<>();
     Await.within(CONVERGENCE_TIMEOUT, () -> {
       for (Server node : cluster.nodes()) {
@@ -68,6 +86,7 @@ final class FinalState {
       }
       return Set.copyOf(treeHeads.values()).size() == 1;
     });
+    List<Event.Replica> replicas = new ArrayList<>();
     for (Map.Entry<Server, String> head : treeHeads.entrySet()) {
       Map<String, Map<String, String>> registers = new TreeMap<>();
       for (String key : keys) {
@@ -77,7 +96,8 @@ final class FinalState {
           registers.put(key, secrets.data(read.json()));
         }
       }
-      recorder.add(new Event.Replica(head.getKey().name(), head.getValue(), registers));
+      replicas.add(new Event.Replica(head.getKey().name(), head.getValue(), registers));
     }
+    return replicas;
   }
 }
