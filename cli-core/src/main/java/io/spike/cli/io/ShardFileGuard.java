@@ -43,7 +43,7 @@ public final class ShardFileGuard {
       throw new IOException(HOLDS_MESSAGE);
   }
 
-  /** An unreadable file is judged by its name, because scripts hand their output to another user and replace it later. */
+  /** Only the name of an unreadable file is checked, because scripts give their output to another user and replace it later. */
   private static boolean needsContentCheck(Path file) throws IOException {
     if (!Files.isRegularFile(file) || Files.size(file) == 0 || Files.size(file) > ShardReader.MAX_INPUT_BYTES)
       return false;
