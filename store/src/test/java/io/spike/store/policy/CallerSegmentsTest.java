@@ -58,6 +58,13 @@ class CallerSegmentsTest {
   }
 
   @Test
+  void pathThatEndsBeforeCallerSegmentDoesNotMatch() {
+    assertThat(CallerSegments.of("^(?P<app>[^/]+)$", "^apps/{{app}}$"))
+        .matches(segments -> segments.matches("web", "apps/web"))
+        .matches(segments -> !segments.matches("web", "apps"));
+  }
+
+  @Test
   void otherFoldersAreNeitherWatchedNorShadowed() {
     ActivePolicy own = policy(ID, "^ns/{{n}}/.*$");
     assertThat(List.of("", "ns/", "ns/web/", "ns/pay/"))

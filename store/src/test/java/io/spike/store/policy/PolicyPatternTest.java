@@ -69,6 +69,11 @@ class PolicyPatternTest {
   }
 
   @Test
+  void patternAtRepetitionLimitCompiles() {
+    assertThat(PolicyPattern.of("a{1000}").matches("a".repeat(1000))).isTrue();
+  }
+
+  @Test
   void matchingFollowsGoRegexSemantics() {
     assertThat(PolicyPattern.of("db").matches("a/db/c")).isTrue();
     assertThat(PolicyPattern.of("^db$").matches("db\n")).isFalse();
