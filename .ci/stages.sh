@@ -33,7 +33,9 @@ stage_lint() {
   copy=$(mktemp -d)
   trap 'rm -rf "$copy"' EXIT
   cp -r --parents .mvn config pom.xml ./*/pom.xml ./*/src console/{bundle.sh,tsconfig.json} "$copy"
-  (cd "$copy" && mvn -B -T1 -Plint -Dspotless.check.skip test-compile)
+  # The checks that only warn cannot fail the stage. Unlike other builds, this one runs long enough for the optimizing compiler.
+  local jvm='-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -Xms2g -Xmn1g'
+  (cd "$copy" && MAVEN_OPTS="$jvm ${MAVEN_OPTS-}" mvn -B -T1 -Plint -Dspotless.check.skip -Derrorprone.flags=-XepDisableAllWarnings test-compile)
 }
 
 # Runs the tests that the arguments select, on a distribution with AOT caches.
