@@ -86,11 +86,13 @@
     <test.jvm.agent></test.jvm.agent>
     <test.jvm.platform.flags></test.jvm.platform.flags>
     <!-- Test JVMs are short-lived, so growing the heap, the optimizing compiler and verifying classes would take much of their time. -->
-    <test.jvm.compiler.level>1</test.jvm.compiler.level>
-    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=${test.jvm.compiler.level} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
+    <test.jvm.flags>${jvm.flags} ${test.jvm.platform.flags} ${test.jvm.agent} -Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.flags>
     <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
     <integration.test.gc>Serial</integration.test.gc>
     <integration.test.jvm.flags></integration.test.jvm.flags>
+    <!-- For modules that run nodes in the test JVM. Only the optimizing compiler uses the processor's AES and SHA instructions; for other code, it costs more
+         time than it saves. Profiling is off, because it slows down all code, and only that compiler reads the profiles. -->
+    <optimize.cryptography>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=../config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr -XX:-C1ProfileCalls -XX:-C1ProfileBranches -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0</optimize.cryptography>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
   </properties>

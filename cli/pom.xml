@@ -11,6 +11,7 @@
   <description>The spike command</description>
   <properties>
     <test.forks>2</test.forks>
+    <integration.test.jvm.flags>${optimize.cryptography}</integration.test.jvm.flags>
     <skipModuleTests>${skipToolTests}</skipModuleTests>
   </properties>
   <dependencies>

@@ -12,6 +12,7 @@
   <properties>
     <test.forks>2</test.forks>
     <integration.test.gc>G1</integration.test.gc>
+    <integration.test.jvm.flags>${optimize.cryptography}</integration.test.jvm.flags>
     <!-- The mutation tests of tokens run here, and also mutate classes of the module services. -->
     <crossModule>true</crossModule>
   </properties>
@@ -45,15 +46,8 @@
   </dependencies>
 
   <profiles>
-    <profile>
-      <id>faults</id>
-      <properties>
-        <!-- These tests often wait for elections and periodic tasks. -->
-        <integration.test.forks>3</integration.test.forks>
-        <!-- Only the optimizing compiler uses the processor's AES and SHA instructions. For other code, it costs more time than it saves. -->
-        <integration.test.jvm.flags>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=../config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr</integration.test.jvm.flags>
-      </properties>
-    </profile>
+    <!-- These tests often wait for elections and periodic tasks. -->
+    <profile><id>faults</id><properties><integration.test.forks>3</integration.test.forks></properties></profile>
     <profile>
       <id>mutations</id>
       <build>

@@ -12,6 +12,7 @@
   <properties>
     <test.forks>2</test.forks>
     <integration.test.gc>G1</integration.test.gc>
+    <integration.test.jvm.flags>${optimize.cryptography}</integration.test.jvm.flags>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>

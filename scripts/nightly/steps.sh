@@ -63,8 +63,8 @@ tests() {
 
 nightly_tests() { failsafe "$1" "$(test_classes "$1")" -Pnightly "${@:2}"; }
 
-# For tests that compute for minutes. Only the optimizing compiler uses the processor's SHA and AES instructions.
-optimized=-Dtest.jvm.compiler.level=4
+# For tests that compute for minutes, so that optimizing all of their code pays off.
+optimized=-Dintegration.test.jvm.flags=-XX:TieredStopAtLevel=4
 
 # These classes have their own step, so that a failure of another does not repeat them.
 largest_nexus_classes='/(AccessReportsMatchRequests|BackupDiskUsage|RotationDebtModel|TenantConvergence)IT'
