@@ -77,9 +77,12 @@ public final class Settings {
     if (!Files.exists(library)) {
       Files.copy(LIBFAKETIME, library);
     }
-    // Without the last two variables, every timed wait in the JVM returns at once.
     return Map.of("LD_PRELOAD", library.toString(), "FAKETIME_TIMESTAMP_FILE", node.clockFile().toString(),
-        "FAKETIME_CACHE_DURATION", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1", "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+        "FAKETIME_CACHE_DURATION", "1",
+        // If the jars' modification times moved with the clock, a restarted node would reject its AOT cache.
+        "NO_FAKE_STAT", "1",
+        // Without these two variables, every timed wait in the JVM returns at once.
+        "FAKETIME_DONT_FAKE_MONOTONIC", "1", "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
   static String urls(List<Server> servers) {
