@@ -4,11 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditPage;
+import io.spike.api.Routes;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
 import io.spike.nexus.RawHttps.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Sends one identity's requests in audit tests; {@code '} in a body stands for a double quote. */
 record AuditCaller(TestCluster cluster, RawHttps client) {
@@ -37,22 +41,42 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
     return call("/v1/audit/query", body, AuditQueryCodecs.PAGE);
   }
 
+  /** Merges all pages of a report. On a busy machine, the first ones are empty while the node reads values or incidents. */
   SecretUsesAnswer uses(String body) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(usesResponse(body).bytes());
+    List<SecretUsesAnswer> pages = new ArrayList<>();
+    for (Response page : usesPages(body)) {
+      pages.add(decodeUses(page));
+    }
+    SecretUsesAnswer last = pages.getLast();
+    return new SecretUsesAnswer(pages.stream().flatMap(page -> page.uses().stream()).toList(), last.next(), last.err(),
+        pages.stream().flatMap(page -> page.gaps().stream()).distinct().toList(), last.login(), last.copies(),
+        pages.stream().mapToLong(SecretUsesAnswer::settingMatches).sum(), last.openIncidents(),
+        pages.stream().flatMap(page -> page.notes().stream()).distinct().toList(), last.progress());
   }
 
-  Response usesResponse(String body) throws Exception {
-    return usesResponse(client, body.replace('\'', '"'));
+  /** The response bodies of all pages of a report. */
+  String usesText(String body) throws Exception {
+    return usesPages(body).stream().map(Response::body).collect(Collectors.joining("\n"));
   }
 
-  /** On a busy machine, the first page stays empty until the node has read the values. */
-  static Response usesResponse(RawHttps client, String json, String... headers) throws Exception {
-    Response response;
-    do {
-      response = client.post("/v1/audit/uses", json, headers);
-      assertThat(response.status()).as(response.toString()).isEqualTo(200);
-    } while (AuditUseCodecs.USES_ANSWER.decode(response.bytes()).next().endsWith("\0"));
-    return response;
+  private List<Response> usesPages(String body) throws Exception {
+    List<Response> pages = new ArrayList<>(List.of(ok(Routes.AUDIT_USES, body)));
+    String start = body.equals("{}") ? "{" : body.substring(0, body.lastIndexOf('}')) + ",";
+    String after = decodeUses(pages.getLast()).next();
+    while (!after.isEmpty()) {
+      pages.add(ok(Routes.AUDIT_USES, start + "'after':'" + escape(after) + "'}"));
+      after = decodeUses(pages.getLast()).next();
+    }
+    return pages;
+  }
+
+  private static SecretUsesAnswer decodeUses(Response page) throws Exception {
+    return AuditUseCodecs.USES_ANSWER.decode(page.bytes());
+  }
+
+  /** A cursor can contain control characters and any character of a path. */
+  private static String escape(String cursor) {
+    return cursor.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining());
   }
 
   /** Returns the position of the write. */

@@ -27,11 +27,13 @@ class AuditTrailIT {
   private static final String QUERY = "/v1/audit/query";
 
   private RawHttps node;
+  private AuditCaller admin;
   private int written;
 
   @BeforeEach
   void client(TestCluster cluster) {
     node = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+    admin = new AuditCaller(cluster, node);
   }
 
   private static AuditPage page(RawHttps client, String body) throws Exception {
@@ -124,7 +126,7 @@ class AuditTrailIT {
   }
 
   private List<SecretUse> uses(String body) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(AuditCaller.usesResponse(node, body).bytes()).uses();
+    return admin.uses(body).uses();
   }
 
   @Test

@@ -28,11 +28,11 @@ class ClosedIncidentIT {
   /** The rotation debt then remembers it as closed. */
   private static void close(IncidentTenant t, String id) throws Exception {
     assertThat(t.responder.close(id)).isEqualTo(200);
-    assertThat(t.responder.uses("").getLast().openIncidents()).doesNotContain(id);
+    assertThat(t.responder.debtReport().openIncidents()).doesNotContain(id);
   }
 
   private static void assertReopened(IncidentTenant t, String id, String item) throws Exception {
-    assertThat(t.responder.uses("").getLast().openIncidents()).as("before a scan has stored it").contains(id);
+    assertThat(t.responder.debtReport().openIncidents()).as("before a scan has stored it").contains(id);
     assertThat(t.responder.unresolved(id)).contains(item);
   }
 
@@ -171,7 +171,7 @@ class ClosedIncidentIT {
       default -> new Responder(t.admin).unblock(t.name, "sso", "ann");
     }
 
-    assertThat(t.responder.uses("").getLast().openIncidents()).contains(id);
+    assertThat(t.responder.debtReport().openIncidents()).contains(id);
   }
 
   @Test
@@ -191,7 +191,7 @@ class ClosedIncidentIT {
                 .id(),
             scan.scanned()));
 
-    assertThat(t.responder.uses("")).flatMap(SecretUsesAnswer::uses).extracting(SecretUse::carried)
+    assertThat(t.responder.debtReport().uses()).extracting(SecretUse::carried)
         .containsExactly(new SecretUse.Carried(1, 1, List.of("api_key"), false));
     t.pilot.put(t.path("shared/app"), both.formatted(IncidentTenant.newValue()));
     assertThat(t.responder.debt()).isEmpty();

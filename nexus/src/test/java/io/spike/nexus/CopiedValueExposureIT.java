@@ -47,7 +47,7 @@ class CopiedValueExposureIT {
     assertThat(tenant.pilot().uses("{}").gaps()).isEmpty();
     assertThat(tenant.auditor().uses("{}").gaps()).extracting(AuditGap::reason)
         .containsExactly(AuditGap.TEXT_NOT_SEARCHED);
-    assertThat(tenant.auditor().usesResponse("{}").body()).doesNotContain("password");
+    assertThat(tenant.auditor().usesText("{}")).doesNotContain("password");
     assertThat(tenant.pilot().uses("{'copies':false}").uses()).isEmpty();
 
     tenant.put("new", "{'password':'rotated'}");
@@ -119,7 +119,7 @@ class CopiedValueExposureIT {
     assertThat(admin.uses(byLeaver(tenant)).gaps()).extracting(AuditGap::tenant).contains(other.name());
     admin.tenant("unseal", other.name());
     TestCluster.await("the tenant is indexed again", () -> assertDoesNotThrow(() -> {
-      String body = admin.post("/v1/audit/uses", byLeaver(tenant)).body();
+      String body = admin.usesText(byLeaver(tenant));
       return body.contains(other.path("db")) && !body.contains(AuditGap.TENANT_UNAVAILABLE);
     }));
 

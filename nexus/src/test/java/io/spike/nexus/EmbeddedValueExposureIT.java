@@ -160,10 +160,10 @@ class EmbeddedValueExposureIT {
     tenant.put("weak", "{'password':'letmein'}");
     tenant.put("innocent", "{'zone':'k3Jx9QmZ2pLw7Rt'}");
     assertThat(debt(tenant)).containsExactlyInAnyOrder("dev", "weak [password]", "innocent [zone]");
-    assertThat(tenant.pilot().usesResponse("{}").body()).contains("\"settingMatches\":3");
+    assertThat(tenant.pilot().usesText("{}")).contains("\"settingMatches\":3");
     assertThat(rows(tenant.pilot().uses("{'allKeys':true}"))).hasSize(6).contains("port [p]", "log [level]",
         "url [url]");
-    assertThat(tenant.pilot().usesResponse("{'allKeys':true}").body()).doesNotContain("settingMatches");
+    assertThat(tenant.pilot().usesText("{'allKeys':true}")).doesNotContain("settingMatches");
   }
 
   @Test
@@ -202,7 +202,7 @@ class EmbeddedValueExposureIT {
     tenant.leak("settings", "{'port':'8080'}");
     tenant.put("db", "{'username':'postgres','port':'5432','password':'rotated'}");
     assertThat(debt(tenant)).containsExactly("settings");
-    assertThat(tenant.pilot().usesResponse("{}").body()).contains("\"settingMatches\":1");
+    assertThat(tenant.pilot().usesText("{}")).contains("\"settingMatches\":1");
     assertThat(rows(tenant.pilot().uses("{'allKeys':true}"))).contains("db [port, username]");
   }
 }

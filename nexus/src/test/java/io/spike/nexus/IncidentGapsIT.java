@@ -124,7 +124,7 @@ class IncidentGapsIT {
       assertThat(gaps).extracting(AuditGap::reason).containsExactly(AuditGap.TENANT_ERASED);
       acknowledge(t.admin, gaps);
       assertThat(responder.debtGaps()).isEmpty();
-      assertThat(responder.uses("").getLast().notes()).singleElement().asString().contains("acknowledged", "unrelated");
+      assertThat(responder.debtReport().notes()).singleElement().asString().contains("acknowledged", "unrelated");
 
       t.admin.put("tenants/other/a", "{'a':'1'}");
       t.admin.ok(Routes.TENANTS + "?action=erase", "{'name':'other','confirm':'other'}");
@@ -218,8 +218,7 @@ class IncidentGapsIT {
       for (int reads = 1; reads <= 5; reads++) {
         t.put("key-" + reads);
         assertThat(t.read(sam, "key-" + reads)).isEqualTo(200);
-        assertThat(new Responder(t.admin).uses("'actor':'" + SAM + "',")).flatMap(SecretUsesAnswer::uses)
-            .hasSize(reads);
+        assertThat(t.admin.uses("{'actor':'" + SAM + "'}").uses()).hasSize(reads);
       }
     }
   }

@@ -71,7 +71,7 @@ class IncidentIT {
     assertThat(t.responder.unresolved(id)).containsExactly("exposed secret-ids " + role,
         "exposed secret " + t.path("db"));
     assertThat(t.responder.debt()).containsExactlyInAnyOrder("incident:" + id + "/secret-ids/" + role, t.path("db"));
-    assertThat(t.responder.uses("'login':'" + t.login("sso:sam") + "',").getLast().uses()).hasSize(2);
+    assertThat(t.responder.caller().uses("{'login':'" + t.login("sso:sam") + "'}").uses()).hasSize(2);
     IncidentItem secretIds = t.responder.item(id, "secret-ids", role);
     assertThat(t.responder.item(id, "secret", t.path("db")).via()).isEqualTo(secretIds.id());
 
@@ -382,7 +382,7 @@ class IncidentIT {
     t.responder.get(id);
 
     assertThat(t.responder.item(id, "secret", t.path("shared/key")).count()).isOne();
-    assertThat(t.responder.uses("").getLast().uses()).as("she is not blocked").isNotEmpty()
+    assertThat(t.responder.debtReport().uses()).as("she is not blocked").isNotEmpty()
         .allMatch(SecretUse::allowed);
   }
 

@@ -69,7 +69,7 @@ class LeakedSecretRotationIT {
     AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "exposure/role/auditor");
     assertThat(rotationDebt(auditor, "{}")).extracting(SecretUse::carried)
         .containsExactly(new Carried(2, 1, List.of(), false));
-    assertThat(auditor.usesResponse("{}").body()).doesNotContain("canary", "password");
+    assertThat(auditor.usesText("{}")).doesNotContain("canary", "password");
 
     admin.put(path, "{'password':'canary-new','note':'" + unique + "'}");
     assertRotationDebt(3, "note");

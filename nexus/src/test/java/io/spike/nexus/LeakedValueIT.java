@@ -179,8 +179,8 @@ class LeakedValueIT {
     assertThat(auditor.unresolved(id)).containsExactly("exposed credential in tenant viewers");
     assertThat(auditor.report(id)).doesNotContain("payroll");
     assertThat(auditor.debt()).anyMatch(path -> path.startsWith("incident:" + id));
-    assertThat(banner(auditor, t.path("payroll"))).isEqualTo(banner(auditor, t.path("db")));
-    assertThat(banner(auditor, t.path("db")).gaps()).anyMatch(gap -> gap.message().contains(id));
+    assertThat(auditor.listAbout(t.path("payroll"))).isEqualTo(auditor.listAbout(t.path("db")));
+    assertThat(auditor.listAbout(t.path("db")).gaps()).anyMatch(gap -> gap.message().contains(id));
     assertThat(t.responder.itemsAbout(t.path("db"))).isEmpty();
 
     t.put("payroll");
@@ -188,14 +188,6 @@ class LeakedValueIT {
     assertThat(auditor.unresolved(id)).containsExactly("unknown credential in tenant viewers");
     assertThat(t.responder.itemsAbout(t.path("env"))).containsExactly(id + " exposed credential");
     assertThat(t.responder.itemsAbout(t.path("payroll"))).containsExactly(id + " replaced credential");
-  }
-
-  private static ListIncidentsResponse banner(Responder viewer, String path) throws Exception {
-    ListIncidentsResponse response;
-    do {
-      response = PeopleFixture.call(viewer.caller(), IncidentEndpoints.LIST_INCIDENTS, "{'path':'" + path + "'}");
-    } while (!response.next().isEmpty());
-    return response;
   }
 
   @Test
@@ -219,7 +211,7 @@ class LeakedValueIT {
     String unmatched = IncidentTenant.newValue();
     String input = value + "\n" + unmatched;
     assertThat(search(t.pilot, unmatched).id()).isEmpty();
-    t.responder.uses("");
+    t.responder.debtReport();
     assertThat(t.pilot.query("{'operation':'incident change'}").toString()).contains("/v1/audit/incidents?value");
 
     LeakedValueResponse found = search(t.pilot, input);

@@ -212,7 +212,8 @@ final class LifecycleCases {
   /** The blocks of other cases open incidents too. */
   private static boolean hasIncident(LifecycleTenant t) throws Exception {
     for (int id = 1;; id++) {
-      RawHttps.Response found = t.pilot().post(IncidentEndpoints.GET_INCIDENT.target(), "{'id':'" + id + "'}");
+      RawHttps.Response found = new Responder(t.pilot()).awaitResponse(IncidentEndpoints.GET_INCIDENT,
+          String.valueOf(id));
       if (found.status() != 200 || found.body().contains("\"subject\":\"tenants/life/db\"")) {
         return found.body().contains("\"name\":\"tenants/life/db\"");
       }

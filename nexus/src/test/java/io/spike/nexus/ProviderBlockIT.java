@@ -135,12 +135,12 @@ class ProviderBlockIT {
   void movingSourceToAnotherProviderReopensIncident() throws Exception {
     create(name, "team", "email", t.provider);
     String id = closeIncident();
-    assertThat(superuser.uses("").getLast().openIncidents()).doesNotContain(id);
+    assertThat(superuser.debtReport().openIncidents()).doesNotContain(id);
 
     t.admin.ok(Routes.ISSUERS, definition("", name, "email", t.provider).replace(iss, iss + "/new"));
 
     assertThat(canLogIn("team")).isTrue();
-    assertThat(superuser.uses("").getLast().openIncidents()).contains(id);
+    assertThat(superuser.debtReport().openIncidents()).contains(id);
     assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
   }
 

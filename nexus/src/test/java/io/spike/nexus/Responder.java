@@ -54,10 +54,13 @@ record Responder(AuditCaller caller) {
     return await(IncidentEndpoints.LIST_INCIDENTS, "'unused':0", ListIncidentsResponse::next);
   }
 
+  ListIncidentsResponse listAbout(String path) throws Exception {
+    return await(IncidentEndpoints.LIST_INCIDENTS, "'path':'" + path + "'", ListIncidentsResponse::next);
+  }
+
   /** Each stored item about a secret as "INCIDENT STATE KIND". */
   List<String> itemsAbout(String path) throws Exception {
-    return await(IncidentEndpoints.LIST_INCIDENTS, "'path':'" + path + "'", ListIncidentsResponse::next).items()
-        .stream()
+    return listAbout(path).items().stream()
         .map(each -> each.incident() + " " + each.item().state().wire() + " " + each.item().kind()).toList();
   }
 
@@ -110,36 +113,29 @@ record Responder(AuditCaller caller) {
 
   /** Returns the status of the last response. */
   int close(String id) throws Exception {
+    return awaitResponse(IncidentEndpoints.CLOSE_INCIDENT, id).status();
+  }
+
+  /** Returns the response that ends a scan of the incident, or the error response. */
+  RawHttps.Response awaitResponse(Endpoint<?, IncidentResponse> endpoint, String id) throws Exception {
     for (String after = "";;) {
-      RawHttps.Response response = caller.post(IncidentEndpoints.CLOSE_INCIDENT.target(),
-          "{'id':'" + id + "','after':'" + after + "'}");
-      after = response.status() != 200
-          ? ""
-          : IncidentEndpoints.CLOSE_INCIDENT.responseCodec().decode(response.body().getBytes(UTF_8)).next();
+      RawHttps.Response response = caller.post(endpoint.target(), "{'id':'" + id + "','after':'" + after + "'}");
+      after = response.status() != 200 ? "" : endpoint.responseCodec().decode(response.bytes()).next();
       if (after.isEmpty()) {
-        return response.status();
+        return response;
       }
     }
   }
 
-  /** All pages of the rotation debt, or of the report that {@code fields} select. */
-  List<SecretUsesAnswer> uses(String fields) throws Exception {
-    List<SecretUsesAnswer> pages = new ArrayList<>();
-    for (String after = "";;) {
-      pages.add(
-          caller.uses("{" + fields + "'after':'" + after.replace("\0", "\\u0000").replace("\1", "\\u0001") + "'}"));
-      after = pages.getLast().next();
-      if (after.isEmpty()) {
-        return pages;
-      }
-    }
+  SecretUsesAnswer debtReport() throws Exception {
+    return caller.uses("{}");
   }
 
   List<String> debt() throws Exception {
-    return uses("").stream().flatMap(page -> page.uses().stream()).map(SecretUse::path).distinct().toList();
+    return debtReport().uses().stream().map(SecretUse::path).distinct().toList();
   }
 
   List<AuditGap> debtGaps() throws Exception {
-    return uses("").stream().flatMap(page -> page.gaps().stream()).distinct().toList();
+    return debtReport().gaps();
   }
 }

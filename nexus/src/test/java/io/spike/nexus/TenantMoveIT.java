@@ -365,8 +365,8 @@ class TenantMoveIT {
         .contains("\"part\":\"team-a\"").doesNotContain("\"part\":\"\"", "a/");
   }
 
-  private static List<SecretUse> uses(RawHttps client, String body) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(AuditCaller.usesResponse(client, body).bytes()).uses();
+  private static List<SecretUse> uses(TestCluster source, RawHttps client, String body) throws Exception {
+    return new AuditCaller(source, client).uses(body).uses();
   }
 
   /** Whoever has the export file may know every secret in it. */
@@ -384,18 +384,18 @@ class TenantMoveIT {
     }
     put(admin, "tenants/leaked/later", "leaked-1");
 
-    assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\"}")).filteredOn(SecretUse::exported)
+    assertThat(uses(source, admin, "{\"path\":\"tenants/leaked/a\"}")).filteredOn(SecretUse::exported)
         .allMatch(use -> use.actor().equals(pilot) && use.read()).extracting(SecretUse::version, SecretUse::state)
         .containsExactlyInAnyOrder(tuple(1L, State.LIVE), tuple(2L, State.CURRENT));
-    assertThat(uses(admin, "{\"path\":\"tenants/leaked/later\"}")).noneMatch(SecretUse::exported);
-    assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
+    assertThat(uses(source, admin, "{\"path\":\"tenants/leaked/later\"}")).noneMatch(SecretUse::exported);
+    assertThat(uses(source, admin, "{\"path\":\"tenants/leaked/a\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
     String radius = "{\"actor\":\"" + pilot + "\"}";
-    assertThat(uses(admin, radius)).extracting(SecretUse::path, SecretUse::exported, SecretUse::state)
+    assertThat(uses(source, admin, radius)).extracting(SecretUse::path, SecretUse::exported, SecretUse::state)
         .containsExactly(tuple("tenants/leaked/", true, State.CURRENT),
             tuple("tenants/leaked/later", true, State.CURRENT));
     put(admin, "tenants/leaked/later", "leaked-4");
     put(admin, "tenants/leaked/a", "leaked-3");
-    assertThat(uses(admin, radius)).extracting(SecretUse::state).containsExactly(State.LIVE);
+    assertThat(uses(source, admin, radius)).extracting(SecretUse::state).containsExactly(State.LIVE);
   }
 
   @Test
@@ -407,12 +407,12 @@ class TenantMoveIT {
       int each = i;
       TestCluster.await("all access records are in the log", () -> source.node(each).journalBacklog().bytes() == 0);
     }
-    assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
+    assertThat(uses(source, admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
     post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
-    assertThat(uses(admin, "{}")).filteredOn(SecretUse::exported).extracting(SecretUse::path)
+    assertThat(uses(source, admin, "{}")).filteredOn(SecretUse::exported).extracting(SecretUse::path)
         .contains("tenants/owed/a");
     put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "owed-2");
-    assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
+    assertThat(uses(source, admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
   }
 
   @Test

@@ -182,7 +182,7 @@ class VaultAuditIT {
         .extracting(AuditRecord::operation).containsExactlyInAnyOrder("secret get", "secret put", "secret delete");
     assertThat(query("actor", TestCluster.SUPERUSER)).filteredOn(record -> record.path().equals("vault-audit/stolen"))
         .extracting(AuditRecord::presenter).containsExactlyInAnyOrder("", thief, thief, thief);
-    assertThat(AuditCaller.usesResponse(admin, "{\"actor\":\"" + thief + "\"}").body()).contains("vault-audit/stolen");
+    assertThat(new AuditCaller(cluster, admin).usesText("{'actor':'" + thief + "'}")).contains("vault-audit/stolen");
     long entry = query("actor", thief).getFirst().position().sequence();
     assertThat(admin.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}").body()).contains(thief);
     TestCluster.await("the presenter is in the audit stream",
