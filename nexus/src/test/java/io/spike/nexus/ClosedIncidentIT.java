@@ -8,7 +8,6 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.Routes;
 import io.spike.api.SecretUse;
-import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
 import java.util.Base64;

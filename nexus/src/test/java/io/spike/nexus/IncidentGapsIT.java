@@ -11,7 +11,6 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.Routes;
-import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;

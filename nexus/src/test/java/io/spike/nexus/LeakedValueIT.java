@@ -12,7 +12,6 @@ import io.spike.api.IncidentItem;
 import io.spike.api.LeakMatch;
 import io.spike.api.LeakedValueResponse;
 import io.spike.api.Limits;
-import io.spike.api.ListIncidentsResponse;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.store.EventStore;

@@ -1,6 +1,5 @@
 package io.spike.nexus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditGap;
@@ -14,7 +13,6 @@ import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.IncidentEndpoints;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

@@ -15,7 +15,6 @@ import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.TenantKeyRequest;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.keeper.Shamir;
