@@ -351,8 +351,11 @@ class RunbooksIT {
     List<String> containers = runningContainers();
 
     // A certificate that looks new is not renewed. By its expiry, all others must have been renewed.
-    setCertificateTimes("tomorrow");
-    eventually().untilAsserted(() -> assertThat(unreadyPods()).hasSize(3).contains("spike-nexus-1", "spike-keeper-1"));
+    eventually().untilAsserted(() -> {
+      // The times are set repeatedly, because a renewal that has already started replaces the file.
+      setCertificateTimes("tomorrow");
+      assertThat(unreadyPods()).hasSize(3).contains("spike-nexus-1", "spike-keeper-1");
+    });
     writer.awaitProgress();
 
     setCertificateTimes("yesterday");
