@@ -73,6 +73,8 @@ class MountTypesIT {
     grant("kv1", "apps/.*", "read");
     assertThat(text(call(app, 200, "GET", "kv1/old/db", ""), "data")).isEqualTo(VALUE);
     assertThat(text(call(app, 200, "GET", "kv1/sys/mounts", ""), "old/", "options", "version")).isEqualTo("1");
+    assertThat(call(follower, 200, "GET", "kv1/sys/mounts", "").body()).as("a tenant without keys")
+        .contains("\"secret/\"").doesNotContain("transit");
 
     call(follower, 204, "DELETE", "kv1/old/db", "");
     assertThat(admin.post("/v1/store/secrets?action=get", "{'path':'tenants/kv1/apps/db'}").status()).isEqualTo(404);

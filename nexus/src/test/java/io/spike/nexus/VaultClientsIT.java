@@ -80,7 +80,8 @@ class VaultClientsIT {
   @Test
   void vaultJavaDriverLogsInAndUsesKv2() throws Exception {
     Vault vault = driver(token());
-    assertThat(vault.getSecretEngineVersions()).isEqualTo(Map.of("secret/", "2"));
+    // The list also has transit/ if another test has created a key outside any tenant.
+    assertThat(vault.getSecretEngineVersions()).containsEntry("secret/", "2");
     Logical secrets = vault.logical();
     // The driver leaves URL encoding to its caller.
     for (String name : List.of("plain", "dots.in.name", "with%20space%20100%25")) {
