@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Mount aliases for KV version 1 and transit. */
 @ExtendWith(SharedCluster.class)
@@ -73,8 +74,9 @@ class MountTypesIT {
     grant("kv1", "apps/.*", "read");
     assertThat(text(call(app, 200, "GET", "kv1/old/db", ""), "data")).isEqualTo(VALUE);
     assertThat(text(call(app, 200, "GET", "kv1/sys/mounts", ""), "old/", "options", "version")).isEqualTo("1");
-    assertThat(call(follower, 200, "GET", "kv1/sys/mounts", "").body()).as("a tenant without keys")
-        .contains("\"secret/\"").doesNotContain("transit");
+    String mounts = call(follower, 200, "GET", "kv1/sys/mounts", "").body();
+    assertThat(JsonMapper.shared().readTree(mounts).get("data").propertyNames()).as("a tenant without keys")
+        .containsExactlyInAnyOrder("secret/", "old/");
 
     call(follower, 204, "DELETE", "kv1/old/db", "");
     assertThat(admin.post("/v1/store/secrets?action=get", "{'path':'tenants/kv1/apps/db'}").status()).isEqualTo(404);
