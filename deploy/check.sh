@@ -55,6 +55,15 @@ if [ "$(id -u)" = 0 ]; then
   chmod 755 "$work"
   chown 65534:65534 "$work/home"
 fi
+# Prints the JDK $1, or a copy if the unprivileged user cannot run it, as in root's home directory.
+accessible_jdk() {
+  local copy
+  "${user[@]}" test -x "$1/bin/java" && echo "$1" && return
+  [ -x "$1/bin/javac" ] || fail "$1 is not a JDK, because it has no bin/javac"
+  copy=$(mktemp -d "$work/jdk-XXXXXX") && cp -RL "$1/." "$copy" && chmod -R a+rX "$copy" && echo "$copy"
+}
+jdk=$(accessible_jdk "$jdk")
+client_jdk=$(accessible_jdk "$(realpath "${CLIENT_JAVA_HOME:-$jdk}")")
 cd "$work/home"
 # Nothing but bash and readlink on PATH, no JAVA_HOME.
 there() {
@@ -114,7 +123,6 @@ cat > "$work/settings.xml" << EOF
 </profile></profiles></settings>
 EOF
 cd "$work/home/shop"
-client_jdk=${CLIENT_JAVA_HOME:-$jdk}
 # Maven stays on the usual JDK, which has the machine's CAs.
 "${user[@]}" env HOME="$work/home" JAVA_HOME="$jdk" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -Duser.home=$work/home" \
   mvn -B -s "$work/settings.xml" -Dspike.repository="$work/repository" -Dmaven.compiler.fork=true -Dmaven.compiler.executable="$client_jdk/bin/javac" compile \
