@@ -291,7 +291,9 @@ prepare() {
       ;;
     upgrade-held)
       [ -n "${RELEASED-}" ] || released "$(awk 'END { print substr($2, 1, 7) }' "$root/config/releases.txt")"
-      start "$RELEASED/spike"
+      # Holders of recovery shards require a backup target.
+      mkdir "$WORK/target"
+      start "$RELEASED/spike" --set "SPIKE_NEXUS_BACKUP_TARGET=$WORK/target"
       ;;
     *) start "$root/spike" ;;
   esac

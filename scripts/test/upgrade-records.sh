@@ -2,10 +2,11 @@
 # Stores one record of every kind in a new tenant of a development cluster, or checks that they all still work. The scenario upgrade-held
 # uses it to prove that a release can use what this checkout wrote during a hold. Extend it when a release adds a kind.
 # Usage: scripts/test/upgrade-records.sh store|read LAUNCHER DIRECTORY TENANT      with the variables of 'spike dev env'
+# The cluster's data directory is DIRECTORY/data, and the cluster needs a backup target.
 set -euo pipefail
 shopt -s inherit_errexit
 
-spike=$2 files=$3/records-$4 tenant=$4
+spike=$2 data=$3/data files=$3/records-$4 tenant=$4
 secret=tenants/$tenant/db
 
 fail() { echo "records of $tenant: $*" >&2; exit 1; }
@@ -20,15 +21,27 @@ expect() { # text, command...
 }
 
 base64url() { basenc -w0 --base64url | tr -d =; }
-log_in() { # person
+jwt() { # person
   local signed
   signed=$(printf '{"alg":"RS256"}' | base64url).$(
     printf '{"iss":"https://sso.example.org","aud":"spike","sub":"id-%s","name":"%s","groups":["dev"],"iat":%d,"exp":%d}' \
-      "$1" "$1" "$EPOCHSECONDS" $((EPOCHSECONDS + 600)) | base64url)
-  vault '' auth/sso/login -d "{\"role\":\"default\",\"jwt\":\"$signed.$(printf %s "$signed" | openssl dgst -sha256 -sign "$files/key" | base64url)\"}"
+      "$1" "$1" "$EPOCHSECONDS" $((EPOCHSECONDS + 86400)) | base64url)
+  echo "$signed.$(printf %s "$signed" | openssl dgst -sha256 -sign "$files/key" | base64url)"
 }
+log_in_with() { vault '' auth/sso/login -d "{\"role\":\"default\",\"jwt\":\"$1\"}"; }
+log_in() { log_in_with "$(jwt "$1")"; }
 
 has_level_6() { [[ $("$spike" version) != *v0.2.* ]]; }
+has_level_7() { [[ $("$spike" version) != *v0.[23].* ]]; }
+
+register_holder() {
+  mkdir -m 700 "$files/gnupg"
+  local -x GNUPGHOME=$files/gnupg
+  gpg --batch --quiet --passphrase '' --quick-generate-key "$tenant@example.org" future-default
+  gpg --export | as_recover "$spike" operator holders add "holder-$tenant" -
+  gpgconf --kill all
+}
+as_recover() { "$spike" dev as --data-dir "$data" spiffe://spike.ist/spike/pilot/role/recover -- "$@"; }
 
 store_records() {
   mkdir "$files"
@@ -41,8 +54,9 @@ store_records() {
   "$spike" auth role put approle web --tenant "$tenant" --spiffe-id "/tenant/$tenant/web" --role-id web
   "$spike" auth secret-id create approle web --tenant "$tenant" > "$files/secret-id"
   openssl genrsa -out "$files/key" 2048
-  openssl pkey -in "$files/key" -pubout | "$spike" auth issuer create sso --tenant "$tenant" --issuer https://sso.example.org \
-    --audience spike --keys - --subject-claim name --groups-claim groups --spiffe-id "/tenant/$tenant/people/{name}" --bound-claim groups=dev
+  openssl pkey -in "$files/key" -pubout -out "$files/public-key"
+  "$spike" auth issuer create sso --tenant "$tenant" --issuer https://sso.example.org \
+    --audience spike --keys "$files/public-key" --subject-claim name --groups-claim groups --spiffe-id "/tenant/$tenant/people/{name}" --bound-claim groups=dev
   "$spike" policy create --name "$tenant" --group "tenants/$tenant/sso:dev" --path-pattern "^$secret\$" --permissions read
   log_in ann | field client_token > "$files/ann"
   log_in bob | field client_token > "$files/bob"
@@ -53,6 +67,16 @@ store_records() {
     log_in eve | field client_token > "$files/eve"
     "$spike" auth revoke-tokens "tenants/$tenant/sso:eve"
     "$spike" incident open "tenants/$tenant/sso:bob" --tenant "$tenant" --reason upgrade || [ $? = 9 ]
+  fi
+  if has_level_7; then
+    "$spike" auth block "spiffe://spike.ist/tenant/$tenant/stolen" || [ $? = 9 ]
+    jwt dan > "$files/dan"
+    log_in_with "$(< "$files/dan")" | field client_token
+    "$spike" auth revoke-tokens "tenants/$tenant/sso:dan" --refuse-earlier-jwts
+    "$spike" auth issuer create ci --tenant "$tenant" --issuer https://ci.example.org --audience spike --keys "$files/public-key" --default-role build
+    "$spike" secret put "$secret-leaked" "API_KEY=sk_3VbN8cTz5HwY_$tenant"
+    "$spike" incident open --tenant "$tenant" --value - --reason "leak in $tenant" <<< "sk_3VbN8cTz5HwY_$tenant" > "$files/incident" || [ $? = 9 ]
+    register_holder
   fi
   "$spike" operator backup save "$files/backup"
 }
@@ -71,6 +95,13 @@ read_records() {
     expect stored vault "$(< "$files/ann")" flat/db
     expect 'permission denied' vault "$(< "$files/eve")" secret/data/db
     expect "$tenant/sso:bob" "$spike" incident list --all
+  fi
+  if has_level_7; then
+    expect "$tenant/stolen" "$spike" auth blocked-ids
+    expect errors log_in_with "$(< "$files/dan")"
+    expect build "$spike" auth issuer get ci --tenant "$tenant"
+    expect "$secret-leaked#API_KEY" "$spike" incident get "$(sed -nE 's/^Incident ([^ ]+) .*/\1/p' "$files/incident")"
+    expect "holder-$tenant" "$spike" operator holders list
   fi
   "$spike" operator backup inspect "$files/backup"
 }
