@@ -47,4 +47,5 @@ awk -F , '
   NR > 1 { split($2, name, "."); add(name[1] "." name[2] "." name[3]); add("total") }
   END { for (key in lines) printf "%-18s %s lines  %s branches\n", key, share(run[key], lines[key]), share(taken[key], branches[key]) }
 ' "$output/jacoco.csv" | sort
-! grep -a -E '^\[ERROR\] (Tests run:|There (are test failures|was a))' "$output/maven.log" >&2 || fail "tests failed; see $output/maven.log"
+. scripts/maven-log.sh
+! has_failed_tests "$output/maven.log" || fail "tests failed; see $output/maven.log"

@@ -19,7 +19,8 @@ Run the steps that have not passed, or repeat the named steps.
 Steps: ${steps[*]}
 Groups of the steps that start with their name: ${groups[*]}
 
-Exit codes: 0 passed, 1 a step or the check failed, 2 invalid arguments or a directory in use.
+Exit codes: 0 nothing failed, 1 a step or the check failed, 2 invalid arguments or a directory in use.
+Only --check tells whether the results count for a release.
 END
 }
 
@@ -80,6 +81,11 @@ lock_results
 trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
+if [ ${#names[@]} -gt 0 ]; then
+  for name in "${steps[@]}"; do
+    if is_selected "$name"; then request_repeat "$name"; fi
+  done
+fi
 failed=()
 kept=0
 for name in "${steps[@]}"; do

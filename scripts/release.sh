@@ -21,7 +21,8 @@ while [ $# -gt 0 ]; do
   case $1 in
     --trial) trial=yes ;;
     --results)
-      results=$(realpath -e "${2:?--results needs a directory}")
+      [ -d "${2:?--results needs a directory}" ] || fail "$2 is not a directory; name the one with the results of scripts/nightly.sh"
+      results=$(realpath "$2")
       shift
       ;;
     --include)
@@ -40,6 +41,7 @@ if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/release}")
+[ ! -e "$to/nightly.lock" ] || fail "$to holds nightly results; name it with --results"
 [ $# = 0 ] || [ ! -e "$to" ] || { [ -d "$to" ] && [ -z "$(ls -A "$to")" ]; } || fail "$to is not an empty directory; remove it or name another"
 cd "$root"
 

@@ -21,10 +21,14 @@ summarize_output() {
 }
 
 write_report() {
-  local name details duration
+  local name details duration passed=0
+  for name in "${steps[@]}"; do
+    if has_passed "$name"; then passed=$((passed + 1)); fi
+  done
   {
     printf '# Nightly results\n\nWritten by `scripts/nightly.sh` at commit %.9s, %s UTC.\n' "$(head_commit)" "$(date -u '+%Y-%m-%d %H:%M')"
     describe_machine
+    printf '\n%d of %d steps have passed.\n' $passed ${#steps[@]}
     printf '\n| Step | Result | Commit | Date | Duration | Details |\n|---|---|---|---|---|---|\n'
     for name in "${steps[@]}"; do
       read_result "$name"

@@ -3,6 +3,7 @@
 
 steps=()
 declare -A commands requirements
+. scripts/maven-log.sh
 
 # Usage: step NAME [--needs FUNCTION] COMMAND...
 # If this machine cannot run the step, FUNCTION prints the reason and fails. COMMAND gets an empty directory in $output.
@@ -48,6 +49,7 @@ run_step() {
   local name=$1 output=$results/$1 reason commit before changes skipped start code
   if ! reason=$(can_run "$name"); then
     note "$name cannot run here: $reason"
+    cancel_repeat "$name"
     # A failure must not disappear because a later run lacks a prerequisite.
     read_result "$name"
     if contains "$result_status" missing outdated unavailable; then
@@ -83,6 +85,9 @@ run_step() {
   if [ $code != 0 ]; then
     failed+=("$name")
     write_result "$name" failed "$commit" $((SECONDS - start)) "exit code $code; see $output.txt and $name.err"
+  elif has_failed_tests "$output.txt"; then
+    failed+=("$name")
+    write_result "$name" failed "$commit" $((SECONDS - start)) "tests failed; see $output.txt"
   elif [ -n "$changes" ]; then
     write_result "$name" modified "$commit" $((SECONDS - start)) "$(head -n 5 <<< "$changes")"
   elif [ -n "$skipped" ]; then

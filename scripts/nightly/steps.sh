@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # scripts/nightly.sh sources this file, and shares its variables
 # The steps of scripts/nightly.sh, in the order in which they run.
 
-# Installs the tools and builds the distribution. A failure here ends the run, and changes no result.
+# Installs the tools and builds the distribution. A failure here ends the run.
 prepare_step() {
   local dist=cli/target/dist java
   # Root can install the third-party programs and mount the file systems that tests fill, so no test may be skipped.

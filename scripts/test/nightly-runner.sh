@@ -37,7 +37,7 @@ mkdir -p "$WORK"/{bin,repository/{scripts,config}}
 for program in mvn npm helm dpkg-deb python3; do ln -s "$(type -P false)" "$WORK/bin/$program"; done
 cd "$WORK/repository"
 git init -q -b main
-cp -r "$root"/scripts/{nightly,nightly.sh,release.sh} scripts
+cp -r "$root"/scripts/{maven-log.sh,nightly,nightly.sh,release.sh} scripts
 echo 'find_java() { java=/none/bin/java; }' > scripts/find-java.sh
 printf '#!/bin/sh\necho 1.1.0\n' > scripts/version.py
 chmod +x scripts/version.py
@@ -82,12 +82,30 @@ scenario='failure remains when its step can no longer run'
 TOOL=yes C=false nightly 1 C
 nightly 1 ''
 release_requires c
+
+scenario='failure remains when its commit is dropped'
+commit
+TOOL=yes C=false nightly 1 C
+git reset -q --hard HEAD~
+nightly 1 ''
+release_requires c
 TOOL=yes nightly 0 C
+
+scenario='failed test fails its step, even if Maven ignores it'
+A='echo "[ERROR] Tests run: 1, Failures: 1, Errors: 0, Skipped: 0"' nightly 1 A pair-a
+release_requires pair-a
+reported '2 of 3 steps have passed'
+nightly 0 A
 
 scenario='interrupted step loses its earlier pass'
 A='kill -TERM $$' nightly 143 A pair
 reported '| pair-a | did not finish |'
 B='kill -KILL $$' nightly 137 B pair-b
+release_requires 'pair-a pair-b'
+nightly 0 'A B'
+
+scenario='named step that was not reached is still required'
+A='kill -TERM $$' nightly 143 A pair
 release_requires 'pair-a pair-b'
 
 scenario='modified tree gives no pass'
@@ -98,8 +116,14 @@ A='git checkout -q HEAD~' nightly 0 A pair-a
 git checkout -q main
 nightly 0 'A B'
 
-scenario='failed build changes no result'
+scenario='named steps are required after a failed build, until the request is withdrawn'
 BUILD=false nightly 1 '' pair
+release_requires 'pair-a pair-b'
+rm target/nightly/*.repeat
+release_starts
+
+scenario='named step that cannot run keeps its pass'
+nightly 0 '' c
 release_starts
 
 scenario='late fix keeps results, but not files'
@@ -111,6 +135,7 @@ reported "| pair-a | passed | ${first:0:9} |"
 reported "| pair-b | passed with parts skipped | ${second:0:9} |"
 release_starts
 printed 'pair-a: skipped as an input'
+printed "pair-a passed (earlier commit ${first:0:9})"
 
 scenario='--all repeats the steps of earlier commits'
 TOOL=yes C='can_use_output pair-a' nightly 0 'A C' --all
@@ -143,6 +168,14 @@ scenario='selected directory survives cleaning, and is locked'
 # shellcheck disable=SC2016 # the step expands the variable
 A='scripts/nightly.sh --results "$results" c || echo "$?" >> "$WORK/ran"' B='rm -r target' nightly 0 'A 2 B' --results ../results
 release_starts --results ../results
+
+scenario='mistaken arguments are explained'
+release ../results
+printed 'name it with --results'
+release --results ../mistyped
+printed 'mistyped is not a directory'
+nightly 1 '' --check --results ../mistyped
+printed 'mistyped is not a directory'
 
 scenario='linked directory with other files is refused'
 mkdir -p target
