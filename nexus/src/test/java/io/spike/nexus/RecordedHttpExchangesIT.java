@@ -84,6 +84,10 @@ class RecordedHttpExchangesIT {
       assertThat(response.header("Pragma")).isEqualTo("no-cache");
       assertThat(response.header("Expires")).isEqualTo("0");
     }
+    if (exchange.target().equals("/v1/bootstrap/verify") && exchange.status() == 200) {
+      // This route answers once the node is unsealed, which can be before it serves data. The replay does not retry.
+      cluster.awaitServing();
+    }
   }
 
   private Response send(TestCluster cluster, WireExchange exchange) throws IOException {

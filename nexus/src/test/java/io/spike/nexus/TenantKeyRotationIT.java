@@ -145,6 +145,8 @@ class TenantKeyRotationIT {
       for (int i = 0; i < 40; i++) {
         put(cluster, 0, "db", "v" + i);
       }
+      // A write can be answered before the node's view includes it.
+      TestCluster.await("the view has all entries", () -> store.state().sequence() >= entries);
       rotations.step();
       assertThat(system(cluster).keyEpoch()).isEqualTo(2);
       TestCluster.await("re-encryption has finished", () -> !system(cluster).isReencrypting());
