@@ -48,4 +48,4 @@ awk -F , '
   END { for (key in lines) printf "%-18s %s lines  %s branches\n", key, share(run[key], lines[key]), share(taken[key], branches[key]) }
 ' "$output/jacoco.csv" | sort
 . scripts/maven-log.sh
-! has_failed_tests "$output/maven.log" || fail "tests failed; see $output/maven.log"
+! print_failed_tests "$output/maven.log" >&2 || fail "tests failed; see $output/maven.log"

@@ -32,11 +32,10 @@ lock_results() {
 write_result() { # step, status, commit, seconds, details
   printf '%s %s %s %s\n%s\n' "$2" "$3" "$(date -u +%Y-%m-%dT%H:%MZ)" "$4" "${5-}" > "$results/$1.result.new"
   mv "$results/$1".result{.new,}
-  cancel_repeat "$1"
+  rm -f "$results/$1.repeat"
 }
 
 request_repeat() { : > "$results/$1.repeat"; }
-cancel_repeat() { rm -f "$results/$1.repeat"; }
 
 # Whether commit $1 is HEAD, or lies between the previous release and HEAD.
 is_since_release() {

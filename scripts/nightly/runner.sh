@@ -49,7 +49,6 @@ run_step() {
   local name=$1 output=$results/$1 reason commit before changes skipped start code
   if ! reason=$(can_run "$name"); then
     note "$name cannot run here: $reason"
-    cancel_repeat "$name"
     # A failure must not disappear because a later run lacks a prerequisite.
     read_result "$name"
     if contains "$result_status" missing outdated unavailable; then

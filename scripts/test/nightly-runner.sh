@@ -122,8 +122,10 @@ release_requires 'pair-a pair-b'
 rm target/nightly/*.repeat
 release_starts
 
-scenario='named step that cannot run keeps its pass'
-nightly 0 '' c
+scenario='named step that cannot run is still required'
+nightly 1 '' c
+release_requires c
+rm target/nightly/c.repeat
 release_starts
 
 scenario='late fix keeps results, but not files'
