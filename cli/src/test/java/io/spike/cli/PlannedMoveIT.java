@@ -117,8 +117,7 @@ class PlannedMoveIT {
           ExitCode.UNAVAILABLE, "was not completed");
 
       int shipped = files(".increment").size();
-      // Sealing ships the audit records at once.
-      old.run("secret get db", "operator seal --yes");
+      old.shipReadAndSeal("db");
       Awaitility.await().atMost(InProcessCluster.TIMEOUT).until(() -> files(".increment").size() > shipped);
 
       Shell restorer = successor.shell(ROLE + "restore");

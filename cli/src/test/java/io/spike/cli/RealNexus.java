@@ -197,6 +197,15 @@ public final class RealNexus implements AutoCloseable {
     }
   }
 
+  /** Gets the record of a read into the backup target. Sealing uploads the log at once, but not the node's journal. */
+  void shipReadAndSeal(String path) {
+    String count = "audit query --count --operation secret --path " + path;
+    String before = run(count).out();
+    run("secret get " + path);
+    InProcessCluster.await("the read is in the log", () -> !run(count).out().equals(before));
+    run("operator seal --yes");
+  }
+
   Shell shellWithToken(String token) {
     return new Shell((_,
         _) -> SpikeClient.open(ClientSettings

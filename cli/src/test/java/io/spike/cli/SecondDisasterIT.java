@@ -61,8 +61,8 @@ class SecondDisasterIT {
     assertThat(logIn(successor)).isEqualTo(200);
     assertThat(successor.shell().run("auth block approle:leaver").out()).contains("is blocked");
     writeSafely(successor, "new");
-    // Sealing ships the audit records at once.
-    old.run("secret get db", "operator seal --yes", "operator unseal");
+    old.shipReadAndSeal("db");
+    old.run("operator unseal");
     writeSafely(successor, "newest");
     statusAfterMove = successor.run("status").out();
     copy(target, directory.resolve("extended"));
