@@ -41,6 +41,18 @@ class SecretMistakesIT {
     assertThat(nexus.run("secret put " + path + " a=b").out()).isEqualTo("OK\n");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"delete", "undelete", "destroy"})
+  void mistypedVersionIsReported(String command, RealNexus nexus) {
+    String path = "mistyped/" + command;
+    nexus.run("secret put " + path + " a=1", "secret put " + path + " a=2", "secret delete " + path + " -v 1");
+    String change = "secret " + command + " " + path + " -v ";
+
+    assertThat(nexus.run(change + "1,3,9").err()).contains("versions 3, 9 do not exist", "the newest version is 2");
+    assertThat(nexus.run("secret destroy " + path + " -v 9").err()).contains("version 9 does not exist");
+    assertThat(nexus.run("secret destroy " + path + " -v 1,2").err()).doesNotContain("not exist");
+  }
+
   @Test
   void declinedWriteFails(RealNexus nexus) {
     Shell shell = nexus.shell();

@@ -59,6 +59,23 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
     }, cas.isPresent());
   }
 
+  /**
+   * Names the versions that the secret has never had; empty if there are none. They are no error in Go SPIKE or Vault,
+   * but a mistyped number leaves the intended version as it was.
+   */
+  public String describeUnknownVersions(SecretState secret) {
+    long newest = secret.selectedVersionNumber(VersionSelection.NEWEST);
+    List<String> unknown = versions.stream().filter(number -> number > newest).distinct().map(String::valueOf).toList();
+    // Without a newest version, another request has just removed the secret.
+    if (all || newest == 0 || unknown.isEmpty()) {
+      return "";
+    }
+    return (unknown.size() == 1
+        ? "version " + unknown.getFirst() + " does not exist and was skipped"
+        : "versions " + String.join(", ", unknown) + " do not exist and were skipped")
+        + "; the newest version is " + newest;
+  }
+
   /** Deleting a version again would change its deletion time, and merge separate deletions into one. */
   private List<Long> allVersions(WriteContext context) {
     List<Long> live = context.secret().versions(context.selection()).stream().filter(version -> version.stored().live())
