@@ -45,6 +45,15 @@ class InitIT {
     assertThat(finished.out()).as(finished.err()).contains("Bootstrapped", "backup-on-data-disk",
         "Accepted  no-redundancy\n");
     assertThat(finished.status()).isEqualTo(10);
+    assertThat(finished.err()).doesNotContain("is unusable");
+    Path partialCopy = Files.createDirectory(home.resolve("first/shards/epoch-0")).resolve("spike.recovery.1.txt");
+    for (String text : List.of("", "spike:1:0a1b")) {
+      Files.writeString(partialCopy, text);
+      assertThat(spike("init finish --dir ~/first").err()).contains(partialCopy + " is unusable")
+          .doesNotContain("0a1b");
+    }
+    Files.delete(partialCopy);
+    assertThat(spike("init finish --dir ~/first").out()).contains("epoch-1").doesNotContain("epoch-0");
     spike("secret put shop/db password=first-password").orFail();
     Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> spike("status").out().contains("no later changes"));
 

@@ -9,11 +9,11 @@ import io.spike.cli.init.cluster.ClusterAccess;
 import io.spike.cli.init.cluster.ClusterSetup;
 import io.spike.cli.init.cluster.KitRestore;
 import io.spike.cli.init.cluster.Waiter;
+import io.spike.cli.init.directory.SavedShards;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.ClusterState;
-import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -22,6 +22,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -88,18 +89,29 @@ final class InitFinish extends InitVerb {
             "with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
       console.out().print("\nA restore needs the backups, the recovery kit and " + shards + ".\n");
-      printWhatToMove(directory, spec, console.out());
-      if (spec.authorities().size() <= 1)
-        return exitCode;
-      console.notice("the old CA is still trusted; continue with '"
-          + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
-      return exitCode == ExitCode.OK ? ExitCode.CHANGES : exitCode;
+      SavedShards saved = new SavedShards(directory, console);
+      printWhatToMove(directory, spec, saved.listEpochs(), console.out());
+      List<String> warnings = findWarnings(directory, spec, saved);
+      warnings.forEach(console::notice);
+      return exitCode == ExitCode.OK && !warnings.isEmpty() ? ExitCode.CHANGES : exitCode;
     }
   }
 
-  private static void printWhatToMove(SetupDirectory directory, ClusterSpec spec, PrintStream out) throws IOException {
+  private static List<String> findWarnings(SetupDirectory directory, ClusterSpec spec, SavedShards saved)
+      throws IOException {
+    List<String> warnings = new ArrayList<>();
+    for (Path file : saved.findUnusable()) {
+      warnings.add(file + " is unusable for a restore, because it is empty, damaged, encrypted or unreadable. "
+          + "Replace it with an intact copy, or export the current shards with 'spike operator shards export'.");
+    }
+    if (spec.authorities().size() > 1)
+      warnings.add("the old CA is still trusted; continue with '"
+          + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
+    return warnings;
+  }
+
+  private static void printWhatToMove(SetupDirectory directory, ClusterSpec spec, List<Path> epochs, PrintStream out) {
     out.println("Move these off this machine. The servers and your context do not need them.");
-    List<Path> epochs = PrivateFiles.list(directory.shards());
     epochs.forEach(epoch -> out.println("  " + epoch));
     if (!epochs.isEmpty())
       out.println("      Shards decrypt the backups of their epoch. Keep them apart from the backups"

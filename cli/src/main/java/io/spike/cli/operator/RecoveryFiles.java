@@ -53,6 +53,11 @@ public final class RecoveryFiles {
     }
   }
 
+  /** Decides by the name alone. */
+  public static boolean isShardFile(Path file) {
+    return NAME.matcher(file.getFileName().toString()).matches();
+  }
+
   private List<Path> listFiles() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList();
@@ -71,7 +76,7 @@ public final class RecoveryFiles {
       }
       syncDirectory(directory);
       for (Path old : listFiles()) {
-        if (NAME.matcher(old.getFileName().toString()).matches())
+        if (isShardFile(old))
           Files.delete(old);
       }
       for (Path file : staged) {
