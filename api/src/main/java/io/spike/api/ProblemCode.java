@@ -186,7 +186,7 @@ public enum ProblemCode {
 
   SEALED_AFTER_RESTART(Severity.WARNING,
       "After a restart of all servers, the cluster stays sealed until someone submits recovery shards.",
-      "Set SPIKE_KEEPER_SEALER on the Keepers.",
+      "Set SPIKE_KEEPER_SEALER on the Keepers, or repair a sealer that fails.",
       "spike status --require-saved-shards"),
 
   NO_REDUNDANCY(Severity.WARNING,

@@ -28,7 +28,8 @@ public final class ControlClient implements AutoCloseable {
   static DevFile findRunningCluster(Path directory) throws IOException, DevException {
     return DevFile.findRunning(directory)
         .orElseThrow(() -> new DevException("no development cluster is running in "
-            + directory.toAbsolutePath().normalize() + "; start one with 'spike dev'"));
+            + directory.toAbsolutePath().normalize()
+            + "; start one with 'spike dev', or name its directory with --data-dir"));
   }
 
   /** Sends one request and waits for the response. */

@@ -57,7 +57,8 @@ final class ControlServerTest {
   @Test
   void errorNamesDirectoryWithoutRunningCluster() {
     assertThatThrownBy(() -> ControlClient.findRunningCluster(directory)).isInstanceOf(DevException.class)
-        .hasMessage("no development cluster is running in " + directory + "; start one with 'spike dev'");
+        .hasMessage("no development cluster is running in " + directory
+            + "; start one with 'spike dev', or name its directory with --data-dir");
   }
 
   @Test
