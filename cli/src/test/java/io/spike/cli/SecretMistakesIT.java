@@ -3,6 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.line.ExitCode;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,9 +49,19 @@ class SecretMistakesIT {
     nexus.run("secret put " + path + " a=1", "secret put " + path + " a=2", "secret delete " + path + " -v 1");
     String change = "secret " + command + " " + path + " -v ";
 
-    assertThat(nexus.run(change + "1,3,9").err()).contains("versions 3, 9 do not exist", "the newest version is 2");
+    assertThat(nexus.run(change + "1,3,9").err()).contains("versions 3, 9 do not exist");
     assertThat(nexus.run("secret destroy " + path + " -v 9").err()).contains("version 9 does not exist");
     assertThat(nexus.run("secret destroy " + path + " -v 1,2").err()).doesNotContain("not exist");
+  }
+
+  @Test
+  void retryStillReportsSkippedVersion(RealNexus nexus) {
+    nexus.run("secret put mistyped/retried a=1");
+    String destroy = "secret destroy mistyped/retried -v 2 --request-id " + UUID.randomUUID();
+
+    assertThat(nexus.run(destroy, "secret put mistyped/retried a=2", destroy).err())
+        .contains("version 2 does not exist");
+    assertThat(nexus.run("secret get mistyped/retried a").out()).startsWith("2");
   }
 
   @Test

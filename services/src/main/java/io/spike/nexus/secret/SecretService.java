@@ -121,7 +121,8 @@ public final class SecretService {
   /**
    * A secret after a change.
    *
-   * @param warning empty unless the change affects keys that a rotation rule manages, or exposes earlier versions
+   * @param warning empty unless the change affects keys that a rotation rule manages, exposes earlier versions, or
+   *     names versions above the newest
    */
   public record Changed<T>(T state, String warning) {}
 
@@ -335,8 +336,7 @@ public final class SecretService {
     // A retry is examined on the state that its first attempt left.
     SecretAttributes before = metadata.asOf(store.history().asOf(accepted.sequence() - 1), null)
         .secretWithoutVersions(request.tenant(), request.path()).attributes();
-    String warning = Stream.of(BindingWarning.of(before, after), managedKeyWarnings.ofWrite(request, committed))
-        .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+    String warning = joinWarnings(BindingWarning.of(before, after), managedKeyWarnings.ofWrite(request, committed));
     return new Result<>(new Changed<>(after, warning), position);
   }
 
@@ -445,9 +445,19 @@ public final class SecretService {
       return new Result<>(new Changed<>(0L, ""), store.state().position());
     }
     Request request = request(call, tenant.orElseThrow(Tenants::notFound), path, selection, change);
-    return commitAndWarn(request).map(
+    Result<String> committed = commitAndWarn(request);
+    // A retry is examined on the state that its first attempt left. Vault's API skips such versions silently.
+    String unknown = selection == CURRENT && change.versions().stream().anyMatch(number -> number > 0)
+        ? change.describeUnknownVersions(
+            metadata.secretAt(request.tenant(), request.path(), committed.position().sequence()))
+        : "";
+    return committed.map(
         warning -> new Changed<>(metadata.latest().secret(request.tenant(), path.path()).currentVersionNumber(),
-            warning));
+            joinWarnings(unknown, warning)));
+  }
+
+  private static String joinWarnings(String... warnings) {
+    return Stream.of(warnings).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
   }
 
   /** Destroys all versions and deletes the metadata. Version numbers are not reused. Returns a warning, or "". */

@@ -3,6 +3,7 @@ package io.spike.nexus.secret;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.secret.SecretState.Version;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,20 +61,20 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
   }
 
   /**
-   * Names the versions that the secret has never had; empty if there are none. They are no error in Go SPIKE or Vault,
-   * but a mistyped number leaves the intended version as it was.
+   * Names the numbers above the secret's highest version; empty if there are none. They are no error, but a mistyped
+   * number leaves the intended version as it was.
    */
-  public String describeUnknownVersions(SecretState secret) {
-    long newest = secret.selectedVersionNumber(VersionSelection.NEWEST);
-    List<String> unknown = versions.stream().filter(number -> number > newest).distinct().map(String::valueOf).toList();
-    // Without a newest version, another request has just removed the secret.
-    if (all || newest == 0 || unknown.isEmpty()) {
+  String describeUnknownVersions(SecretState secret) {
+    Secret stored = secret.stored();
+    long highest = stored == null ? 0 : stored.highest();
+    List<String> unknown = versions.stream().filter(number -> number > highest).distinct().map(String::valueOf)
+        .toList();
+    if (all || unknown.isEmpty()) {
       return "";
     }
-    return (unknown.size() == 1
+    return unknown.size() == 1
         ? "version " + unknown.getFirst() + " does not exist and was skipped"
-        : "versions " + String.join(", ", unknown) + " do not exist and were skipped")
-        + "; the newest version is " + newest;
+        : "versions " + String.join(", ", unknown) + " do not exist and were skipped";
   }
 
   /** Deleting a version again would change its deletion time, and merge separate deletions into one. */

@@ -40,8 +40,6 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes that change secrets: patch, check-and-set, and responses that report what changed. */
@@ -71,13 +69,10 @@ public final class SecretEditRoutes {
       Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
       Action action) {
     return route(endpoint, (call, request) -> {
-      TenantPath path = TenantPath.parse(request.path());
-      VersionChange change = new VersionChange(action, request.versions(), request.all(), request.cas());
-      Result<SecretService.Changed<Long>> current = secrets.changeVersions(call, path, VersionSelection.CURRENT,
-          change);
-      String unknown = change.describeUnknownVersions(secrets.latest(path));
-      return current.map(changed -> new RemoveVersionsAnswer(changed.state(), null,
-          Stream.of(unknown, changed.warning()).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "))));
+      Result<SecretService.Changed<Long>> current = secrets.changeVersions(call, TenantPath.parse(request.path()),
+          VersionSelection.CURRENT,
+          new VersionChange(action, request.versions(), request.all(), request.cas()));
+      return current.map(changed -> new RemoveVersionsAnswer(changed.state(), null, changed.warning()));
     }).authorizedOn(RemoveVersionsRequest::path)
         .validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
   }
