@@ -78,6 +78,9 @@ public final class ShardReader {
           shards.add(parse(Arrays.copyOfRange(text, from, offset)));
       }
       return shards;
+    } catch (CommandException e) {
+      shards.forEach(RestoreRequest::close);
+      throw e;
     } finally {
       Arrays.fill(text, (byte) 0);
     }

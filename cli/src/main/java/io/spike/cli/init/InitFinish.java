@@ -42,8 +42,9 @@ final class InitFinish extends InitVerb {
   public Command command() {
     return Command.named("finish", "[-- restore flags...]", "Bootstrap, grow or restore the cluster, and check it.",
         "Waits for the servers, and does what is due. Saves the recovery kit and new recovery shards, sets up your",
-        "context, and exits like 'spike status --check'. You can run it again at any time. It never bootstraps a cluster",
-        "that had data, or beside backups. Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
+        "context, and exits like 'spike status --check', or with 10 if a saved shard is damaged. You can run it again",
+        "at any time. It never bootstraps a cluster that had data, or beside backups.",
+        "Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
             + "\n  spike init finish"
             + "\n  spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
         .with(Flag.value("FILE", "a recovery shard file or -, to restore or unseal; repeatable", SHARD).repeatable())
@@ -99,11 +100,7 @@ final class InitFinish extends InitVerb {
 
   private static List<String> findWarnings(SetupDirectory directory, ClusterSpec spec, SavedShards saved)
       throws IOException {
-    List<String> warnings = new ArrayList<>();
-    for (Path file : saved.findUnusable()) {
-      warnings.add(file + " is unusable for a restore, because it is empty, damaged, encrypted or unreadable. "
-          + "Replace it with an intact copy, or export the current shards with 'spike operator shards export'.");
-    }
+    List<String> warnings = new ArrayList<>(saved.findProblems());
     if (spec.authorities().size() > 1)
       warnings.add("the old CA is still trusted; continue with '"
           + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");

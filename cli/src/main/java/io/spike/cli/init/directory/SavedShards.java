@@ -19,21 +19,34 @@ public record SavedShards(SetupDirectory setup, Console console) {
   public List<Path> listEpochs() throws IOException {
     List<Path> epochs = new ArrayList<>();
     for (Path entry : PrivateFiles.list(setup.shards())) {
-      if (!Files.isDirectory(entry) || !PrivateFiles.list(entry).isEmpty())
+      if (!isReadableDirectory(entry) || !PrivateFiles.list(entry).isEmpty())
         epochs.add(entry);
     }
     return epochs;
   }
 
   /** Checks only the format. A restore with {@code --dry-run} shows whether shards give the root key. */
-  public List<Path> findUnusable() throws IOException {
-    List<Path> unusable = new ArrayList<>();
+  public List<String> findProblems() throws IOException {
+    List<String> problems = new ArrayList<>();
     for (Path epoch : listEpochs()) {
-      if (Files.isDirectory(epoch))
+      if (isReadableDirectory(epoch))
         PrivateFiles.list(epoch).stream().filter(file -> RecoveryFiles.isShardFile(file) && !containsShard(file))
-            .forEach(unusable::add);
+            .map(this::describeUnusable).forEach(problems::add);
+      else if (Files.isDirectory(epoch))
+        problems.add("the shards in " + epoch + " were not checked, because you may not read that directory");
     }
-    return unusable;
+    return problems;
+  }
+
+  private static boolean isReadableDirectory(Path path) {
+    return Files.isDirectory(path) && Files.isReadable(path);
+  }
+
+  private String describeUnusable(Path file) {
+    return file + " is unusable for a restore, because it is empty, damaged, encrypted or unreadable. Replace it with "
+        + "an intact copy, or move it away. Only the shards of the current root epoch can be exported again, with '"
+        + setup.command("certificate NAME --role recover")
+        + "' and 'spike operator shards export' into a new directory.";
   }
 
   private boolean containsShard(Path file) {
