@@ -112,6 +112,6 @@ class ExpiredVersionIT {
   void deleteDoesNotReportExpiredVersionAsCurrent() throws Exception {
     writeExpired("ended/current");
     assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\",\"versions\":[2]}").body())
-        .isEqualTo("{\"currentVersion\":0}");
+        .isEqualTo("{\"currentVersion\":0,\"warning\":\"version 2 does not exist and was skipped\"}");
   }
 }
