@@ -42,7 +42,7 @@ final class InitFinish extends InitVerb {
   public Command command() {
     return Command.named("finish", "[-- restore flags...]", "Bootstrap, grow or restore the cluster, and check it.",
         "Waits for the servers, and does what is due. Saves the recovery kit and new recovery shards, sets up your",
-        "context, and exits like 'spike status --check', or with 10 if a saved shard is damaged. You can run it again",
+        "context, and exits like 'spike status --check', or with 10 if a shard file is malformed. You can run it again",
         "at any time. It never bootstraps a cluster that had data, or beside backups.",
         "Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
             + "\n  spike init finish"
