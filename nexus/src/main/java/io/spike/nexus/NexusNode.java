@@ -38,6 +38,7 @@ public final class NexusNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NexusNode.class);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
+  private final Optional<PodHalt> podHalt;
   private final StartedComponents components;
   private final StoragePhase storage;
   private final ReplicationPhase replication;
@@ -64,17 +65,21 @@ public final class NexusNode implements AutoCloseable {
       UnaryOperator<RaftSettings> adjustSettings, InstantSource clock) throws IOException {
     StartedComponents components = new StartedComponents();
     TaskFailures taskFailures = new TaskFailures(clock);
+    RaftSettings settings = adjustSettings.apply(Startup.configureRaft(config, identity));
+    Optional<PodHalt> podHalt = Optional.ofNullable(config.statefulSet())
+        .map(_ -> new PodHalt(settings.halt(), PodHalt.SIGNAL_TIMEOUT));
     Startup startup = new Startup(config, identity, identity.current().id().toString(), auditStream, maxFeatureLevel,
-        adjustSettings.apply(Startup.configureRaft(config, identity)), clock, components, taskFailures);
+        podHalt.map(settings::withHalt).orElse(settings), clock, components, taskFailures);
     try {
-      return taskFailures.track(() -> new NexusNode(startup));
+      return taskFailures.track(() -> new NexusNode(startup, podHalt));
     } catch (IOException | RuntimeException e) {
       components.close();
       throw e;
     }
   }
 
-  private NexusNode(Startup startup) throws IOException {
+  private NexusNode(Startup startup, Optional<PodHalt> podHalt) throws IOException {
+    this.podHalt = podHalt;
     components = startup.components();
     ListenerTls tls = ListenerTls.load(startup.config());
     // Raft reports the node's status to its peers, but most of what the status describes needs Raft to start.
@@ -141,8 +146,12 @@ public final class NexusNode implements AutoCloseable {
     return replication.raft.rejoinRequired();
   }
 
-  /** Blocks while this node's pod is scaled away but the cluster still needs its vote; see {@link ScalingTask#awaitRemoval}. */
+  /**
+   * Call on SIGTERM. Blocks while this node's pod is scaled away but the cluster still needs its vote; see {@link
+   * ScalingTask#awaitRemoval}.
+   */
   void awaitRemoval() {
+    podHalt.ifPresent(PodHalt::onStopRequested);
     try {
       if (maintenance.scaling.isPresent()) {
         maintenance.scaling.get().awaitRemoval();

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +37,14 @@ class ScalingIT {
         assertThat(cluster.node(1).raft().members()).hasSize(3);
 
         cluster.restart(0);
-        await("the surplus nodes have exited", () -> cluster.halts().keySet().containsAll(Set.of(1, 2)));
+        await("nexus-3 has exited", () -> cluster.halts().containsKey(2));
+        stopping.interrupt();
+        await("nexus-2 knows that it was removed", () -> Files.exists(data.resolve("nexus-2/raft/removed")));
+        Awaitility.await("nexus-2 keeps running until its pod stops it").during(Duration.ofSeconds(2))
+            .until(() -> !cluster.halts().containsKey(1));
+        stopping = Thread.ofVirtual().start(cluster.node(1)::awaitRemoval);
+        Awaitility.await("nexus-2 has exited").atMost(PodHalt.SIGNAL_TIMEOUT.dividedBy(2))
+            .until(() -> cluster.halts().containsKey(1));
         stopping.interrupt();
         assertThat(cluster.node(0).raft().members()).containsExactly("nexus-1");
 

@@ -111,6 +111,7 @@ class RunbooksIT {
     pods.run(runbookCommands("Scale Nexus").replace("replicas=5", "replicas=3"));
 
     awaitVoters(3);
+    assertNoPreStopHookFailed();
     assertThat(runningContainers()).containsExactlyInAnyOrderElementsOf(others);
     writer.stopAndVerify();
     assertThat(writer.failures()).isEmpty();
@@ -392,8 +393,15 @@ class RunbooksIT {
     pods.run(upgrade + " --set nexus.replicas=2,nexus.confirmReplicas=2");
 
     awaitVoters(2);
+    assertNoPreStopHookFailed();
     assertThat(pods.run(ca)).isEqualTo(caIds);
     assertThat(pods.run("spike secret get kept")).contains("before");
+  }
+
+  /** A hook fails if its container exits meanwhile, and only sometimes does the pod then stay Terminating. */
+  private void assertNoPreStopHookFailed() {
+    assertThat(pods.run("kubectl -n spike get events -o jsonpath='{.items[*].reason}'")).contains("Killing")
+        .doesNotContain("FailedPreStopHook");
   }
 
   private static String sync(String bindings) {

@@ -26,4 +26,9 @@ public interface Halt {
    * @param cause what happened
    */
   void exit(String message, Throwable cause);
+
+  /** Like {@link #exit}, for a node that was removed from the cluster. That is not a fault, so this may wait first. */
+  default void exitAfterRemoval(String message, Throwable cause) {
+    exit(message, cause);
+  }
 }

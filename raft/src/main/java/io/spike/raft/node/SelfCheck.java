@@ -145,13 +145,15 @@ public final class SelfCheck {
       return;
     }
     Optional<String> removalReason = joinAnnouncer.removalReason();
-    if (removalReason.isPresent()) {
-      try {
-        MarkerFile.removed(settings).set(removalReason.get());
-      } catch (IOException e) {
-        LOG.warn("cannot record this node's removal from the cluster in {}", settings.directory(), e);
-      }
+    if (removalReason.isEmpty()) {
+      settings.halt().exit(message, new IllegalStateException(cause));
+      return;
     }
-    settings.halt().exit(removalReason.orElse(message), new IllegalStateException(cause));
+    try {
+      MarkerFile.removed(settings).set(removalReason.get());
+    } catch (IOException e) {
+      LOG.warn("cannot record this node's removal from the cluster in {}", settings.directory(), e);
+    }
+    settings.halt().exitAfterRemoval(removalReason.get(), new IllegalStateException(cause));
   }
 }
