@@ -79,7 +79,7 @@ class RunbooksIT {
         kubectl -n spike delete pod spike-keeper-0
         """);
     eventually().until(() -> pods.run("spike status || true").lines()
-        .anyMatch(line -> line.matches("spike-keeper-0 +holds-shard +(?!saved ).*")));
+        .anyMatch(line -> line.matches("spike-keeper-0 +holds-shard +failed.*")));
     assertThat(pods.run("! helm test spike -n spike --logs")).contains("Failed", "saved");
   }
 
