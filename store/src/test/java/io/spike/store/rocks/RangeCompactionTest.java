@@ -84,7 +84,9 @@ class RangeCompactionTest {
   @Test
   void runningCompactionIsCanceled() throws Exception {
     NativeLibrary.load();
-    try (RateLimiter limiter = new RateLimiter(1L << 30);
+    // A lower rate leaves the tokens of the current refill period, which must not be enough for the whole compaction.
+    long refillMicros = 1000;
+    try (RateLimiter limiter = new RateLimiter(1L << 30, refillMicros);
         Options options = new Options().setCreateIfMissing(true).setRateLimiter(limiter)
             .setCompressionType(CompressionType.NO_COMPRESSION);
         RocksDB db = RocksDB.open(options, directory.toString());
