@@ -268,6 +268,7 @@ test("spaces in an existing path are visible, and a new path cannot have them", 
 
   await link(page, "␣tenants").click();
   await link(page, "New secret").click();
+  await page.getByRole("heading", { name: "New secret" }).waitFor();
   await page.getByLabel("Key").fill("k");
   await button(page, "Save").click();
   await page.getByText("end with a name").waitFor();
