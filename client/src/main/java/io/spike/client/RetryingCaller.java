@@ -262,7 +262,8 @@ final class RetryingCaller implements AutoCloseable {
         if (failure.retryDecision() == RetryDecision.FINAL)
           throw toException(failure);
         // An attempt cut short by the deadline is less informative than the previous response.
-        if (lastFailure == null || failure.status() != 0 || remainingNanos() > 0)
+        // The JDK's HTTP client times out up to a millisecond early.
+        if (lastFailure == null || failure.status() != 0 || remainingNanos() > Duration.ofMillis(1).toNanos())
           failures.putLast(address, failure);
         lastFailure = mostInformativeFailure();
       }
