@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
 final class PodHalt implements Halt {
 
   /**
-   * A pod that is not being deleted gets no signal. Longer than the chart's preStop hook, and shorter than the time for
-   * which a removed node commits its access records before it responds.
+   * Limits the wait, because a pod that is not being deleted gets no SIGTERM. It must be longer than the chart's preStop
+   * hook. It must also end within {@code JournalDrain.SYNCHRONOUS_COMMIT_PERIOD}, after which the node would again keep
+   * access records only in its local journal.
    */
   static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(30);
 

@@ -398,7 +398,7 @@ class RunbooksIT {
     assertThat(pods.run("spike secret get kept")).contains("before");
   }
 
-  /** A hook fails if its container exits meanwhile, and only sometimes does the pod then stay Terminating. */
+  /** A node that exits too early always fails its hook, but only sometimes leaves its pod Terminating. */
   private void assertNoPreStopHookFailed() {
     assertThat(pods.run("kubectl -n spike get events -o jsonpath='{.items[*].reason}'")).contains("Killing")
         .doesNotContain("FailedPreStopHook");

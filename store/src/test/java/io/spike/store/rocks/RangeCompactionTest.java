@@ -84,7 +84,7 @@ class RangeCompactionTest {
   @Test
   void runningCompactionIsCanceled() throws Exception {
     NativeLibrary.load();
-    // A lower rate leaves the tokens of the current refill period, which must not be enough for the whole compaction.
+    // The limiter keeps its tokens when its rate is lowered. A short period leaves too few for the whole compaction.
     long refillMicros = 1000;
     try (RateLimiter limiter = new RateLimiter(1L << 30, refillMicros);
         Options options = new Options().setCreateIfMissing(true).setRateLimiter(limiter)
