@@ -220,7 +220,7 @@ public enum ProblemCode {
       "spike status --check"),
 
   CLOCK_BEHIND(Severity.WARNING,
-      "Changes are recorded with a wrong time.",
+      "Changes get a wrong time, nodes do not compare their data, and audit proofs may fail.",
       "Synchronize the nodes' clocks.",
       "spike status --check"),
 

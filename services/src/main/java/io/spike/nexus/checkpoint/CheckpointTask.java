@@ -43,6 +43,10 @@ public final class CheckpointTask implements AutoCloseable {
   private final CheckpointSchedule schedule;
   private final AtomicLong requestedUpTo = new AtomicLong();
   private final RunningTask running;
+  /** The tree size of the newest checkpoint that this task has seen. */
+  private long seenTreeSize;
+  /** When it first saw that checkpoint, in {@link System#nanoTime}. */
+  private long seenAtNanos;
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
   public CheckpointTask(EventStore store, RaftNode raft, InstantSource clock, String self) {
@@ -90,19 +94,31 @@ public final class CheckpointTask implements AutoCloseable {
   }
 
   private Duration tick() throws Exception {
+    CheckpointState lastCheckpoint = store.log().checkpointState();
+    if (lastCheckpoint.treeSize() != seenTreeSize) {
+      seenTreeSize = lastCheckpoint.treeSize();
+      seenAtNanos = System.nanoTime();
+    }
     Optional<Duration> interval = schedule.interval(requestedUpTo.get());
     if (interval.isEmpty()) {
       return TICK;
     }
-    CheckpointState lastCheckpoint = store.log().checkpointState();
-    long remaining = lastCheckpoint.time() + interval.get().toNanos()
-        - Math.max(Clocks.nanos(clock), store.state().logTime());
+    long remaining = interval.get().toNanos() - ageNanos(lastCheckpoint);
     if (lastCheckpoint.treeSize() > 0 && remaining > 0) {
       // A change may shorten the interval.
       return Duration.ofNanos(Math.min(remaining, TICK.toNanos()));
     }
     commitCheckpoint(COMMIT_TIMEOUT);
     return TICK;
+  }
+
+  /**
+   * Log time stands still while it is ahead of the clock, but compaction, and so erasure, needs checkpoints. The
+   * monotonic clock therefore counts too, unless the log itself enforces the interval by log time.
+   */
+  private long ageNanos(CheckpointState checkpoint) {
+    long age = Math.max(Clocks.nanos(clock), store.state().logTime()) - checkpoint.time();
+    return schedule.isDeferring() ? Math.max(age, System.nanoTime() - seenAtNanos) : age;
   }
 
   void tryCommitCheckpoint(Duration timeout) throws InterruptedException {

@@ -1,0 +1,63 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Routes;
+import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** After a fast clock is corrected, log time stands still. The work that needs checkpoints must go on. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // each test starts the cluster
+class PausedLogTimeIT {
+
+  private TestCluster cluster;
+  private EventStore store;
+  private AuditCaller superuser;
+
+  @BeforeEach
+  void signWithFastClockAndCorrectIt(@TempDir Path data) throws Exception {
+    cluster = TestCluster.ready(data, 1);
+    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+    store = cluster.leaderStore();
+    superuser = new AuditCaller(cluster, TestCluster.SUPERUSER);
+    superuser.ok(AuditEndpoints.SET_AUDIT_STORAGE.target(), "{'sizeLimit':524288}");
+
+    cluster.advanceAllClocks(Duration.ofHours(1));
+    superuser.put("tenants/gone/db", "{'password':'1'}");
+    long written = store.state().sequence();
+    TestCluster.await("the write is signed", () -> store.log().checkpointState().treeSize() >= written);
+    cluster.advanceAllClocks(Duration.ofHours(-1));
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void erasureOfTenantCompletes() throws Exception {
+    superuser.ok(Routes.TENANTS + "?action=erase", "{'name':'gone','confirm':'gone'}");
+
+    TestCluster.await("the erasure is certified",
+        () -> store.state().tenants().values().stream()
+            .anyMatch(tenant -> tenant.lifecycle().certificateSequence() != 0));
+  }
+
+  @Test
+  void newEntryCanBeProved() throws Exception {
+    superuser.put("tenants/kept/db", "{'password':'2'}");
+    long written = store.state().sequence();
+
+    assertThat(superuser.post(Routes.AUDIT_SPAN, "{'first':%d,'last':%d}".formatted(written, written)).status())
+        .isEqualTo(200);
+  }
+}
