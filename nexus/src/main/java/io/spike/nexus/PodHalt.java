@@ -1,5 +1,6 @@
 package io.spike.nexus;
 
+import io.spike.nexus.journal.JournalDrain;
 import io.spike.raft.model.Halt;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -16,10 +17,10 @@ final class PodHalt implements Halt {
 
   /**
    * Limits the wait, because a pod that is not being deleted gets no SIGTERM. It must be longer than the chart's preStop
-   * hook. It must also end within {@code JournalDrain.SYNCHRONOUS_COMMIT_PERIOD}, after which the node would again keep
+   * hook. It must also end within the period of synchronous commits, after which the node would again keep
    * access records only in its local journal.
    */
-  static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration SIGNAL_TIMEOUT = JournalDrain.SYNCHRONOUS_COMMIT_PERIOD.dividedBy(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(PodHalt.class);
 

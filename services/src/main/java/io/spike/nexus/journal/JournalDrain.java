@@ -28,7 +28,7 @@ public final class JournalDrain {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(30);
   /** Outlasts the removal, and ends by itself if the removal fails. */
-  private static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
+  public static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
 
   private final EventStore store;
   private final RaftNode raft;
