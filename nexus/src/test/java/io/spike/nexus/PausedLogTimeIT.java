@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.store.EventStore;
@@ -32,8 +33,7 @@ class PausedLogTimeIT {
     superuser.ok(AuditEndpoints.SET_AUDIT_STORAGE.target(), "{'sizeLimit':524288}");
 
     cluster.advanceAllClocks(Duration.ofHours(1));
-    superuser.put("tenants/gone/db", "{'password':'1'}");
-    long written = store.state().sequence();
+    long written = put("tenants/gone/db");
     TestCluster.await("the write is signed", () -> store.log().checkpointState().treeSize() >= written);
     cluster.advanceAllClocks(Duration.ofHours(-1));
   }
@@ -54,10 +54,13 @@ class PausedLogTimeIT {
 
   @Test
   void newEntryCanBeProved() throws Exception {
-    superuser.put("tenants/kept/db", "{'password':'2'}");
-    long written = store.state().sequence();
+    long written = put("tenants/kept/db");
 
     assertThat(superuser.post(Routes.AUDIT_SPAN, "{'first':%d,'last':%d}".formatted(written, written)).status())
         .isEqualTo(200);
+  }
+
+  private long put(String path) throws Exception {
+    return Position.parse(superuser.put(path, "{'password':'1'}")).sequence();
   }
 }

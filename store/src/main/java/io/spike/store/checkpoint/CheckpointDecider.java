@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 /** Accepts or rejects a proposed checkpoint, a signed Merkle tree head of the log, when it is applied. Pure. */
 public final class CheckpointDecider {
 
-  /** Minimum log time between two checkpoints, in nanoseconds. */
+  /** Minimum log time between two checkpoints, in nanoseconds, unless {@link #isScheduledByLeader}. */
   public static final long MIN_INTERVAL_NANOS = 1_000_000_000;
 
   private CheckpointDecider() {}
