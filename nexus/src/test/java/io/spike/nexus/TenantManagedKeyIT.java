@@ -152,6 +152,7 @@ class TenantManagedKeyIT {
 
       cluster.stop(2);
       cluster.restart(2);
+      cluster.awaitServing();
       awaitKeyEverywhere(cluster);
       ok(cluster.client(2, TENANT_PILOT).post(GET, "{\"path\":\"tenants/held/db\"}"));
 
