@@ -37,6 +37,7 @@ class ZonesIT {
   private static final String PROFILE = "deploy/helm/spike/profiles/enterprise.yaml";
   private static final String UPGRADE = "helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait --timeout 10m";
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+  private static final Duration MAX_RECONNECT = Duration.ofSeconds(30);
   /** Kubernetes sends DNS queries to the lost zone for all this time. */
   private static final Duration ZONE_LOSS = Duration.ofSeconds(20);
 
@@ -100,7 +101,8 @@ class ZonesIT {
 
     pods.run(UPGRADE + " --set-string image.tag=$TAG");
     awaitHealthy(1);
-    zones.spikeOn(1, "operator upgrade finalize --yes");
+    // The status shows what one node can reach. Another node may not have reached the node that restarted last.
+    eventually().atMost(MAX_RECONNECT).untilAsserted(() -> zones.spikeOn(1, "operator upgrade finalize --yes"));
 
     stop(writer);
     assertThat(writer.failures()).isEmpty();
