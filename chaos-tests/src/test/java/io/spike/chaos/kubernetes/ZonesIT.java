@@ -101,8 +101,10 @@ class ZonesIT {
 
     pods.run(UPGRADE + " --set-string image.tag=$TAG");
     awaitHealthy(1);
-    // The status shows what one node can reach. Another node may not have reached the node that restarted last.
-    eventually().atMost(MAX_RECONNECT).untilAsserted(() -> zones.spikeOn(1, "operator upgrade finalize --yes"));
+    // The upgrade check probes the members again, and the one that restarted last may not answer it yet.
+    eventually().atMost(MAX_RECONNECT)
+        .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("the node is unreachable"))
+        .until(() -> zones.spikeOn(1, "operator upgrade finalize --yes").contains("is at feature level"));
 
     stop(writer);
     assertThat(writer.failures()).isEmpty();
