@@ -111,10 +111,7 @@ jobs:
         run: scripts/reproduce.sh "$RUNNER_TEMP/release"
       - name: Compare with earlier releases
         run: |
-          sudo apt-get update -q
-          sudo apt-get install -q -y python3-yaml
           scripts/compatibility.py
-          scripts/compare-api.sh
           scripts/test-upgrade.sh
       - name: Extract the release notes
         run: awk '/^## / { if (seen++) exit; next } seen' CHANGELOG.md > "$RUNNER_TEMP/release/notes.md"

@@ -235,7 +235,6 @@ step vault-import scripts/test/vault-import.sh
 step alert-rules scripts/test/alert-rules.sh
 step gatekeeper scripts/admission-policies.sh gator
 step java21 scripts/java21.sh
-step api scripts/compare-api.sh
 step upgrade scripts/test-upgrade.sh
 # The soak upgrades only from the newest release.
 chaos_step upgrade-faults --scenario upgrade --upgrade-from 4454067

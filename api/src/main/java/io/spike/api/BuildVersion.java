@@ -4,7 +4,7 @@ package io.spike.api;
 public final class BuildVersion {
 
   /** Without a snapshot suffix; a test checks that it matches the project's version. */
-  public static final String CURRENT = "0.4.0";
+  public static final String CURRENT = "0.5.0";
 
   private BuildVersion() {}
 }

@@ -16,7 +16,7 @@ import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.identity.dev.HeldPorts;
-import io.spike.testkit.ReleasedMetrics;
+import io.spike.testkit.DocumentedMetrics;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -451,7 +451,7 @@ class VerifiedRotationIT extends DatabaseFixture {
     // The controller has all of its metrics only after a rotation.
     Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
       try (InputStream metrics = URI.create("http://127.0.0.1:" + healthPort + "/metrics").toURL().openStream()) {
-        ReleasedMetrics.ROTATOR.assertExportedIn(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
+        DocumentedMetrics.ROTATOR.assertExportedIn(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
       }
     });
   }

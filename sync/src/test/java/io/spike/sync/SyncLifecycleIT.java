@@ -1,6 +1,6 @@
 package io.spike.sync;
 
-import static io.spike.testkit.ReleasedMetrics.SYNC;
+import static io.spike.testkit.DocumentedMetrics.SYNC;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -28,7 +28,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     String release, boolean testRelease, Duration soakDuration, Path output) {
 
   /** The released commits, oldest first, that have all the routes that the workloads use. */
-  private static final List<String> RELEASES = List.of("4454067", "7814bfe", "72574ba", "e606db2");
+  private static final List<String> RELEASES = List.of("4454067", "7814bfe", "72574ba", "e606db2", "a50dcf9");
   private static final String FIRST_WITH_CONTINUOUS_BACKUP = "e606db2";
   private static final int MAX_RUNS = 1000;
   private static final int MAX_ROUNDS = 20;

@@ -118,7 +118,7 @@ public final class FeatureLevel {
   /** A node that supports this level keeps a rehearsal away from other systems, whatever the level of its log. */
   public static final int REHEARSALS = 6;
   /** The highest level that this version reads and writes. */
-  public static final int NEWEST = 7;
+  public static final int NEWEST = 8;
 
   /** The largest level that an entry can encode. */
   static final int MAX_ENCODABLE = 0xffff;

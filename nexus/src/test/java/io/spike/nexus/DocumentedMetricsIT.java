@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.testkit.ReleasedMetrics;
+import io.spike.testkit.DocumentedMetrics;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Some metrics exist only with backups or a server certificate, which the shared cluster does not have. */
 @Tag("clients")
-class ReleasedMetricsIT {
+class DocumentedMetricsIT {
 
   @Test
-  void leaderExportsEveryReleasedMetric(@TempDir Path directory) throws Exception {
+  void leaderExportsEveryDocumentedMetric(@TempDir Path directory) throws Exception {
     Map<String, String> variables = new HashMap<>(new WebAuthority(directory.resolve("web")).nodeVariables());
     variables.put("SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(directory.resolve("backups")).toString());
     variables.put("SPIKE_BACKUP_CONTINUOUS", "true");
@@ -43,7 +43,7 @@ class ReleasedMetricsIT {
         leader.wakeMetricScans();
         URI metrics = URI.create("http://127.0.0.1:" + leader.healthPort().orElseThrow() + "/metrics");
         try (InputStream response = metrics.toURL().openStream()) {
-          ReleasedMetrics.NEXUS.assertExportedIn(new String(response.readAllBytes(), UTF_8));
+          DocumentedMetrics.NEXUS.assertExportedIn(new String(response.readAllBytes(), UTF_8));
         }
       });
     }
