@@ -26,9 +26,9 @@ root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 export SPIKE_BUILD=never
 
 # Unused user IDs. All Java processes share one unix:path, so only the UID distinguishes the roles.
-declare -A uid=([nexus]=7001 [keeper]=7002 [bootstrap]=7003 [pilot]=7004)
+declare -A uid=([nexus]=7001 [keeper]=7002 [bootstrap]=7003 [pilot]=7004 [recover]=7005)
 declare -A id=([nexus]=/spike/nexus [keeper]=/spike/keeper [bootstrap]=/spike/bootstrap
-  [pilot]=/spike/pilot/role/superuser)
+  [pilot]=/spike/pilot/role/superuser [recover]=/spike/pilot/role/recover)
 base_port=${SPIRE_TEST_PORT:-18081}
 work=$(mktemp -d /tmp/spike-spire.XXXXXX)
 chmod 755 "$work"
@@ -151,6 +151,7 @@ as bootstrap "$root/spike" bootstrap
 again=$(as bootstrap "$root/spike" bootstrap 2>&1 | tail -n 1) || fail "the second bootstrap failed: $again"
 case $again in *already*) ;; *) fail "the second bootstrap did not report an initialized cluster: $again" ;; esac
 note "bootstrapped; second attempt: $again"
+as recover "$root/spike" operator shards export --dir "$work/recover/shards" > /dev/null
 printf 'swordfish' | spike secret put tenants/acme/db/creds user=app password=-
 [ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "cannot read the secret back"
 note "put and get work"

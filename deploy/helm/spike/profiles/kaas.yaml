@@ -5,7 +5,7 @@ log: {format: json}
 spread: {zones: required, nodes: required}
 priorityClass: {create: true}
 pilot: {enabled: false, onDemand: true}
-# Takes effect once you set backup.bucket.url or backup.existingClaim.
+# Requires backup.bucket.url or backup.existingClaim.
 backup: {continuous: true}
 
 # Keep SPIKE off the nodes that run tenants' pods. Give its nodes this label and this taint.

@@ -5,7 +5,7 @@ identity:
   files:
     # Renewed after two thirds of this time, so the servers outlast a weekend without cert-manager.
     certManager: {enabled: true, createIssuer: true, duration: 240h}
-require: {backupTarget: true, sealer: true}
+require: {sealer: true}
 log: {format: json}
 # The status counts pods, so it would not notice three replicas on one node.
 spread: {zones: preferred, nodes: required}

@@ -31,8 +31,8 @@
 {{- end }}
 
 {{- $missing := list }}
-{{- if and ($v.require).backupTarget (not (include "spike.target" .)) }}
-  {{- $missing = append $missing "a backup target (backup.bucket.url or backup.existingClaim)" }}
+{{- if and $v.backup.continuous (not (include "spike.target" .)) }}
+  {{- $missing = append $missing "a backup target for backup.continuous (backup.bucket.url or backup.existingClaim)" }}
 {{- end }}
 {{- if and ($v.require).sealer (not (include "spike.sealerKind" $v.keeper.sealer)) }}
   {{- $missing = append $missing "a sealer for unattended restarts (keeper.sealer)" }}

@@ -44,7 +44,7 @@ components:
     Message: { description: An explanation of the error, schema: { type: string } }
     Reason:
       description: Why the node is not ready. Sent only with status 503.
-      schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending, frozen] }
+      schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending, frozen, shards-not-exported] }
     Cause:
       description: Distinguishes errors that share a code. Treat an unknown value as `other`.
       schema: { type: string, enum: [other, invalid-token, explained-denial, jwt-rejected, secret-id-rejected, unknown-route, issuer-of-closed-tenant, node-not-waiting, already-unsealed] }

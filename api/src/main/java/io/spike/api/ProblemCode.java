@@ -322,7 +322,7 @@ public enum ProblemCode {
   /** Whether the problem can be a deliberate choice, which an operator may accept. */
   public boolean isAcceptable() {
     return switch (this) {
-      case SHARDS_NOT_EXPORTED, NO_BACKUP, BACKUP_ON_DATA_DISK, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE,
+      case NO_BACKUP, BACKUP_ON_DATA_DISK, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE,
           DISK_LOW,
           UPGRADE_NOT_FINALIZED, ROTATION_FAILING, RISKY_POLICIES, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED,
           KEEPER_NOT_CHECKED,

@@ -25,7 +25,9 @@ public enum Reason {
   /** The request needs a higher feature level. Retrying does not help until an operator completes the upgrade. */
   UPGRADE_PENDING,
   /** A planned move has stopped writes. Retrying on this cluster does not help unless an operator cancels the move. */
-  FROZEN;
+  FROZEN,
+  /** A new cluster accepts no secrets or keys. Retrying does not help until its root key can be recovered. */
+  SHARDS_NOT_EXPORTED;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -1,13 +1,9 @@
 package io.spike.bench;
 
-import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.client.SpikeClient;
-import io.spike.dev.ControlClient;
-import io.spike.dev.DevException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +70,6 @@ final class BackupCommand extends ReportingCommand {
     try (Cluster plain = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         Cluster shipping = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(),
             backupVariables(plain.directory()))) {
-      exportShards(shipping);
       printProgress("waiting for the first full backup");
       ShippingLag.awaitShipped(shipping, secrets);
       List<Series> throughput = measureThroughput(plain, shipping);
@@ -97,19 +92,6 @@ final class BackupCommand extends ReportingCommand {
       BUCKET_VARIABLES.stream().filter(System.getenv()::containsKey)
           .forEach(name -> variables.add(name + "=" + System.getenv(name)));
     return variables;
-  }
-
-  /** Nothing is safe before this. */
-  private static void exportShards(Cluster cluster) throws BenchException {
-    DevFile dev = cluster.devFile().orElseThrow();
-    try (ControlClient control = ControlClient.connect(dev);
-        Cluster recovery = RunningCluster.ofDev(dev, dev.addresses(),
-            control.request("as", "spiffe://" + dev.trustRoot() + "/spike/pilot/role/recover").getFirst().getFirst());
-        SpikeClient client = SpikeClient.open(recovery.settings())) {
-      client.recover().close();
-    } catch (IOException | DevException e) {
-      throw new BenchException("cannot export the recovery shards: " + e.getMessage(), e);
-    }
   }
 
   private List<Series> measureThroughput(Cluster plain, Cluster shipping) throws BenchException, InterruptedException {

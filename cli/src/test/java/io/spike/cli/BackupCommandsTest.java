@@ -36,13 +36,12 @@ class BackupCommandsTest {
   Path directory;
 
   @Test
-  void saveWarnsOfUnexportedRecoveryShardsAndRestoreWarnsOfLostRevocations() throws Exception {
+  void restoreWarnsOfLostRevocations() throws Exception {
     nexus.respond(Routes.BACKUP_SAVE, backup()).respond(Routes.BACKUP_RESTORE, 200, "{}");
     Shell shell = nexus.shell();
     shell.directory = directory;
 
-    assertThat(shell.run("operator backup save spike.backup").err())
-        .contains("its recovery shards have not been exported");
+    assertThat(shell.run("operator backup save spike.backup").exitCode()).isZero();
     assertThat(shell.run("operator backup restore spike.backup").err())
         .contains("everything after 2026-01-02T03:04:05", "including revocations");
   }

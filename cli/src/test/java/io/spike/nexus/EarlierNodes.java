@@ -13,8 +13,12 @@ public final class EarlierNodes {
 
   private EarlierNodes() {}
 
+  /** The node accepts secrets without an export of the recovery shards. */
   public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream audit, int maxFeatureLevel)
       throws IOException {
-    return NexusNode.start(config, identity, audit, maxFeatureLevel, settings -> settings, InstantSource.system());
+    NexusNode node = NexusNode.start(config, identity, audit, maxFeatureLevel, settings -> settings,
+        InstantSource.system());
+    node.liftFirstSecretGuard();
+    return node;
   }
 }

@@ -59,7 +59,7 @@ final class AttemptFailures {
       case 503 -> switch (reason) {
         case UNINITIALIZED -> RetryDecision.UNINITIALIZED;
         case TIMEOUT -> RetryDecision.UNKNOWN;
-        case UPGRADE_PENDING, FROZEN -> RetryDecision.FINAL;
+        case UPGRADE_PENDING, FROZEN, SHARDS_NOT_EXPORTED -> RetryDecision.FINAL;
         case null, default -> RetryDecision.TRY_ANOTHER_NODE;
       };
       default -> RetryDecision.FINAL;

@@ -242,7 +242,7 @@ class SpikeClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"UPGRADE_PENDING", "FROZEN"})
+  @EnumSource(names = {"UPGRADE_PENDING", "FROZEN", "SHARDS_NOT_EXPORTED"})
   void stateThatNeedsOperatorFailsWithoutRetry(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));
@@ -252,7 +252,8 @@ class SpikeClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = {"UPGRADE_PENDING", "FROZEN"})
+  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE,
+      names = {"UPGRADE_PENDING", "FROZEN", "SHARDS_NOT_EXPORTED"})
   void notReadyNodeFailsOverWithSameRequestId(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));

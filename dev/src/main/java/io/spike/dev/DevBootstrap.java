@@ -1,5 +1,8 @@
 package io.spike.dev;
 
+import io.spike.client.ClientSettings;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.Bootstrap;
@@ -26,11 +29,21 @@ final class DevBootstrap {
     try (SvidSource bootstrap = identities.svidSource("/spike/bootstrap")) {
       new Bootstrap(bootstrap, roles,
           new Bootstrap.Settings(keepers, nodes, keepers.size(), layout.threshold(), false, TIMEOUT), progress).run();
-    } catch (BootstrapException e) {
+      recordExport(nodes, identities, roles);
+    } catch (BootstrapException | SpikeException e) {
       throw new DevException("the cluster could not be bootstrapped: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new DevException("interrupted while bootstrapping the cluster", e);
+    }
+  }
+
+  /** {@link DevShardFile} keeps the same shards, but the cluster accepts secrets only once it knows of a copy. */
+  private static void recordExport(List<URI> nodes, DevIdentities identities, Roles roles) {
+    try (SvidSource recover = identities.svidSource("/spike/pilot/role/recover/dev");
+        SpikeClient client = SpikeClient.open(ClientSettings
+            .of(nodes.stream().map(URI::toString).toList(), recover, roles::isNexus).withDeadline(TIMEOUT))) {
+      client.recover().close();
     }
   }
 }

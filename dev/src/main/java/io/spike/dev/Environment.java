@@ -45,7 +45,7 @@ final class Environment {
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
     // A development cluster is disposable.
     variables.put("SPIKE_ACCEPTED_PROBLEMS",
-        "shards-not-exported,no-backup,backup-on-data-disk,sealed-after-restart,no-redundancy,zones-not-checked");
+        "no-backup,backup-on-data-disk,sealed-after-restart,no-redundancy,zones-not-checked");
     return variables;
   }
 

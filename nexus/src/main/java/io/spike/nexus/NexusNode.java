@@ -122,6 +122,11 @@ public final class NexusNode implements AutoCloseable {
     monitoring.scans.forEach(RunningTask::wake);
   }
 
+  /** For tests, so that a disposable cluster needs neither an export in its log nor a sealer. */
+  void liftFirstSecretGuard() {
+    replication.firstSecretGuard.lift();
+  }
+
   /** The bound HTTP port, also when port 0 was configured. */
   public int port() {
     return listeners.http.port();

@@ -13,6 +13,7 @@ import io.spike.nexus.comparison.ReplicaComparisons;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.seal.FirstSecretGuard;
 import io.spike.nexus.shipping.ContinuousBackup;
 import io.spike.nexus.storage.FlushTask;
 import io.spike.nexus.upgrade.Upgrades;
@@ -36,6 +37,7 @@ final class ReplicationPhase {
   final DiskReserve reserve;
   final LogReader reader;
   final WriteAdmission admission;
+  final FirstSecretGuard firstSecretGuard;
   final LogWriter writer;
 
   ReplicationPhase(Startup startup, StoragePhase storage, CompletableFuture<NodeState.Components> laterComponents)
@@ -72,11 +74,12 @@ final class ReplicationPhase {
     reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
         clock, continuous);
     admission = new WriteAdmission(store, reader::catchUp, storage.growth, state::quorumDiskSpace);
+    firstSecretGuard = new FirstSecretGuard(store, raft, reader::catchUp, admission);
     // Deadlines always follow the system's clock.
     writer = new LogWriter(store,
         (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)),
         InstantSource.system(),
-        reader::catchUp, admission, level -> Upgrades.requiredAction(store, raft, level, peers.reports()));
+        reader::catchUp, firstSecretGuard, level -> Upgrades.requiredAction(store, raft, level, peers.reports()));
     store.backups().setCheckpointRecorder(new BackupCheckpoints(store, writer, startup.id()));
     components.addTask(admission.startAging());
   }

@@ -6,6 +6,7 @@ import io.spike.api.ShardStorage;
 import io.spike.keeper.sealer.SealerAddress;
 import io.spike.keeper.sealer.SealerSettings;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +28,15 @@ class AutoUnsealIT {
   void clusterUnsealsAfterRotationAndSealerOutage() throws Exception {
     Path key = Files.write(data.resolve("key"), Base64.getEncoder().encode(Crypto.random(32)));
     Path hiddenKey = data.resolve("hidden-key");
-    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 1, FeatureLevel.NEWEST)) {
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
-      assertThat(pilot.post(SECRETS, "{\"path\":\"db\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
+      String secret = "{\"path\":\"db\",\"values\":{\"v\":\"x\"}}";
+      assertThat(pilot.post(SECRETS, secret).header("X-Spike-Reason")).isEqualTo("shards-not-exported");
       cluster.useSealers(index -> new SealerSettings(new SealerAddress.KeyFile(key), null, "keeper-" + index,
           data.resolve("shards-" + index)));
       restartKeepers(cluster);
       awaitStorage(cluster, ShardStorage.SAVED);
+      assertThat(pilot.post(SECRETS, secret).status()).isEqualTo(200);
 
       Files.move(key, hiddenKey);
       assertThat(pilot.post("/v1/operator/rotate", "{\"key\":\"root\",\"dropOldRecovery\":true}").status())

@@ -213,7 +213,7 @@ class EncryptionKeyRotationIT {
         new OperatorGrants(store, reader, writer, Instant::now));
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.CIPHER_ENCRYPT,
         ReservedPaths.CIPHER);
-    new TenantCipher(store, new Tenants(store, reader, writer, false), reader, SMALL.length, spool,
+    new TenantCipher(store, new Tenants(store, reader, writer, false), reader, writer, SMALL.length, spool,
         rotations::countEncryption)
         .encrypt(new Call(new Permissions(authorizer, access, ""), "r", ReadMode.DEFAULT, Call.deadlineFromNow()),
             SMALL);

@@ -52,12 +52,17 @@ class ProblemListIT {
     assertThat(client.post(target, body.replace('\'', '"')).status()).as(target).isEqualTo(200);
   }
 
+  private static void exportShards(TestCluster cluster) throws Exception {
+    post(cluster.client(0, "spiffe://spike.ist/spike/pilot/role/recover"), Routes.OPERATOR_RECOVER, "{}");
+  }
+
   @Test
   void statusAndMetricListSameProblems(@TempDir Path data) throws Exception {
     // The disk of the test machine may be nearly full.
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_KEEPER_ZONES", "a,a,b",
-        "SPIKE_ACCEPTED_PROBLEMS", "disk-low, no-redundancy,shards-not-exported"))) {
-      awaitUnaccepted(cluster, "no-backup", "sealed-after-restart", "zone-indispensable");
+        "SPIKE_ACCEPTED_PROBLEMS", "disk-low, no-redundancy"))) {
+      awaitUnaccepted(cluster, "shards-not-exported", "no-backup", "sealed-after-restart", "zone-indispensable");
+      exportShards(cluster);
 
       RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
       post(admin, "/v1/tenants", "{'name':'acme'}");
@@ -76,7 +81,7 @@ class ProblemListIT {
       cluster.advanceAllClocks(Duration.ofMinutes(20));
       awaitUnaccepted(cluster, "no-backup", "sealed-after-restart", "zone-indispensable", "tenants-not-checked");
 
-      for (String code : List.of("quorum-lost", "no-backups")) {
+      for (String code : List.of("quorum-lost", "no-backups", "shards-not-exported")) {
         cluster.setVariable("SPIKE_ACCEPTED_PROBLEMS", code);
         assertThatThrownBy(() -> cluster.config(0))
             .hasStackTraceContaining("contains '" + code + "'; only these problems can be accepted: ");
@@ -87,7 +92,8 @@ class ProblemListIT {
   @Test
   void clusterWithoutZonesIsNoAllClear(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3,
-        Map.of("SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart,shards-not-exported"))) {
+        Map.of("SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart"))) {
+      exportShards(cluster);
       awaitUnaccepted(cluster, "zones-not-checked");
     }
   }

@@ -9,6 +9,7 @@ import io.spike.api.RestoreRequest;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,9 +33,47 @@ class RootKeyRecoveryIT {
   private static final String SECRETS = "/v1/store/secrets";
   private static final String RECOVER = "/v1/operator/recover";
   private static final String RESTORE = "/v1/operator/restore";
+  private static final String ENCRYPT = "/v1/cipher/encrypt";
+  private static final String PLAINTEXT = "{\"plaintext\":\"eA==\"}";
+  private static final Map<String, String> FIRST_WRITES = Map.of(
+      SECRETS, "{\"path\":\"tenants/acme/db\",\"values\":{\"v\":\"x\"}}",
+      "/v1/secret/data/db", "{\"data\":{\"v\":\"x\"}}",
+      "/v1/transit/keys/orders", "{}",
+      "/v1/transit/encrypt/created-on-use", PLAINTEXT,
+      ENCRYPT, PLAINTEXT);
 
   @TempDir
   Path data;
+
+  @Test
+  void newClusterRefusesSecretsAndKeysUntilExport() throws Exception {
+    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 3, FeatureLevel.NEWEST)) {
+      RawHttps admin = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+      assertThat(admin.post("/v1/tenants", "{\"name\":\"acme\"}").status()).isEqualTo(200);
+      for (Map.Entry<String, String> write : FIRST_WRITES.entrySet()) {
+        Response refused = admin.post(write.getKey(), write.getValue());
+        assertThat(refused.status()).as(write.getKey()).isEqualTo(503);
+        assertThat(refused.body() + refused.header("X-Spike-Message")).contains("'spike operator shards export'");
+      }
+
+      recover(cluster, cluster.leader());
+
+      for (Map.Entry<String, String> write : FIRST_WRITES.entrySet()) {
+        assertThat(admin.post(write.getKey(), write.getValue()).status()).as(write.getKey()).isBetween(200, 204);
+      }
+    }
+  }
+
+  @Test
+  void upgradedClusterEncryptsWithoutExport() throws Exception {
+    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 1, FeatureLevel.RECOVERABLE_ROOT_KEY - 1)) {
+      cluster.upgrade(0, false);
+      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post(ENCRYPT, PLAINTEXT).status())
+          .isEqualTo(200);
+    }
+  }
 
   @Test
   void thresholdOfRecoveryShardsRestoresRootKeyAfterTotalOutage() throws Exception {

@@ -94,6 +94,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private int sealedNode = -1;
   /** The number of nodes in every node's member list. Each further node adds only itself. */
   private int founders;
+  private boolean guardsFirstSecret;
 
   private TestCluster(Path data, int size, Duration svidLife) throws IOException {
     super(svidLife);
@@ -191,15 +192,25 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
+  /** Like {@link #atFeatureLevel}, but refuses its first secret as in production. All other test clusters accept it. */
+  static TestCluster guardingFirstSecret(Path data, int size, int level) throws Exception {
+    TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
+    cluster.guardsFirstSecret = true;
+    return cluster.bootstrapAt(level);
+  }
+
   /** Like {@link #ready}, with nodes that report {@code level} as their highest, as an earlier release does. */
   public static TestCluster atFeatureLevel(Path data, int size, int level) throws Exception {
-    TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
-    cluster.maxFeatureLevel = level;
-    cluster.startAll();
-    cluster.bootstrap(false).run();
-    cluster.awaitServing();
-    cluster.awaitFeatureLevel(level);
-    return cluster;
+    return new TestCluster(data, size, Duration.ofHours(1)).bootstrapAt(level);
+  }
+
+  private TestCluster bootstrapAt(int level) throws Exception {
+    maxFeatureLevel = level;
+    startAll();
+    bootstrap(false).run();
+    awaitServing();
+    awaitFeatureLevel(level);
+    return this;
   }
 
   /** For nodes that start from now on. */
@@ -289,11 +300,15 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   void start(int index) throws IOException {
-    register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
+    NexusNode node = NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit, maxFeatureLevel,
         settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
             .withHalt((message, cause) -> halted(index, message, cause)),
-        () -> Instant.now().plus(nodeClockOffset)));
+        () -> Instant.now().plus(nodeClockOffset));
+    if (!guardsFirstSecret) {
+      node.liftFirstSecretGuard();
+    }
+    register(index, node);
     if (reusesConnections) {
       pools.put(index, new ConcurrentHashMap<>());
     }

@@ -23,6 +23,8 @@ public record GpgHolders(Cluster cluster, Operator operator) {
           .path("message").asString();
       operator.sendOrThrow(RECOVERER, Call.post(ROUTE + "confirm", Map.of("proof", gpg(name, challenge, "--decrypt"))));
     }
+    Await.until("the holders' shards are stored, so that the cluster accepts secrets",
+        () -> operator.status().path("rootKey").path("recovery").asLong() > 0);
   }
 
   /** Has two of the holders fetch their newest shards from the bucket, and decrypt them. */

@@ -177,12 +177,15 @@ class KubernetesIT {
                 --set-string image.repository="$REPOSITORY",image.tag="$TAG" --set tenancy.mode=dedicated,tenancy.tenant="$1" \
                 --set nexus.replicas=1,nexus.persistence.enabled=false,keeper.replicas=1,keeper.threshold=1 \
                 --set nexus.minReadySeconds=0,keeper.minReadySeconds=0,networkPolicy.enabled=false \
-                --set={nexus,keeper,bootstrap,pilot}.resources.requests.cpu=10m
+                --set={nexus,keeper,bootstrap,pilot,recovery}.resources.requests.cpu=10m
             }
             install acme
             install globex --set identity.selfSigned.existingSecret=acme-ca
             for workload in statefulset/{acme,globex}-nexus deployment/{acme,globex}-pilot; do
               kubectl -n spike-dedicated rollout status $workload --timeout=11m
+            done
+            for release in acme globex; do
+              kubectl spike -n spike-dedicated --release $release save-shards shards-$release
             done
             """);
   }

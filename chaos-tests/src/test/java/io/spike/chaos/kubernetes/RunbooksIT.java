@@ -62,7 +62,7 @@ class RunbooksIT {
         openssl rand -base64 32 > key
         kubectl -n spike create secret generic spike-sealer --from-file=key
         """);
-    install("keeper: {sealer: {keySecret: {name: spike-sealer}}}");
+    installWithoutExport("keeper: {sealer: {keySecret: {name: spike-sealer}}}");
     pods.run("helm test spike -n spike");
     SteadyWriter writer = SteadyWriter.start(pods);
 
@@ -131,6 +131,7 @@ class RunbooksIT {
     pods.awaitNodes(3, "unsealed");
     assertThat(apply(3)).doesNotContain("created");
     assertThat(pods.run("kubectl -n spike get pods -o name")).doesNotContain("spike-test");
+    runbook("Save the recovery shards");
     SteadyWriter writer = SteadyWriter.start(pods);
 
     // The only node that is meant to stay is down, so the other two must keep the quorum.
@@ -159,7 +160,6 @@ class RunbooksIT {
   @Test
   void quorumRunbookRecoversEverythingAfterTwoVolumesAreLost() throws Exception {
     install("");
-    runbook("Save the recovery shards");
     SteadyWriter writer = SteadyWriter.start(pods);
     // Only the leader is sure to have every acknowledged write at the moment when the others stop.
     pods.run("""
@@ -252,7 +252,6 @@ class RunbooksIT {
   void restoreIntoAnotherNamespaceKeepsSyncing() throws Exception {
     pods.run("kubectl create namespace web; kubectl create namespace later");
     install(sync("web: acme, later: acme"));
-    runbook("Save the recovery shards");
     pods.run(Pods.commands("getting-started/kubernetes.md", "Give a pod a secret"));
     String secretId = secretId();
     pods.run(
@@ -286,7 +285,6 @@ class RunbooksIT {
         kubectl -n spike create secret generic spike-sealer --from-file=key
         """);
     install("keeper: {sealer: {keySecret: {name: spike-sealer}}}\n" + sync("web: acme"));
-    runbook("Save the recovery shards");
     pods.run(Pods.commands("getting-started/kubernetes.md", "Give a pod a secret"));
     runbook("Save a backup");
     pods.run("spike secret delete " + DB + " --all");
@@ -318,7 +316,6 @@ class RunbooksIT {
   @Test
   void releaseWithoutPilotIsReinstalledOverKeptVolumes() throws Exception {
     install("pilot: {enabled: false, onDemand: true}");
-    runbook("Save the recovery shards");
     assertThat(runbook("Run a superuser command")).contains("unsealed");
     pods.run("spike secret put kept value=before");
     runbook("Save a backup");
@@ -335,7 +332,6 @@ class RunbooksIT {
   @Test
   void recoveryShardsUnsealAfterTotalOutage() throws Exception {
     install("");
-    runbook("Save the recovery shards");
     pods.deleteAll();
     pods.awaitNodes(3, "sealed");
 
@@ -382,6 +378,10 @@ class RunbooksIT {
         git -C deploy/.. archive 7814bfe deploy/helm deploy/monitoring | tar -C released -x
         helm install spike released/deploy/helm/spike -n spike --create-namespace -f values.yaml --wait \
           --set-string image.tag="${SPIKE_TEST_RELEASED_TAG:-$TAG}"
+        kubectl -n spike create job export --from=cronjob/spike-recover
+        kubectl -n spike wait job/export --for=jsonpath='{.status.ready}'=1 --timeout=2m
+        kubectl -n spike exec job/export -- spike operator recover
+        kubectl -n spike delete job/export
         spike secret put kept value=before
         """);
     String ca = "kubectl -n spike get secret/spike-ca configmap/spike-bundle -o jsonpath='{..metadata.uid}'";
@@ -418,7 +418,12 @@ class RunbooksIT {
         """.formatted(more));
   }
 
-  private void install(String values) {
+  private void install(String values) throws IOException {
+    installWithoutExport(values);
+    runbook("Save the recovery shards");
+  }
+
+  private void installWithoutExport(String values) {
     writeValues(values);
     pods.run("helm install spike deploy/helm/spike -n spike --create-namespace -f values.yaml --wait --timeout 10m");
   }
@@ -427,7 +432,6 @@ class RunbooksIT {
     MinioPod minio = MinioPod.start(pods);
     minio.prepareNamespace("spike");
     install(MinioPod.VALUES);
-    runbook("Save the recovery shards");
     awaitStatus("no later changes");
     return minio;
   }

@@ -75,13 +75,14 @@ class ZonesIT {
   @Test
   @Order(1)
   void previousReleaseStartsOneNodeAndKeeperInEachZone() throws Exception {
-    // The profile's CPU requests would not fit on a small machine.
+    // The profile's CPU requests would not fit on a small machine, and this cluster has no backup target.
     pods.run("""
         cat > values.yaml <<END
         image: {repository: "$REPOSITORY", tag: "$TAG"}
         identity: {spire: {hostPath: /run/spire, clusterSPIFFEIDs: {classless: true}}}
         nexus: {resources: {requests: {cpu: 300m, memory: 1Gi}, limits: {memory: 1Gi}}}
         keeper: {resources: {requests: {cpu: 100m}}}
+        backup: {continuous: false}
         END
         helm install spike "$SPIKE_TEST_RELEASE/deploy/helm/spike" -n spike --create-namespace --wait --timeout 10m \\
           -f "$SPIKE_TEST_RELEASE/%s" -f values.yaml --set image.tag=released

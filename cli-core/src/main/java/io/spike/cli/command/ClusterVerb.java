@@ -83,7 +83,8 @@ public abstract class ClusterVerb implements Verb {
       if (e.errorCause() == ErrorCause.ALREADY_UNSEALED)
         ResultCode.ALREADY_UNSEALED.record(console);
       if (e.kind() == SpikeException.Kind.UNAVAILABLE
-          || (e.kind() == SpikeException.Kind.NOT_READY && e.reason() != Reason.FROZEN))
+          || (e.kind() == SpikeException.Kind.NOT_READY && e.reason() != Reason.FROZEN
+              && e.reason() != Reason.SHARDS_NOT_EXPORTED))
         ResultCode.NEXUS_UNAVAILABLE.record(console);
       throw CallErrors.of(e, write);
     }

@@ -48,9 +48,6 @@ public final class BackupSave extends ClusterVerb {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
       }
       BackupInspector.print(backup, console);
-      if (!backup.cluster().hasRecoveryShards())
-        console.notice("this backup cannot be restored yet, because its recovery shards have not been exported; run "
-            + "'spike operator shards export' now");
       return ExitCode.OK;
     };
   }

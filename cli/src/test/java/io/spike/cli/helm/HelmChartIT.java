@@ -41,12 +41,13 @@ class HelmChartIT {
   private static final String PROFILE = "-f " + Helm.CHART + "/profiles/";
   private static final String SYNC = "--set sync.enabled=true,sync.cluster=prod,sync.bindings.web=acme ";
   private static final String DEFAULTS = "";
-  private static final String ENTERPRISE = PROFILE + "enterprise.yaml --set backup.existingClaim=backups ";
-  private static final String SMALL = PROFILE
-      + "small.yaml --set backup.existingClaim=backups,keeper.sealer.keySecret.name=sealer ";
-  private static final String KAAS = PROFILE
+  private static final String TARGET = "--set backup.existingClaim=backups ";
+  private static final String ENTERPRISE = TARGET + PROFILE + "enterprise.yaml ";
+  private static final String SMALL = TARGET + PROFILE + "small.yaml --set keeper.sealer.keySecret.name=sealer ";
+  private static final String KAAS = TARGET + PROFILE
       + "kaas.yaml --set networkPolicy.extraClients[0].ipBlock.cidr=10.0.0.0/8 --set-json nexus.extraEnv=[] ";
-  private static final String SAAS = PROFILE + "saas.yaml --set tenancy.tenant=acme,tenancy.soleTenantNodes=true ";
+  private static final String SAAS = TARGET + PROFILE
+      + "saas.yaml --set tenancy.tenant=acme,tenancy.soleTenantNodes=true ";
   private static final String OPTIONS = SYNC
       + """
           --set trustDomain=example.org,identity.mode=files,identity.files.bundleConfigMap=roots,sync.rollout=true
@@ -144,12 +145,13 @@ class HelmChartIT {
   @Test
   void continuousBackupNeedsItsValueAndTarget() throws Exception {
     String variable = "SPIKE_BACKUP_CONTINUOUS";
-    String claim = "--set backup.existingClaim=backups";
-    for (String options : List.of(ENTERPRISE, KAAS + claim, SAAS + claim)) {
+    for (String options : List.of(SMALL, ENTERPRISE, KAAS, SAAS)) {
       assertThat(environment(render(options), "nexus")).containsEntry(variable, "true");
+      assertThat(Helm.offline(directory).release("template", "spike", options.replace(TARGET, "")).failed())
+          .contains("require a backup target");
     }
-    String earlierValues = claim + ",backup.continuous=null,recovery.fromTarget=null";
-    for (String options : List.of(KAAS, OPTIONS, earlierValues)) {
+    String earlierValues = TARGET + "--set backup.continuous=null,recovery.fromTarget=null,require.backupTarget=true";
+    for (String options : List.of(OPTIONS, earlierValues)) {
       assertThat(environment(render(options), "nexus")).doesNotContainKey(variable);
     }
   }
@@ -649,8 +651,7 @@ class HelmChartIT {
 
   private static void upgradesKeepTheCaAndTheMembership(KubeApiServer server, Helm helm) throws Exception {
     String dedicated = "--set tenancy.mode=dedicated,tenancy.tenant=acme,tenancy.soleTenantNodes=true";
-    assertThat(helm.release("install", "live", dedicated + ",backup.continuous=true").succeeded()).contains(
-        "for evaluation only", "no effect without a target",
+    assertThat(helm.release("install", "live", dedicated).succeeded()).contains("for evaluation only",
         "as a reboot", "Set keeper.sealer", "save-shards", "label namespace live spike.ist/system=true");
     // What the CA's Job would create, and a pod of an earlier chart.
     server.create("/api/v1/namespaces/live/secrets", """

@@ -122,7 +122,8 @@ class KubectlPluginZonesIT {
 
   private void apply(String values) throws Exception {
     Files.writeString(directory.resolve("release.yaml"), helm.release("template", namespace(),
-        "-f " + Helm.CHART + "/profiles/enterprise.yaml --set identity.spire.clusterSPIFFEIDs.enabled=false" + values)
+        "-f " + Helm.CHART + "/profiles/enterprise.yaml --set identity.spire.clusterSPIFFEIDs.enabled=false"
+            + ",backup.continuous=false" + values)
         .succeeded());
     run("kubectl", "apply --server-side --validate=false -f ~/release.yaml").succeeded();
   }

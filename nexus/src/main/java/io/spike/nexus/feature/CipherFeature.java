@@ -27,7 +27,7 @@ public final class CipherFeature {
 
   public static List<SpikeRoute<?>> routes(NodeContext node, TenantRotations rotations) throws IOException {
     List<SpikeRoute<?>> routes = new ArrayList<>(CipherRoutes.of(
-        new TenantCipher(node.store(), node.tenants(), node.reader(), node.config().maxCipherBytes(),
+        new TenantCipher(node.store(), node.tenants(), node.reader(), node.writer(), node.config().maxCipherBytes(),
             node.config().dataDirectory().resolve("spool"), rotations::countEncryption),
         new CipherKeyImport(node.store(), node.tenants(), node.reader(), node.writer())));
     if (!node.config().isLite()) {

@@ -6,6 +6,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.CompromisedKeyGuard;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
@@ -28,6 +29,7 @@ final class CallerCipherKeys {
 
   private final EventStore store;
   private final LogReader reader;
+  private final LogWriter writer;
   private final Tenants tenants;
   private final Consumer<String> onEncryption;
   private final Map<Integer, KeyEntry> keyEntries = new ConcurrentHashMap<>();
@@ -35,10 +37,12 @@ final class CallerCipherKeys {
   /** The entry that introduced a tenant's current cipher key. */
   private record KeyEntry(int epoch, long sequence) {}
 
-  CallerCipherKeys(EventStore store, LogReader reader, Tenants tenants, Consumer<String> onEncryption) {
+  CallerCipherKeys(EventStore store, LogReader reader, LogWriter writer, Tenants tenants,
+      Consumer<String> onEncryption) {
     this.onEncryption = onEncryption;
     this.store = store;
     this.reader = reader;
+    this.writer = writer;
     this.tenants = tenants;
   }
 
@@ -51,6 +55,7 @@ final class CallerCipherKeys {
 
   /** Runs an encryption. Like any first write, it creates a missing tenant if automatic creation is enabled. */
   <T> Result<T> runEncryption(Call call, KeyOperation<T> work) throws Exception {
+    writer.admitEncryption(call);
     String name = call.principal().tenant();
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.getOrCreate(call, name);

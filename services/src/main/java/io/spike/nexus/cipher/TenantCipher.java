@@ -3,6 +3,7 @@ package io.spike.nexus.cipher;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import java.io.IOException;
@@ -26,9 +27,9 @@ public final class TenantCipher {
    * @param spoolDirectory a directory for large ciphertexts, private to this node
    * @param onEncryption called with the tenant's name after each encryption
    */
-  public TenantCipher(EventStore store, Tenants tenants, LogReader reader, int maxBytes, Path spoolDirectory,
-      Consumer<String> onEncryption) throws IOException {
-    this.keys = new CallerCipherKeys(store, reader, tenants, onEncryption);
+  public TenantCipher(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, int maxBytes,
+      Path spoolDirectory, Consumer<String> onEncryption) throws IOException {
+    this.keys = new CallerCipherKeys(store, reader, writer, tenants, onEncryption);
     this.largeBlobCipher = new LargeBlobCipher(keys, CiphertextSpool.create(spoolDirectory));
     this.maxBytes = maxBytes;
   }

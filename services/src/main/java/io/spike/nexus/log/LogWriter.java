@@ -259,6 +259,11 @@ public final class LogWriter {
     return accepted;
   }
 
+  /** Call before returning a ciphertext, which depends on this cluster's keys like a stored secret. */
+  public void admitEncryption(Call call) throws Exception {
+    gate.admitEncryption(call.deadline());
+  }
+
   /** Encrypts a control entry with the current keys. */
   @FunctionalInterface
   public interface EncryptedProposalSupplier {

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Decides whether there is room for a caller's write. A node's own writes, such as pruning, do not pass through it. */
+/** Decides whether to admit a caller's write. A node's own writes, such as pruning, do not pass through it. */
 @FunctionalInterface
 public interface WriteGate {
 
@@ -23,4 +23,7 @@ public interface WriteGate {
 
   /** Returns the outcome of {@code submit}, or throws a {@link io.spike.nexus.call.Failure} without calling it. */
   Outcome pass(Write write, Callable<Outcome> submit) throws Exception;
+
+  /** Throws a {@link io.spike.nexus.call.Failure} if callers must not depend on a cipher key yet. */
+  default void admitEncryption(Instant deadline) throws Exception {}
 }

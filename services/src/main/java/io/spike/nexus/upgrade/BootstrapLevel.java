@@ -24,7 +24,7 @@ public final class BootstrapLevel {
   }
 
   /** 0 if the first entry does not record it, or while this node is sealed or installing a snapshot. */
-  static int read(EventStore store) {
+  public static int read(EventStore store) {
     try {
       return store.history().descriptor(FIRST_ENTRY).map(first -> parse(first.policy())).orElse(0);
     } catch (SealedException | IllegalStateException _) {
