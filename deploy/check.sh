@@ -81,26 +81,26 @@ store_secret() {
     kill -0 "$dev" 2> /dev/null || { cat "$work/err" >&2; fail "'spike dev' exited"; }
     sleep 0.2
   done
-  (there "$spike" secret put tenants/shop/db/creds user=shop password=s3cret)
-  [ "$( (there "$spike" secret get tenants/shop/db/creds password) 2> "$work/err")" = s3cret ] || fail "cannot read the secret back: $(cat "$work/err")"
+  (there "$spike" secret put shop/db/creds user=shop password=s3cret)
+  [ "$( (there "$spike" secret get shop/db/creds password) 2> "$work/err")" = s3cret ] || fail "cannot read the secret back: $(cat "$work/err")"
 }
 store_secret "$spike"
 [ "${SPIKE_PACKAGE_CACHES-}" = no ] || grep -q /server.aot "/proc/$dev/maps" || fail "'spike dev' runs without its AOT cache"
 echo "the archive stored a secret"
-(there "$spike" secret patch tenants/shop/db/creds password=n3w)
+(there "$spike" secret patch shop/db/creds password=n3w)
 # shellcheck disable=SC2016 # expanded by the inner shell
-[ "$( (there "$spike" run tenants/shop/db/creds -- bash -c 'echo "$user, $password"'))" = 'shop, n3w' ] || fail "'spike run' did not pass the secret"
+[ "$( (there "$spike" run shop/db/creds -- bash -c 'echo "$user, $password"'))" = 'shop, n3w' ] || fail "'spike run' did not pass the secret"
 [ "$( (there "$spike" status -f json) | grep -c '"seal": "unsealed"')" = 3 ] || fail "'spike status' does not show three unsealed nodes"
 reader=spiffe://spike.ist/apps/shop
-(there "$spike" access grant $reader tenants/shop/ --as reader) > /dev/null
-[ "$( (there "$spike" dev as $reader -- "$spike" secret get tenants/shop/db/creds password))" = n3w ] || fail "the grant gave no access"
+(there "$spike" access grant $reader shop/ --as reader) > /dev/null
+[ "$( (there "$spike" dev as $reader -- "$spike" secret get shop/db/creds password))" = n3w ] || fail "the grant gave no access"
 echo "the archive ran the quick start"
 
 # ---- The client archive
 variables=$( (there "$spike" dev env))
 tar -C "$work" -xzf "$packages"/spike-client-*.tar.gz
 has_notices "$work"/spike-client-*
-[ "$( (there JAVA_HOME="$jdk" "$work"/spike-client-*/bin/spike secret get tenants/shop/db/creds password))" = n3w ] ||
+[ "$( (there JAVA_HOME="$jdk" "$work"/spike-client-*/bin/spike secret get shop/db/creds password))" = n3w ] ||
   fail "the client archive cannot read the secret"
 echo "the client archive read a secret"
 
@@ -132,11 +132,11 @@ sed 's/^/  /' tree
 if grep -Eiq 'ratis|rocksdb|jetty|netty|grpc' tree; then
   fail "the client depends on server libraries"
 fi
-(eval "$variables" && "${user[@]}" "$client_jdk/bin/java" -cp "target/classes:$(cat classpath)" example.FirstSecret tenants/shop/db/java) \
+(eval "$variables" && "${user[@]}" "$client_jdk/bin/java" -cp "target/classes:$(cat classpath)" example.FirstSecret shop/db/java) \
   > "$work/read" 2> "$work/err" || { cat "$work/err" >&2; fail "the Java program failed"; }
 grep -q 'has .*password' "$work/read" || fail "the Java program did not read the secret: $(cat "$work/read")"
 cd "$work/home"
-[ "$( (there "$spike" secret get tenants/shop/db/java user) 2> /dev/null)" = shop ] || fail "the secret that the Java program stored was not found"
+[ "$( (there "$spike" secret get shop/db/java user) 2> /dev/null)" = shop ] || fail "the secret that the Java program stored was not found"
 echo "the Java program stored a secret"
 echo "the Java program read it on $("$client_jdk/bin/java" --version | sed -n 1p)"
 stop

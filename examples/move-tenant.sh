@@ -46,6 +46,7 @@ begin new 23643
 ready old
 
 echo "-- undo a mistake"
+at old tenant create acme > /dev/null
 at old secret put tenants/acme/db/creds password=right 2> /dev/null
 at old secret put tenants/acme/api/key key=1 2> /dev/null
 before=$(at old status -f json | sed -n 's/.*"position": *"\([0-9.]*\)".*/\1/p' | head -1)

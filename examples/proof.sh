@@ -37,6 +37,7 @@ show() {
   "$root/spike" "$@"
 }
 
+"$root/spike" tenant create acme > /dev/null
 show secret put tenants/acme/db/creds user=app password=s3cret
 show secret put tenants/acme/db/creds user=app password=n3w
 show secret destroy tenants/acme/db/creds --versions 1

@@ -55,8 +55,9 @@ may_not() {
 # A well-formed shard as input for 'operator shards submit'.
 printf 'spike:1:%064d\n' 1 > "$home/shard"
 
-# The operator writes secrets for both tenants.
+# The operator creates both tenants, and writes secrets for them.
 for tenant in pepsi coca; do
+  spike tenant create "$tenant" > /dev/null
   spike secret put "tenants/$tenant/db/credentials" user="$tenant" 2> /dev/null
   spike secret put "tenants/$tenant/api/keys" key="$tenant" 2> /dev/null
 done

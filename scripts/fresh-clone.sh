@@ -52,8 +52,8 @@ until grep -qx ready "$work/dev.txt"; do
 done
 note "./spike dev: built and ready after $((SECONDS - begun)) s"
 eval "$(./spike dev env)"
-./spike secret put tenants/acme/db/creds user=app password=s3cret
-[ "$(./spike secret get tenants/acme/db/creds password)" = s3cret ] || fail "the secret did not come back"
+./spike secret put acme/db/creds user=app password=s3cret
+[ "$(./spike secret get acme/db/creds password)" = s3cret ] || fail "the secret did not come back"
 kill "$dev"
 ended=0
 wait "$dev" || ended=$?

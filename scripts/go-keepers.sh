@@ -41,7 +41,7 @@ within() {
 # status EXPRESSION: evaluates the expression on the cluster status s, even if the cluster is unhealthy.
 status() { { spike status -f json || true; } | python3 -c "import json, sys; s = json.load(sys.stdin); sys.exit(not ($1))"; }
 whole() { status 's["leader"] and all(n["seal"] == "unsealed" for n in s["nodes"]) and all(k["state"] == "holds-shard" for k in s["keepers"])'; }
-value() { [ "$(spike secret get tenants/acme/db user)" = app ]; }
+value() { [ "$(spike secret get acme/db user)" = app ]; }
 
 lose_nodes() {
   for n in 1 2 3; do spike dev kill --data "$work/data" "nexus-$n" > "$work/out" 2>&1; done
@@ -54,7 +54,7 @@ setsid "$root/spike" dev --data "$work/data" > "$work/dev.log" 2>&1 &
 pids+=($!)
 within 60 'a cluster with Java Keepers is ready' grep -q '^ready' "$work/dev.log"
 eval "$(spike dev env --data "$work/data")"
-spike secret put tenants/acme/db user=app > "$work/out"
+spike secret put acme/db user=app > "$work/out"
 
 for n in 1 2 3; do
   port=$(spike status -f json | python3 -c "

@@ -152,11 +152,11 @@ again=$(as bootstrap "$root/spike" bootstrap 2>&1 | tail -n 1) || fail "the seco
 case $again in *already*) ;; *) fail "the second bootstrap did not report an initialized cluster: $again" ;; esac
 note "bootstrapped; second attempt: $again"
 as recover "$root/spike" operator shards export --dir "$work/recover/shards" > /dev/null
-printf 'swordfish' | spike secret put tenants/acme/db/creds user=app password=-
-[ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "cannot read the secret back"
+printf 'swordfish' | spike secret put acme/db/creds user=app password=-
+[ "$(spike secret get acme/db/creds password)" = swordfish ] || fail "cannot read the secret back"
 note "put and get work"
 denied=0
-as keeper "$root/spike" secret get tenants/acme/db/creds > "$work/denied.log" 2>&1 || denied=$?
+as keeper "$root/spike" secret get acme/db/creds > "$work/denied.log" 2>&1 || denied=$?
 [ "$denied" = 3 ] || fail "a Keeper's identity was not denied; the exit code was $denied: $(cat "$work/denied.log")"
 spike status
 
@@ -176,9 +176,9 @@ sleep "$agent_stop_seconds"
 same_processes
 start_agent
 begun=$SECONDS
-until_true 60 "writes to work after the agent restart" spike secret put tenants/acme/after agent=back
+until_true 60 "writes to work after the agent restart" spike secret put acme/after agent=back
 note "agent restarted: writes work again after $((SECONDS - begun)) s"
-[ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "the old secret is gone"
+[ "$(spike secret get acme/db/creds password)" = swordfish ] || fail "the old secret is gone"
 same_processes
 # Keepers are checked every few seconds, and were unreachable while their SVIDs were expired.
 all_keepers_hold() { [ "$(spike status | grep -c 'holds-shard')" = 3 ]; }

@@ -18,6 +18,7 @@ pilot=spiffe://spike.ist/spike/pilot/role
 secret=tenants/acme/db/creds
 first_level_with_backups=3
 first_level_with_all_records=5
+first_level_with_explicit_tenants=8
 
 "$new" version > /dev/null
 work=$(mktemp -d -t spike-upgrade.XXXXXX)
@@ -58,6 +59,7 @@ eventually() {
 }
 
 write_data() { # launcher
+  [ "$(release_level "$release")" -lt $first_level_with_explicit_tenants ] || "$1" tenant create acme
   "$1" secret put $secret password=first
   "$1" secret put $secret password=second
   "$1" secret put tenants/acme/deleted password=restored

@@ -2,7 +2,7 @@
 # Has 'spike rotator' rotate the password of a temporary PostgreSQL server while the example application serves requests.
 # Then a person who knows the password loses access, and 'spike audit rotation-debt --rotate' invalidates it.
 # Needs PostgreSQL's server programs, curl, and a running development cluster: eval "$(./spike dev env)"
-# It writes secrets below tenants/acme/, and two grants.
+# It creates the tenant acme if that is missing, and writes secrets and two grants there.
 #
 # Usage: demo.sh [--crashes]      --crashes rotates ten times, and kills the controller after a different step each time.
 set -euo pipefail
@@ -79,6 +79,7 @@ EOF
 
 jdbc=jdbc:postgresql://127.0.0.1:$PGPORT/postgres
 secret=tenants/acme/db
+spike tenant get acme > /dev/null 2>&1 || spike tenant create acme > /dev/null
 printf %s "$admin_password" | spike secret put tenants/acme/db-admin username=rotator password=- > /dev/null
 printf %s "$password" | spike secret put $secret username=shop_a password=- "url=$jdbc" > /dev/null
 spike secret metadata put $secret --non-secret-key username --non-secret-key url > /dev/null 2>&1

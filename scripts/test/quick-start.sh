@@ -6,7 +6,7 @@ set -euo pipefail
 spike=$(cd -P "$(dirname "${1:?usage: quick-start.sh LAUNCHER [FLAG...]}")" && pwd)/${1##*/}
 shift
 work=$(mktemp -d "${TMPDIR:-/tmp}/spike-quick-start.XXXXXX")
-secret=tenants/acme/db/creds
+secret=acme/db/creds
 dev=
 cd "$work"
 unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL SPIKE_TOKEN SPIKE_CONTEXT

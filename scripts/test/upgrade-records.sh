@@ -45,6 +45,7 @@ as_recover() { "$spike" dev as --data-dir "$data" spiffe://spike.ist/spike/pilot
 
 store_records() {
   mkdir "$files"
+  "$spike" tenant create "$tenant"
   "$spike" secret put "$secret" password=stored
   "$spike" secret rotation set "$secret" --key password --every 30d
   "$spike" mount put kv --tenant "$tenant"

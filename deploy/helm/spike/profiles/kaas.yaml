@@ -28,8 +28,6 @@ nexus:
   resources:
     requests: {cpu: 2, memory: 4Gi}
     limits: {cpu: 2, memory: 4Gi}
-  # A tenant exists only after the operator has created it, with its limits.
-  autoCreateTenants: false
 keeper:
   replicas: 5
   threshold: 3

@@ -3,6 +3,7 @@ package io.spike.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.SecretValues;
+import io.spike.api.TenantRequest;
 import io.spike.bench.growth.ReferenceLoad;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
@@ -55,6 +56,7 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
 
   private static void writeSecrets(SpikeClient admin) {
     for (int tenant = 1; tenant <= ReferenceLoad.TENANTS; tenant++) {
+      admin.tenants().create(TenantRequest.of(ReferenceLoad.tenantName(tenant)));
       for (int secret = 0; secret < ReferenceLoad.SECRETS_PER_TENANT; secret++) {
         try (SecretValues values = SecretValues
             .owning(Map.of(SecretAccess.VALUE_KEY, "x".repeat(256).getBytes(UTF_8)))) {

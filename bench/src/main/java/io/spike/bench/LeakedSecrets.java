@@ -6,6 +6,7 @@ import io.spike.api.OpenIncidentRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.SecretValues;
+import io.spike.api.TenantRequest;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.context.DevFile;
 import io.spike.client.SpikeClient;
@@ -87,6 +88,7 @@ final class LeakedSecrets implements AutoCloseable {
   /** A new tenant discards what the nodes have cached about all values. Destroying a value would also start an erasure. */
   void discardCaches() {
     scratchTenants++;
+    client.tenants().create(TenantRequest.of("scratch-" + scratchTenants));
     put("tenants/scratch-" + scratchTenants + "/scratch", secrets + scratchTenants);
   }
 

@@ -7,6 +7,7 @@ import io.spike.api.CreateSecretIdRequest;
 import io.spike.api.CreateSecretIdResponse;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
+import io.spike.api.TenantRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.bench.growth.ReferenceLoad;
@@ -41,6 +42,7 @@ final class LoginGrowth {
     this.cluster = cluster;
     this.admin = admin;
     admin.audit().setStorage(SIZE_LIMIT, false);
+    admin.tenants().create(TenantRequest.of(TENANT));
     try (SecretValues values = SecretValues.owning(Map.of(SecretAccess.VALUE_KEY, "x".getBytes(UTF_8)))) {
       admin.put(PATH, values);
     }

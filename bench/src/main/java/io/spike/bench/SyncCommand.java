@@ -6,6 +6,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
+import io.spike.api.TenantRequest;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.bench.command.BenchSubcommand;
@@ -93,6 +94,7 @@ final class SyncCommand extends BenchSubcommand {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
       kubernetes.start();
+      spike.tenants().create(TenantRequest.of(NAME));
       Path kubeconfig = authorize(spike, kubernetes);
       Stream<String> events = kubernetes.watch(SECRETS_URL);
       Thread.ofPlatform().daemon().start(() -> consumeWatchEvents(events));

@@ -101,6 +101,6 @@ class GuidesIT {
 
   private static ProcessCluster startCluster(Path parent) throws IOException, InterruptedException {
     String size = System.getProperty("spike.guide.nodes", "1");
-    return ProcessCluster.start(parent.resolve(".spike"), "--nodes", size, "--keepers", size);
+    return ProcessCluster.startWithDefaults(parent.resolve(".spike"), "--nodes", size, "--keepers", size);
   }
 }

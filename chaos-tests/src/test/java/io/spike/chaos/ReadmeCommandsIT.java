@@ -39,7 +39,7 @@ class ReadmeCommandsIT {
   @Test
   @Tag("core")
   void readmeQuickStartWorks() {
-    String path = "tenants/acme/db/creds";
+    String path = "acme/db/creds";
     assertThat(run("secret", "put", path, "user=app", "password=s3cret")).isEqualTo("OK\n");
     assertThat(run("secret", "get", path)).isEqualTo("password: s3cret\nuser: app\n");
     run("secret", "patch", path, "password=n3w");

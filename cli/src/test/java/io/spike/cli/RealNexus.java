@@ -102,6 +102,7 @@ public final class RealNexus implements AutoCloseable {
     keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
         identity("spike/keeper"), roles, audit);
     environment = new HashMap<>(variables);
+    environment.putIfAbsent("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "true");
     tokenListener = "127.0.0.1:" + ports.next();
     environment.putAll(Map.of(
         "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),

@@ -137,6 +137,7 @@ final class RestartableSite extends InProcessCluster<Integer, NexusNode> {
       if (running().contains(i))
         continue;
       variables.putAll(Map.of("SPIKE_NEXUS_NODE", "nexus-" + i,
+          "SPIKE_NEXUS_AUTO_CREATE_TENANTS", "true",
           "SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + awaitFree(nodeAddresses.get(i)).getPort(),
           "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus-" + i).toString(),
           "SPIKE_NEXUS_KEEPER_PEERS", listedKeepers.stream().map(URI::toString).collect(Collectors.joining(",")),

@@ -66,6 +66,24 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
+  void importCreatesItsTenant(@TempDir Path data, @TempDir Path home) throws Exception {
+    try (RealNexus nexus = new RealNexus(data, Map.of("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "false"), true);
+        VaultMove move = new VaultMove(nexus, "arriving", home)) {
+      move.mount("old", 1);
+      move.put("secret/data/web/db", "old/db");
+      move.vault.write("secret/metadata/web/db", "{'custom_metadata':{'owner':'web'}}");
+      move.vault.write("sys/mounts/transit", "{'type':'transit'}");
+      move.vault.write("transit/keys/files", "{'exportable':true}");
+      move.appRole("web", "secret/data/web/* read");
+      move.runCleanly("--dry-run");
+      assertThat(nexus.run("tenant list").out()).doesNotContain("arriving");
+
+      move.runCleanly();
+      assertThat(move.spike.logInWithAppRole("web").orElseThrow().read("secret/data/web/db")).isEqualTo(200);
+    }
+  }
+
+  @Test
   void policyLimitDoesNotStopImport(RealNexus nexus, @TempDir Path home) throws Exception {
     nexus.run("tenant create few-policies --limit policies=1");
     try (VaultMove move = new VaultMove(nexus, "few-policies", home)) {

@@ -47,7 +47,7 @@ final class DevGreeting {
   static List<String> nextCommands(State state, String dataOption) {
     if (state == State.WAITING_FOR_OPERATOR)
       return List.of("status      # the cluster serves no secrets until you restore or unseal it; this shows how");
-    return List.of("secret put tenants/acme/db/creds user=app password=s3cret", "secret get tenants/acme/db/creds",
+    return List.of("secret put acme/db/creds user=app password=s3cret", "secret get acme/db/creds",
         "dev kill leader" + dataOption + "      # then read and write again", "dev ps" + dataOption);
   }
 

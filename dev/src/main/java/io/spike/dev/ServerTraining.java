@@ -1,6 +1,7 @@
 package io.spike.dev;
 
 import io.spike.api.SecretValues;
+import io.spike.api.TenantRequest;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.platform.Platform;
 import io.spike.api.wire.BadMessageException;
@@ -120,6 +121,7 @@ final class ServerTraining {
             .of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus))
             .withOnly(List.of(URI.create(cluster.addresses().getFirst()))));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
+      client.tenants().create(TenantRequest.of("acme"));
       client.put("tenants/acme/db/0", values);
       sendRequests(cluster, client, recordingNodeClient, values);
       makeRecordingNodeLeader(cluster, client, values);

@@ -407,6 +407,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
       Map<String, String> variables = new HashMap<>(Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:0",
           "SPIKE_NEXUS_JWT_AUDIENCE", JWT_AUDIENCE, "SPIKE_NEXUS_JWT_TENANT", JWT_TENANT, "SPIKE_NEXUS_HEALTH_PORT",
           "0"));
+      variables.put("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "true");
       variables.putAll(extraVariables);
       variables.putAll(Map.of(
           "SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + httpPorts.get(index),

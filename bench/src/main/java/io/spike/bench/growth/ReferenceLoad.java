@@ -15,8 +15,13 @@ public final class ReferenceLoad {
   private ReferenceLoad() {}
 
   /** @param tenant from 1 */
+  public static String tenantName(int tenant) {
+    return "tenant-" + tenant;
+  }
+
+  /** @param tenant from 1 */
   public static String fullPath(int tenant, int secret) {
-    return "tenants/tenant-" + tenant + "/" + path(secret);
+    return "tenants/" + tenantName(tenant) + "/" + path(secret);
   }
 
   static String path(int secret) {

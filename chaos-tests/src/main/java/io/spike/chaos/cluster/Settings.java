@@ -47,6 +47,7 @@ public final class Settings {
     settings.put("SPIKE_NEXUS_TLS_PORT", ":" + Server.API_PORT);
     settings.put("SPIKE_NEXUS_VAULT_PORT", "0.0.0.0:" + Server.TOKEN_PORT);
     settings.put("SPIKE_NEXUS_HEALTH_PORT", "0.0.0.0:" + Server.HEALTH_PORT);
+    settings.put("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "true");
     // The checkers read every version of every register after the run.
     settings.put("SPIKE_NEXUS_MAX_SECRET_VERSIONS", "1000");
     ClusterSpec.Compaction compaction = spec.compaction();

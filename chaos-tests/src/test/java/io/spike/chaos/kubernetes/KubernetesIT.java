@@ -92,7 +92,7 @@ class KubernetesIT {
 
   @Test
   @Order(2)
-  void podReceivesSyncedSecretWithinTenCommands() throws IOException {
+  void podReceivesSyncedSecretWithinElevenCommands() throws IOException {
     runSection("Give a pod a secret");
     pods.awaitPassword("first-password");
 
@@ -101,7 +101,7 @@ class KubernetesIT {
     pods.awaitPassword("second-password");
     assertThat(shell.run("kubectl -n web get secrets -o name")).isEqualTo("secret/db\n");
     assertThat(Pods.countCommands(section("Build the image") + section("Install") + section("Give a pod a secret")))
-        .isLessThanOrEqualTo(10);
+        .isLessThanOrEqualTo(11);
   }
 
   @Test

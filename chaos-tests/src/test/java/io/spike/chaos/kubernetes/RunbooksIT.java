@@ -89,6 +89,7 @@ class RunbooksIT {
     pods.run("""
         spike policy create --name rotator --permissions read,write,execute \\
           --spiffeid-pattern '^spiffe://[^/]+/spike/rotator$' --path-pattern '^tenants/acme/.*$'
+        spike tenant create acme
         spike secret put tenants/acme/session password=first
         spike secret rotation set tenants/acme/session --every 30d
         spike secret rotate tenants/acme/session

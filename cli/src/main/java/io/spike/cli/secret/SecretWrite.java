@@ -126,12 +126,7 @@ public final class SecretWrite extends ClusterVerb {
     return client -> {
       ForgottenPath.confirm(path, parsed, console, client);
       ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
-      Optional<String> warning = console.terminal() && !isPatch
-          ? MisspelledTenant.warning(client, path)
-          : Optional.empty();
-      int exitCode = write.run(client);
-      warning.ifPresent(console::notice);
-      return exitCode;
+      return write.run(client);
     };
   }
 

@@ -417,8 +417,7 @@ class HelmChartIT {
         .filteredOn(rule -> rule.text("from.ipBlock.cidr").equals("10.0.0.0/8"))
         .extracting(rule -> rule.text("from.namespaceSelector.matchExpressions.key"))
         .containsExactly("spike.ist/tenant");
-    assertThat(NexusConfig.read(List.of(), environment(render(KAAS), "nexus")).autoCreateTenants()).isFalse();
-    assertThat(NexusConfig.read(List.of(), environment(render(DEFAULTS), "nexus")).autoCreateTenants()).isTrue();
+    assertThat(NexusConfig.read(List.of(), environment(render(DEFAULTS), "nexus")).autoCreateTenants()).isFalse();
   }
 
   @Test

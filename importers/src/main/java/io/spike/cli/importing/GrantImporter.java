@@ -1,7 +1,6 @@
 package io.spike.cli.importing;
 
 import io.spike.api.ErrorCode;
-import io.spike.api.TenantRequest;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
@@ -136,8 +135,6 @@ final class GrantImporter {
     if (!existing.owner().equals(run.target().tenant()))
       run.report().warn("policies", "an earlier import made them system policies, which do not move with the tenant;"
           + " 'spike operator upgrade check' shows the repair");
-    else if (!imported.isEmpty())
-      createEmptyTenant();
     for (Planned planned : imported) {
       MountBoundaries.Confined confined = confine(planned, boundaries);
       if (!confined.lost().isEmpty())
@@ -146,21 +143,6 @@ final class GrantImporter {
             + " would also grant access to paths that were not imported from this mount, and is left out; to avoid that, use --to-tenant");
       if (confined.grant().isPresent())
         create(planned, confined.grant().get());
-    }
-  }
-
-  /** The first secret creates a tenant, but its first policy does not. */
-  private void createEmptyTenant() {
-    ImportTarget target = run.target();
-    if (!run.writes().isEnabled() || target.cluster().exists(target.tenant())
-        || !run.scope().secretsByMount().values().stream().allMatch(Set::isEmpty))
-      return;
-    try {
-      target.client().tenants().create(TenantRequest.of(target.tenant()));
-    } catch (SpikeException e) {
-      // A transit key has created it.
-      if (e.kind() != SpikeException.Kind.CONFLICT)
-        throw e;
     }
   }
 

@@ -4,6 +4,7 @@ import io.spike.api.EmptyRequest;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.Reason;
+import io.spike.api.TenantRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.config.PlaceholderSecrets;
@@ -42,6 +43,19 @@ record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean d
 
   SpikeClient client() {
     return cluster.client();
+  }
+
+  /** Does nothing in a dry run, or if the tenant exists. */
+  void createTenant() {
+    if (dryRun || cluster.exists(tenant))
+      return;
+    try {
+      client().tenants().create(TenantRequest.of(tenant));
+    } catch (SpikeException e) {
+      // Another import has created it, or it was erased, which the first write reports.
+      if (e.kind() != SpikeException.Kind.CONFLICT)
+        throw e;
+    }
   }
 
   String fullPath(String path) {

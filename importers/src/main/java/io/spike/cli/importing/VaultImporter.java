@@ -78,6 +78,7 @@ final class VaultImporter {
         run.pruning().reportAll();
       else if (!prune(approval))
         return;
+      run.target().createTenant();
       importSecrets();
       transit.importKeys();
       createConfiguration();
@@ -183,7 +184,7 @@ final class VaultImporter {
     }
   }
 
-  /** After the secrets, which create the tenant, and so that no client finds a mount whose secrets are still missing. */
+  /** After the secrets, so that no client finds a mount whose secrets are still missing. */
   private void createConfiguration() throws CommandException {
     Map<String, String> obstacles = new HashMap<>();
     for (VaultMount mount : scope.mounts()) {

@@ -71,7 +71,7 @@ final class Setting {
       "--crypto-max-ciphertext-size", "65536");
   /** Whether a tenant's first write, or first use of the cipher, creates the tenant. */
   static final ServerSetting AUTO_CREATE_TENANTS = new ServerSetting("SPIKE_NEXUS_AUTO_CREATE_TENANTS",
-      "--auto-create-tenants", "true");
+      "--auto-create-tenants", "false");
   /** The maximum number of Raft entries between snapshots. */
   static final ServerSetting SNAPSHOT_ENTRIES = new ServerSetting("SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES",
       "--raft-snapshot-entries", "100000");

@@ -48,7 +48,7 @@ public final class SecretImport {
     call.permissions().requireAuthorized(version.tenantPath());
     reader.catchUp(call.deadline());
     LogPosition now = store.state().position();
-    Optional<Integer> tenant = tenants.findNumberForDryRun(version.tenantPath().tenant());
+    Optional<Integer> tenant = store.tenants().number(version.tenantPath().tenant());
     return new Result<>(tenant.isEmpty() || !isImported(tenant.get(), version), now);
   }
 
@@ -56,7 +56,7 @@ public final class SecretImport {
   public Result<Boolean> importVersion(Call call, ImportedVersion version) throws Exception {
     call.permissions().requireAuthorized(version.tenantPath());
     reader.catchUp(call.deadline());
-    int tenant = tenants.getOrCreate(call, version.tenantPath().tenant());
+    int tenant = tenants.getOrCreateForImport(call, version.tenantPath().tenant());
     LogPosition before = store.state().position();
     if (isImported(tenant, version)) {
       return new Result<>(false, before);

@@ -26,6 +26,11 @@ public final class Tenants {
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
   public static final Failure NOT_FOUND = Failure.notFound("there is no such tenant");
 
+  /** For a request that would have stored something in the tenant. */
+  @SuppressWarnings("StaticAssignmentOfThrowable") // as above
+  public static final Failure NOT_CREATED = Failure
+      .notFound("there is no such tenant; check the name, or create the tenant with 'spike tenant create'");
+
   private static final Logger LOG = LoggerFactory.getLogger(Tenants.class);
   private static final int REQUEST_ID_BYTES = 16;
 
@@ -59,12 +64,24 @@ public final class Tenants {
 
   /** The number, creating a missing tenant if automatic creation is enabled. */
   public int getOrCreate(Call call, String name) throws Exception {
+    return resolve(call, name, autoCreate);
+  }
+
+  /** The number, creating a missing tenant. For an import, which only a superuser may run. */
+  public int getOrCreateForImport(Call call, String name) throws Exception {
+    return resolve(call, name, true);
+  }
+
+  private int resolve(Call call, String name, boolean mayCreate) throws Exception {
     Optional<Integer> number = store.tenants().number(name);
-    if (number.isPresent() || !autoCreate) {
-      return number.isPresent() ? number.get() : requireNumberAfterCatchUp(call, name);
+    if (number.isPresent()) {
+      return number.get();
     }
-    // This node may not know yet that the caller's token was revoked.
+    // This node may not know yet that the tenant was created, or that the caller's token was revoked.
     reader.catchUp(call.deadline());
+    if (!mayCreate) {
+      return store.tenants().number(name).orElseThrow(() -> NOT_CREATED);
+    }
     Await.on(store.log().await(create(call, name)), call.deadline());
     return requireNumber(name);
   }
@@ -73,7 +90,7 @@ public final class Tenants {
   public Optional<Integer> findNumberForDryRun(String name) throws Failure {
     Optional<Integer> number = store.tenants().number(name);
     if (number.isEmpty() && !autoCreate) {
-      throw notFound();
+      throw NOT_CREATED;
     }
     return number;
   }

@@ -83,7 +83,8 @@ public final class VaultKeyImports {
   }
 
   private ImportTransitKeyResponse preview(ImportTransitKeyRequest request, TransitKey source) throws Exception {
-    Optional<Integer> tenant = tenants.findNumberForDryRun(request.tenant());
+    // The importer creates a missing tenant, but not in a dry run.
+    Optional<Integer> tenant = store.tenants().number(request.tenant());
     if (tenant.isPresent()) {
       TenantClosedException
           .requireServing(tenant.map(store.state().tenants()::get).map(Tenant::state).orElse(Tenant.State.ACTIVE));

@@ -114,7 +114,7 @@ class NexusConfigTest {
     assertThat(config.isLite()).isFalse();
     assertThat(config.isBackendUnsupported()).isFalse();
     assertThat(config.healthBind()).isNull();
-    assertThat(config.autoCreateTenants()).isTrue();
+    assertThat(config.autoCreateTenants()).isFalse();
     assertThat(config.common().logLevel()).isEqualTo("INFO");
     assertThat(config.roles().isNexus(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))).isTrue();
     assertThat(config.self().address()).isEqualTo(URI.create("https://127.0.0.1:8553"));

@@ -145,7 +145,7 @@ final class AppRoleRoutes {
 
   /** Unlike a missing secret, a missing method or role is explained. */
   private static HttpResponse renderFailure(Failure failure) {
-    return failure.code() == ErrorCode.API_NOT_FOUND && failure != Tenants.NOT_FOUND
+    return failure.code() == ErrorCode.API_NOT_FOUND && failure != Tenants.NOT_FOUND && failure != Tenants.NOT_CREATED
         ? VaultFailures.errors(404, String.valueOf(failure.message()))
         : VaultFailures.render(failure);
   }

@@ -59,7 +59,9 @@ final class VaultFailures {
           : multiError(failure.errorCause() == ErrorCause.EXPLAINED_DENIAL ? message : "permission denied"));
       case API_NOT_FOUND -> failure == NAMESPACE_NOT_FOUND || failure == Tenants.NOT_FOUND
           ? errors(404, "namespace not found")
-          : errors(404);
+          : failure == Tenants.NOT_CREATED
+              ? errors(404, "namespace not found; check the name, or create the tenant with 'spike tenant create'")
+              : errors(404);
       case ENTITY_EXISTS -> errors(400, CAS_MISMATCH);
       case TENANT_SUSPENDED ->
         errors(503, "API access to this namespace has been locked by an administrator: " + message);
