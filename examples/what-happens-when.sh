@@ -193,7 +193,7 @@ restart_all() { # launcher
     : > "$WORK/$name.log"
     by_hand "$name" "$1" SPIKE_UPGRADE_HOLD=true
     case $name in
-      nexus-1) [ "$1" != "$root/spike" ] || spike operator upgrade check >&2 ;;
+      nexus-1) [ "$1" != "$root/spike" ] || { spike operator transfer nexus-1 && spike operator upgrade check; } >&2 ;;
       keeper-*) await 60 grep -q 'stored a shard' "$WORK/$name.log" ;;
     esac
   done

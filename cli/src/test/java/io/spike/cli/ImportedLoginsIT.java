@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.VaultMove.Session;
 import io.spike.cli.line.ExitCode;
+import io.spike.testkit.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -217,9 +218,9 @@ class ImportedLoginsIT {
       assertThat(canLogIn(move.spike, "main")).isTrue();
       assertThat(List.of(held.shell().run("operator upgrade check").out(), warnings(report)))
           .allSatisfy(
-              text -> assertThat(text).contains("spike auth issuer update ci --tenant held --default-role deploy",
-                  "spike auth issuer update eks --tenant held --expiry-claim warnafter",
+              text -> assertThat(text).contains("spike auth issuer update eks --tenant held --expiry-claim warnafter",
                   "spike auth role update approle reader --tenant held --token-creation deny"));
+      assertThat(warnings(report)).contains("spike auth issuer update ci --tenant held --default-role deploy");
       assertThat(held.shell().run("auth issuer update ci --tenant held --default-role deploy").err())
           .contains("level 7");
       assertThat(held.run("auth issuer create pods --preset kubernetes --audience a --issuer " + provider.url()).err())
@@ -228,21 +229,26 @@ class ImportedLoginsIT {
   }
 
   @Test
-  void importFindingsDoNotStopFinalization() throws Exception {
+  void upgradeReplacesCopiedDefaultRole() throws Exception {
     try (RealNexus held = RealNexus.atFeatureLevel(directory, 6); VaultMove move = start(held, "held")) {
       enableCi(move);
       move.appRole("reader", "secret/data/* read");
       move.runCleanly();
+      move.runInTenant("auth role update ci deploy --bound-claim ref=main");
+      assertThat(canLogIn(move.spike, "feature")).as("through the copy").isTrue();
       held.run("tenant create sealed");
       held.callVault("POST", "tenants?action=seal", "{'name':'sealed'}");
       held.upgradeWithHold();
-      assertThat(held.shell().run("operator upgrade finalize --yes").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
-      held.callVault("POST", "tenants?action=unseal", "{'name':'sealed'}");
 
       assertThat(held.run("operator upgrade finalize --yes").out())
-          .contains("issuer-copied-default-role", "import-reaches-mounts", "The cluster is at feature level")
+          .contains("issuer-copied-default-role", "not-checked", "The cluster is at feature level")
           .doesNotContain("--force");
-      assertThat(held.shell().run("operator upgrade check").exitCode()).isEqualTo(ExitCode.CHANGES);
+
+      InProcessCluster.await("the copy is gone", () -> !canLogIn(move.spike, "feature"));
+      assertThat(canLogIn(move.spike, "main")).isTrue();
+      Shell.Result check = held.shell().run("operator upgrade check");
+      assertThat(check.exitCode()).isEqualTo(ExitCode.CHANGES);
+      assertThat(check.out()).doesNotContain("issuer-copied-default-role");
     }
   }
 

@@ -18,7 +18,7 @@ import io.spike.nexus.storage.SpaceReclaimTask;
 import io.spike.nexus.storage.StorageMonitor;
 import io.spike.nexus.tenant.ScopeUsageTask;
 import io.spike.nexus.tenant.TenantErasureTask;
-import io.spike.nexus.upgrade.Upgrades;
+import io.spike.nexus.upgrade.UpgradeRepairs;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import java.time.InstantSource;
@@ -29,7 +29,6 @@ final class MaintenancePhase {
 
   final DiskSpaceTask disk;
   final ZoneTask zones;
-  final Upgrades upgrades;
   final Membership membership;
   final Optional<ScalingTask> scaling;
   final InitialStorageTask initialStorage;
@@ -51,8 +50,7 @@ final class MaintenancePhase {
     SpaceReclaimTask reclaim = components
         .add(new SpaceReclaimTask(store.log(), storage.index, raft, replication.reserve));
     zones = components.add(new ZoneTask(store, raft, config.zones()));
-    upgrades = new Upgrades(store, raft, reader, writer);
-    components.addTask(upgrades.startAutomaticFinalization(id));
+    components.addTask(new UpgradeRepairs(store, writer, id).task(raft).start());
     membership = new Membership(store, raft, replication.candidates, reader, writer, replication.state,
         recording.drain);
     scaling = Optional.ofNullable(config.statefulSet())

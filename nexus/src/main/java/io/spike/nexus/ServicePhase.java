@@ -44,6 +44,7 @@ import io.spike.nexus.storage.AuditStorage;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.upgrade.UpgradeChecks;
+import io.spike.nexus.upgrade.Upgrades;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import java.io.IOException;
@@ -76,11 +77,6 @@ final class ServicePhase {
     LogWriter writer = replication.writer;
     NodeState state = replication.state;
 
-    clusterStatus = new ClusterStatusCollector(state, raft, keys.keepers,
-        replication.comparisons::describeDivergence,
-        backups.task::status, store.log(), maintenance.upgrades::localStatus, replication.continuous::status,
-        backups.holders::status, config.acceptedProblems());
-
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     authorizer = new Authorizer(config.roles(), policies(config, store), grants, store.idBlocks()::isKnownToBeBlocked);
     NodeContext node = new NodeContext(config, startup.id(), store, raft, reader, writer, clock,
@@ -88,6 +84,13 @@ final class ServicePhase {
     AuditFeature auditing = new AuditFeature(node, storage.index);
     secrets = new SecretFeature(node, auditing);
     auth = new AuthFeature(node, identity);
+    UpgradeChecks upgradeChecks = new UpgradeChecks(store, reader, raft, auth.issuers());
+    Upgrades upgrades = new Upgrades(store, raft, reader, writer, upgradeChecks);
+    components.addTask(upgrades.startAutomaticFinalization(startup.id()));
+    clusterStatus = new ClusterStatusCollector(state, raft, keys.keepers,
+        replication.comparisons::describeDivergence,
+        backups.task::status, store.log(), upgrades::localStatus, replication.continuous::status,
+        backups.holders::status, config.acceptedProblems());
     domains = new TrustedDomains(() -> identity.current().bundles().keySet(), auth.callers());
     AccessRules accessRules = new AccessRules(store, authorizer, auth.callers(),
         new SecretBindingLookup(store, node.newMetadataReader()));
@@ -109,7 +112,7 @@ final class ServicePhase {
         RekeyRoutes.of(new KeeperCountChange(store, reader, writer, keys.survey, keys.rotations),
             new CompromiseRecovery(store, reader, writer, keys.survey, keys.rotations,
                 new RecoveryProgress(store, backups.task))),
-        UpgradeRoutes.of(maintenance.upgrades, new UpgradeChecks(store, reader, maintenance.upgrades, auth.issuers())),
+        UpgradeRoutes.of(upgrades, upgradeChecks),
         AuditStorageRoutes
             .of(new AuditStorage(store.log(), reader, writer, storage.archive, maintenance.storageMonitor)),
         HolderRoutes.of(new Holders(store, reader, writer, backups.holders, clock)),

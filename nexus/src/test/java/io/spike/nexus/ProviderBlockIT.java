@@ -305,7 +305,7 @@ class ProviderBlockIT {
 
   @Test
   @Tag("slow")
-  void blockFromBeforeUpgradeCoversOnlyNewIssuers(@TempDir Path directory) throws Exception {
+  void upgradeExtendsEarlierBlockToExistingIssuers(@TempDir Path directory) throws Exception {
     try (TestCluster old = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.PROVIDER_BLOCKS - 1)) {
       old.upgrade(0, true);
       old.awaitServing();
@@ -316,16 +316,17 @@ class ProviderBlockIT {
   private void blockAndFinalize() throws Exception {
     create(name, "old", "email", t.provider);
     superuser.block("", name, ann);
-    assertThat(canLogIn("old")).isTrue();
+    AuditCaller token = logIn("old");
+    assertThat(t.read(token, "shared/key")).isEqualTo(200);
+    String check = t.admin.post(Routes.UPGRADE_CHECK, "{}").body();
 
     t.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
     create(name, "new", "email", t.provider);
 
-    assertThat(canLogIn("old")).isTrue();
+    assertThat(canLogIn("old")).isFalse();
     assertThat(canLogIn("new")).isFalse();
-    assertThat(Responder.unresolved(superuser.preview(ann))).contains("exposed login " + t.login("old:" + ann));
-    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.BLOCK, "{'issuer':'" + name + "','subject':'" + ann + "'}")
-        .warnings())
-        .anyMatch(text -> text.contains("does not cover " + t.login("old")));
+    assertThat(t.read(token, "shared/key")).isIn(401, 403);
+    assertThat(check).contains("issuer-inherits-blocks").doesNotContain(ann);
+    assertThat(t.admin.post(Routes.UPGRADE_CHECK, "{}").body()).doesNotContain("issuer-inherits-blocks");
   }
 }

@@ -1,6 +1,7 @@
 package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.api.Routes;
 import io.spike.api.UpgradeCheckResponse;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeHoldIT {
 
   private static final int OLD_LEVEL = 4;
+  private static final String READER = "spiffe://spike.ist/reader";
   private static final String NEWER_POLICY = """
       {"name":"p","spiffeidPattern":"^spiffe://a/b$","pathPattern":"^a$","permissions":["metadata"]}""";
 
@@ -120,18 +122,88 @@ class UpgradeHoldIT {
     }
   }
 
+  @Test
+  void upgradeDeletesPoliciesThatEscapeTheirScope() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.NEWEST - 1)) {
+      RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
+      for (String tenant : List.of("open", "suspended", "sealed")) {
+        changeTenant(admin, "", tenant);
+        storeEscapingPolicy(cluster, tenant);
+        storePolicy(cluster, tenant, "inside", "^tenants/" + tenant + "/a/.*$");
+        for (String path : List.of("a/key", "y{00}a/key")) {
+          admin.post(Routes.SECRETS, "{\"path\":\"tenants/" + tenant + "/" + path + "\",\"values\":{\"k\":\"v\"}}");
+        }
+        assertThat(canRead(cluster, tenant + "/y{00}a/key")).isTrue();
+      }
+      changeTenant(admin, "?action=suspend", "suspended");
+      changeTenant(admin, "?action=seal", "sealed");
+
+      cluster.upgrade(0, false);
+
+      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+      RawHttps upgraded = cluster.client(0, TestCluster.SUPERUSER);
+      await().untilAsserted(() -> assertThat(check(upgraded)).containsExactly("not-checked sealed/"));
+      changeTenant(upgraded, "?action=resume", "suspended");
+      changeTenant(upgraded, "?action=unseal", "sealed");
+      for (String tenant : List.of("open", "suspended", "sealed")) {
+        await().until(() -> canRead(cluster, tenant + "/a/key") && !canRead(cluster, tenant + "/y{00}a/key"));
+      }
+    }
+  }
+
+  @Test
+  void unsafeSystemSettingHoldsLevelUntilRepaired() throws Exception {
+    try (TestCluster cluster = upgradeWithUnsafeIssuer()) {
+      RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
+      assertNotFinalized(admin, "spike operator upgrade check");
+      assertThat(admin.get(Routes.CLUSTER).body()).contains("upgrade-not-finalized", "spike operator upgrade check");
+
+      admin.post(Routes.ISSUERS + "?action=delete", "{\"name\":\"pods\"}");
+
+      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+    }
+  }
+
+  @Test
+  void forcedFinalizationAcceptsUnsafeSystemSetting() throws Exception {
+    try (TestCluster cluster = upgradeWithUnsafeIssuer()) {
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post(Routes.UPGRADE_FINALIZE, "{\"force\":true}").body())
+          .contains("\"featureLevel\":" + FeatureLevel.NEWEST);
+    }
+  }
+
+  /** Without the hold, and with an issuer at which a deleted pod's token logs in. */
+  private TestCluster upgradeWithUnsafeIssuer() throws Exception {
+    TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.NEWEST - 1);
+    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.ISSUERS, new TestIssuer().definition("", "pods",
+        "{'name':'web','spiffeId':'spiffe://spike.ist/vault/pods/web/{/kubernetes.io/namespace}'}"));
+    cluster.upgrade(0, false);
+    awaitState(cluster.client(0, TestCluster.SUPERUSER), UpgradeStatus.HELD);
+    return cluster;
+  }
+
+  private static boolean canRead(TestCluster cluster, String path) throws IOException {
+    return cluster.client(0, READER).post(Routes.SECRETS + "?action=get", "{\"path\":\"tenants/" + path + "\"}")
+        .status() == 200;
+  }
+
   private static void changeTenant(RawHttps admin, String query, String name) throws IOException {
     assertThat(admin.post("/v1/tenants" + query, "{\"name\":\"" + name + "\"}").status()).isEqualTo(200);
   }
 
   /** Bypasses the API, which rejects what release 7814bfe accepted from a scope's pilot. */
   private static void storeEscapingPolicy(TestCluster cluster, String tenant) throws Exception {
+    storePolicy(cluster, tenant, "escape", "^tenants/" + tenant + "/y{00}a/.*$");
+  }
+
+  /** As the pilot of the folder a/. */
+  private static void storePolicy(TestCluster cluster, String tenant, String name, String pattern) throws Exception {
     EventStore store = cluster.leaderStore();
-    PolicyText text = new PolicyText("^spiffe://a/b$", "^tenants/" + tenant + "/y{00}a/.*$", List.of(Permission.READ),
+    PolicyText text = new PolicyText("^spiffe://spike\\.ist/reader$", pattern, List.of(Permission.READ),
         PatternForm.FULL);
     Caller pilot = new Caller("spiffe://a/pilot", new Scope("tenants/" + tenant + "/a", false).toString(), "");
-    new LogWriter(store, cluster.node(0).raft()::submit, Instant::now).write(tenant,
-        List.of(Mutation.of("escape", new PolicyCommand.WritePolicy(OptionalLong.empty()), text.encode())),
+    new LogWriter(store, cluster.node(0).raft()::submit, Instant::now).write(tenant + name,
+        List.of(Mutation.of(name, new PolicyCommand.WritePolicy(OptionalLong.empty()), text.encode())),
         Instant.now().plus(TestCluster.TIMEOUT),
         _ -> new LogWriter.Authorized(store.tenants().number(tenant).orElseThrow(), pilot));
   }

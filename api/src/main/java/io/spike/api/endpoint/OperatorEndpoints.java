@@ -35,6 +35,7 @@ import io.spike.api.StartMoveRequest;
 import io.spike.api.StartMoveResponse;
 import io.spike.api.UpgradeCheckRequest;
 import io.spike.api.UpgradeCheckResponse;
+import io.spike.api.UpgradeFinalizeRequest;
 import io.spike.api.UpgradeStatus;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
@@ -89,10 +90,10 @@ public final class OperatorEndpoints {
 
   /**
    * Raise the feature level despite a hold. Earlier releases cannot run afterwards. Returns 409 while a member is
-   * unreachable or not upgraded. It does not run the checks. Idempotent.
+   * unreachable or not upgraded, and without {@code force} while a finding of the checks holds the level. Idempotent.
    */
-  public static final Endpoint<EmptyRequest, UpgradeStatus> UPGRADE_FINALIZE = Endpoint
-      .write(Routes.UPGRADE_FINALIZE, EmptyRequest.class, UpgradeStatus.class, "feature level raised");
+  public static final Endpoint<UpgradeFinalizeRequest, UpgradeStatus> UPGRADE_FINALIZE = Endpoint
+      .write(Routes.UPGRADE_FINALIZE, UpgradeFinalizeRequest.class, UpgradeStatus.class, "feature level raised");
 
   /** Initialize the cluster, or verify that it has the root key. Compatible with SPIKE. */
   public static final Endpoint<VerifyRequest, VerifyAnswer> VERIFY = Endpoint

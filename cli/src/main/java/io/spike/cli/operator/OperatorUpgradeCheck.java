@@ -20,6 +20,7 @@ import io.spike.client.SpikeClient;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The {@code spike operator upgrade check} command. */
 final class OperatorUpgradeCheck extends ClusterVerb {
@@ -31,7 +32,7 @@ final class OperatorUpgradeCheck extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format.addTo(Command.named("check", "", "Find the policies, issuers and nodes that an upgrade affects.",
-        "Run it as soon as one node is upgraded. It covers all tenants, and changes nothing.\n"
+        "Run it as soon as an upgraded node is the leader. It covers all tenants, and changes nothing.\n"
             + "Exits with 10 if it finds something, and otherwise with 9 if a tenant or node could not be checked."
             + "\n\nExample:" + "\n  spike operator upgrade check -f json"));
   }
@@ -42,7 +43,7 @@ final class OperatorUpgradeCheck extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       UpgradeStatus status = OperatorUpgradeStatus.fetch(client);
-      int exitCode = exitCode(check(client, console, format));
+      int exitCode = exitCode(check(client, status, console, format));
       if (status.state().equals(UpgradeStatus.IN_PROGRESS))
         console.notice(status.summary());
       return exitCode;
@@ -50,23 +51,37 @@ final class OperatorUpgradeCheck extends ClusterVerb {
   }
 
   /** Prints and returns the findings of all pages. */
-  static List<UpgradeFinding> check(SpikeClient client, Console console, Format format) {
+  static List<UpgradeFinding> check(SpikeClient client, UpgradeStatus status, Console console, Format format)
+      throws CommandException {
     List<UpgradeFinding> findings = new ArrayList<>();
     int cursor = 0;
+    int level;
     do {
       UpgradeCheckResponse page = client.call(OperatorEndpoints.UPGRADE_CHECK, new UpgradeCheckRequest(cursor));
+      level = page.level();
+      if (level < status.targetLevel())
+        throw earlierRelease(status);
       findings.addAll(page.findings());
       cursor = page.next();
     } while (cursor != 0);
     new Renderer(console.out(), format).print(
-        RawJson.of(Codecs.of(UpgradeCheckResponse.class).encode(new UpgradeCheckResponse(findings, 0))),
+        RawJson.of(Codecs.of(UpgradeCheckResponse.class).encode(new UpgradeCheckResponse(findings, 0, level))),
         () -> print(console.out(), findings));
     console.notice(
         "clients, scripts, SPIRE entries and deployment settings were not checked; see the changelog's upgrade notes");
     return findings;
   }
 
-  static int exitCode(List<UpgradeFinding> findings) {
+  /** Its empty result would say nothing about the new release. */
+  private static CommandException earlierRelease(UpgradeStatus status) {
+    return new CommandException(ExitCode.INCOMPLETE, "Not checked: the node that responded runs an earlier release. "
+        + status.nodes().stream().filter(node -> node.maxFeatureLevel() > status.featureLevel()).findFirst()
+            .map(node -> "Run 'spike operator transfer " + node.name() + "'")
+            .orElse("Upgrade one node, make it the leader")
+        + ", and check again.");
+  }
+
+  private static int exitCode(List<UpgradeFinding> findings) {
     if (findings.isEmpty())
       return ExitCode.OK;
     return findings.stream().allMatch(finding -> finding.rule().equals(UpgradeFinding.NOT_CHECKED))
@@ -82,10 +97,8 @@ final class OperatorUpgradeCheck extends ClusterVerb {
     Table table = new Table("CHECK", "TENANT", "NAME", "PROBLEM");
     findings.forEach(finding -> table.row(finding.rule(), finding.tenant(), finding.name(), finding.text()));
     table.print(out);
-    List<String> advisories = findings.stream().filter(UpgradeFinding::advisory).map(UpgradeFinding::rule).distinct()
-        .toList();
-    if (!advisories.isEmpty())
-      out.println("\nThese checks are advisory, and do not stop 'spike operator upgrade finalize': "
-          + String.join(", ", advisories));
+    if (findings.stream().anyMatch(UpgradeFinding::holds))
+      out.println("\nThese checks hold an upgrade until you repair what they found: " + findings.stream()
+          .filter(UpgradeFinding::holds).map(UpgradeFinding::rule).distinct().collect(Collectors.joining(", ")));
   }
 }

@@ -1,6 +1,7 @@
 package io.spike.cli.operator;
 
-import io.spike.api.EmptyRequest;
+import io.spike.api.UpgradeFinalizeRequest;
+import io.spike.api.UpgradeFinding;
 import io.spike.api.UpgradeStatus;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.command.ClusterVerb;
@@ -27,10 +28,10 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
     return Confirmation.addTo(Command.named("finalize", "",
         "Raise the feature level of a held upgrade. Prompts for confirmation.",
         "This enables the new version's features, and cannot be undone: earlier releases then refuse to start.\n"
-            + "It runs 'spike operator upgrade check' first, and stops at any finding that is not advisory."
+            + "It runs 'spike operator upgrade check' first, and stops at an unsafe system setting."
             + "\n\nExample:"
             + "\n  spike operator upgrade finalize --yes")
-        .with(Flag.toggle("finalize despite the check's findings", FORCE)));
+        .with(Flag.toggle("keep the unsafe system settings that the check finds", FORCE)));
   }
 
   @Override
@@ -45,13 +46,13 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
       if (status.state().equals(UpgradeStatus.IN_PROGRESS))
         throw new CommandException(ExitCode.CONFLICT,
             "Not finalized: " + status.summary() + ". Every member must run the new version first.");
-      int checked = OperatorUpgradeCheck.exitCode(OperatorUpgradeCheck.check(client, console, Format.HUMAN).stream()
-          .filter(finding -> !finding.advisory()).toList());
-      if (checked != ExitCode.OK && !parsed.has(FORCE))
-        throw new CommandException(checked, "Not finalized. Resolve the findings, or accept them with " + FORCE + ".");
+      if (OperatorUpgradeCheck.check(client, status, console, Format.HUMAN).stream().anyMatch(UpgradeFinding::holds)
+          && !parsed.has(FORCE))
+        throw new CommandException(ExitCode.CHANGES,
+            "Not finalized. Repair the settings that hold the upgrade, or keep them with " + FORCE + ".");
       if (Confirmation.confirm(parsed, console, "Raise the feature level from " + status.featureLevel() + " to "
           + status.targetLevel() + "? You cannot roll back afterwards.")) {
-        UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE, new EmptyRequest());
+        UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE, new UpgradeFinalizeRequest(parsed.has(FORCE)));
         console.out().println("The cluster is at feature level " + after.featureLevel() + ".");
       }
       return ExitCode.OK;

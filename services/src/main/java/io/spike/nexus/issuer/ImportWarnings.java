@@ -37,9 +37,14 @@ record ImportWarnings(Issuer issuer) {
         : nameInVault(role).isPresent();
   }
 
-  private Optional<IssuerWarning> findCopiedDefaultRole() {
+  /** The name of the role that the role 'default' is a copy of. */
+  Optional<String> originalOfDefaultRole() {
     return issuer.findRole(IssuerRole.DEFAULT).flatMap(ImportWarnings::nameInVault)
-        .filter(original -> !original.equals(IssuerRole.DEFAULT))
+        .filter(original -> !original.equals(IssuerRole.DEFAULT));
+  }
+
+  private Optional<IssuerWarning> findCopiedDefaultRole() {
+    return originalOfDefaultRole()
         .map(original -> new IssuerWarning(issuer.name(), IssuerWarning.COPIED_DEFAULT_ROLE, describeCopyOf(original)));
   }
 

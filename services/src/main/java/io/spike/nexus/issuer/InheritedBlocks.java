@@ -3,9 +3,8 @@ package io.spike.nexus.issuer;
 import io.spike.api.Issuer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The blocks that one issuer, the target, inherits from another issuer of its provider. They are not copied, so that a
  * tenant stores no address of a system issuer. Thread-safe.
  *
- * @param exempt the blocks from before the upgrade, if the target existed then: their author chose to leave it open
+ * @param exempt only at feature level 7: the blocks from before that level, if the target existed then
  * @param deletedAt when the source was deleted, which lifted its blocks; null if it exists
  */
 record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer target, BlockedLogins exempt,
@@ -28,11 +27,13 @@ record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer t
 
   /** As of the entry at {@code upTo}. */
   static List<InheritedBlocks> load(EventStore store, IssuerRegistry registry, int tenant, Issuer target, long upTo) {
-    long upgrade = upgradeEntry(store);
+    long upgrade = UpgradeEntry.sequenceOf(store, FeatureLevel.PROVIDER_BLOCKS);
     if (upgrade == 0 || upgrade > upTo) {
       return List.of();
     }
-    boolean predatesUpgrade = store.issuers().definitionSequence(tenant, target.name(), upgrade) != 0;
+    long repair = UpgradeEntry.sequenceOf(store, FeatureLevel.UPGRADE_REPAIRS);
+    boolean hasExemptions = (repair == 0 || repair > upTo)
+        && store.issuers().definitionSequence(tenant, target.name(), upgrade) != 0;
     List<InheritedBlocks> found = new ArrayList<>();
     for (int owner : IntStream.of(0, tenant).distinct().toArray()) {
       List<Long> entries = new ArrayList<>(store.issuers().definitionSequences(owner, upTo));
@@ -43,7 +44,7 @@ record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer t
         boolean isDeleted = header.kind() == EntryKind.ISSUER_DELETED;
         TrustedIssuer source = registry.loadFromEntry(isDeleted ? header.previousSequence() : entry);
         if (ProviderAccounts.reaches(source.definition(), target)) {
-          long old = predatesUpgrade
+          long old = hasExemptions
               ? store.issuers().definitionSequence(owner, source.definition().name(), upgrade)
               : 0;
           found.add(new InheritedBlocks(new ProviderAccounts(store), source, target,
@@ -53,17 +54,6 @@ record InheritedBlocks(ProviderAccounts accounts, TrustedIssuer source, Issuer t
       }
     }
     return List.copyOf(found);
-  }
-
-  /** 0 below that level. */
-  private static long upgradeEntry(EventStore store) {
-    Cluster cluster = store.state().requireCluster();
-    long at = cluster.featureLevel() < FeatureLevel.PROVIDER_BLOCKS ? 0 : cluster.lastSequence();
-    while (at != 0 && !(store.log().requireEntry(at).event() instanceof ClusterEvent.FeatureLevelRaised raised
-        && raised.level() == FeatureLevel.PROVIDER_BLOCKS)) {
-      at = store.log().requireEntry(at).header().previousSequence();
-    }
-    return at;
   }
 
   /** The source's logins whose block would cover this subject of the target. */

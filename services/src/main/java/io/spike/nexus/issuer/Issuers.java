@@ -310,6 +310,11 @@ public final class Issuers {
     return version == written.position().sequence() ? liftedBlocks.warnings(written.value(), version - 1) : List.of();
   }
 
+  /** The issuers whose blocks the upgrade will extend to this one. The caller authorizes the read. */
+  public List<String> sourcesOfPendingBlocks(Issuer target) {
+    return providerBlocks.sourcesOfPendingBlocks(target).stream().map(Issuer::name).toList();
+  }
+
   /** The names of the system issuers whose blocks hold at a tenant's issuers. The caller authorizes the read. */
   public List<String> systemIssuersBlockingIn(String tenant) {
     return registry.listReadable(tenant, GroupDirectory.LATEST).stream()

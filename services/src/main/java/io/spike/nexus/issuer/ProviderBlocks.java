@@ -61,7 +61,20 @@ public final class ProviderBlocks {
         .filter(login -> !isBlocked(login, !source.tenant().isEmpty())).map(IssuerScopedName::qualifiedIssuer).sorted()
         .reduce((one, other) -> one + ", " + other)
         .map(names -> "this login was first blocked before feature level " + FeatureLevel.PROVIDER_BLOCKS
-            + ", so its block does not cover " + names + "; block the person there too");
+            + ", so its block does not cover " + names + " until the upgrade is finalized; block the person there too");
+  }
+
+  /** The issuers with blocks that will hold at {@code target} only once the upgrade is finalized. */
+  List<Issuer> sourcesOfPendingBlocks(Issuer target) {
+    if (store.state().requireCluster().featureLevel() >= FeatureLevel.UPGRADE_REPAIRS) {
+      return List.of();
+    }
+    return Stream.of("", target.tenant()).distinct()
+        .flatMap(tenant -> registry.listReadable(tenant, GroupDirectory.LATEST).stream()).map(TrustedIssuer::definition)
+        .filter(source -> ProviderAccounts.reaches(source, target) && source.blockedSubjects().stream()
+            .anyMatch(subject -> accounts.translate(source, subject, target).stream()
+                .noneMatch(name -> isBlocked(new IssuerScopedName(target.tenant(), target.name(), name), false))))
+        .toList();
   }
 
   /** The blocks that {@code target} inherits from {@code source} and does not have itself, under its own subjects. */

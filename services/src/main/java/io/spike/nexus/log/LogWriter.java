@@ -213,7 +213,8 @@ public final class LogWriter {
         Await.on(store.log().await(view.sequence() + 1), deadline.minus(GRACE));
       } catch (TimeoutException _) {
         throw Failure.notReady(Reason.LAGGING,
-            "all nodes must be upgraded and reachable first: " + describeMissingLevel(needed));
+            "all nodes must be upgraded and reachable first: " + describeMissingLevel(needed)
+                + "; see 'spike operator upgrade status'");
       }
     }
   }

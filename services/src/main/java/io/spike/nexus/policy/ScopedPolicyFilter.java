@@ -29,6 +29,11 @@ public final class ScopedPolicyFilter {
     return !scope.isNested() || (!text.grantsTransit() && patternReach(scope, text) instanceof PatternReach.Inside);
   }
 
+  /** Whether it provably grants something outside the scope. */
+  public static boolean escapes(Scope scope, PolicyText text) {
+    return scope.isNested() && (text.grantsTransit() || patternReach(scope, text) instanceof PatternReach.Outside);
+  }
+
   static List<ActivePolicy> filterOwned(Call call, List<ActivePolicy> all) {
     return call.principal().scope().filter(Scope::isNested).isEmpty()
         ? all

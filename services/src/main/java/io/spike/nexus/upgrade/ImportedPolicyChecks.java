@@ -34,9 +34,9 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
       }
       String tenant = owner.isEmpty() ? TenantPath.tenantOfPrefix(policy.pathPrefix()) : owner;
       if (!tenant.equals(owner)) {
-        add("import-system-policy", policy, "this system policy does not move with tenant " + tenant
+        findings.accept(UpgradeFinding.withoutHold("import-system-policy", owner, policy.name(), "this system policy does not move with tenant " + tenant
             + ", and stops applying if the tenant is closed; copy it from 'spike config export --system --kind Policy',"
-            + " add 'tenant: " + tenant + "', run 'spike config apply', and then delete the system policy");
+            + " add 'tenant: " + tenant + "', run 'spike config apply', and then delete the system policy"));
       }
       checkMounts(policy, tenant, aliasesByTenant.computeIfAbsent(tenant, this::readAliases));
     }
@@ -76,6 +76,6 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
   }
 
   private void add(String rule, ActivePolicy policy, String text) {
-    findings.accept(new UpgradeFinding(rule, owner, policy.name(), text, /* advisory= */ true));
+    findings.accept(new UpgradeFinding(rule, owner, policy.name(), text));
   }
 }

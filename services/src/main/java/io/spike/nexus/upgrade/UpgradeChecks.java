@@ -3,7 +3,6 @@ package io.spike.nexus.upgrade;
 import io.spike.api.Issuer;
 import io.spike.api.UpgradeCheckResponse;
 import io.spike.api.UpgradeFinding;
-import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.DiskReserve;
@@ -11,8 +10,10 @@ import io.spike.nexus.cluster.DiskSpace;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.log.LogReader;
+import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.tenant.Tenant;
@@ -30,19 +31,19 @@ public final class UpgradeChecks {
 
   private final EventStore store;
   private final LogReader reader;
-  private final Upgrades upgrades;
+  private final RaftNode raft;
   private final Issuers issuers;
 
-  public UpgradeChecks(EventStore store, LogReader reader, Upgrades upgrades, Issuers issuers) {
+  public UpgradeChecks(EventStore store, LogReader reader, RaftNode raft, Issuers issuers) {
     this.store = store;
     this.reader = reader;
-    this.upgrades = upgrades;
+    this.raft = raft;
     this.issuers = issuers;
   }
 
   /** @param firstTenant the number of the page's first tenant; the page of the system tenant also covers the nodes */
   public Result<UpgradeCheckResponse> check(Call call, int firstTenant) throws Exception {
-    List<PeerReport> peers = firstTenant == 0 ? upgrades.queryPeers() : List.of();
+    List<PeerReport> peers = firstTenant == 0 ? Upgrades.queryPeers(raft) : List.of();
     return reader.read(call, view -> {
       List<UpgradeFinding> findings = new ArrayList<>();
       peers.forEach(peer -> checkNode(peer).ifPresent(findings::add));
@@ -52,17 +53,24 @@ public final class UpgradeChecks {
           && policies < PAGE_POLICIES; tenant++) {
         policies += checkTenant(view.state(), tenant, findings);
       }
-      return new UpgradeCheckResponse(findings, tenant <= last ? tenant : 0);
+      return new UpgradeCheckResponse(findings, tenant <= last ? tenant : 0, FeatureLevel.NEWEST);
     });
+  }
+
+  /** Counts the findings that hold the level, in this node's state. Needs the keys. */
+  int countUnsafeSettings() {
+    List<UpgradeFinding> findings = new ArrayList<>();
+    checkTenant(store.state(), 0, findings);
+    return (int) findings.stream().filter(UpgradeFinding::holds).count();
   }
 
   private static Optional<UpgradeFinding> checkNode(PeerReport peer) {
     if (!peer.reachable()) {
-      return Optional.of(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, "", peer.id(),
+      return Optional.of(UpgradeFinding.withoutHold(UpgradeFinding.NOT_CHECKED, "", peer.id(),
           "the node is unreachable; start it, or remove it from the cluster"));
     }
     return NodeStatus.decode(peer.status()).diskSpace().hasReached(DiskSpace.Level.LOW)
-        ? Optional.of(new UpgradeFinding("disk-reserve", "", peer.id(),
+        ? Optional.of(UpgradeFinding.withoutHold("disk-reserve", "", peer.id(),
             "the node is so near its disk reserve that writes may be refused; " + DiskReserve.ADVICE))
         : Optional.empty();
   }
@@ -84,11 +92,11 @@ public final class UpgradeChecks {
     new ImportedPolicyChecks(store, name, findings::add).check(policies);
     UpgradeRules rules = new UpgradeRules(name, view.requireCluster().featureLevel(), findings::add);
     for (ActivePolicy policy : policies) {
-      rules.checkPolicy(policy,
-          store.history().descriptor(policy.sequence()).flatMap(written -> Scope.ofAuditRule(written.policy())));
+      rules.checkPolicy(policy, UpgradeRules.writerScope(store, policy));
     }
     for (Issuer issuer : issuers.definitions(tenant)) {
       rules.checkIssuer(issuer, issuers.warnings(issuer));
+      rules.checkBlocks(issuer, issuers.sourcesOfPendingBlocks(issuer));
     }
     return policies.size();
   }

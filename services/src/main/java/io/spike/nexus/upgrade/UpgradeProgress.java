@@ -11,8 +11,10 @@ import java.util.stream.Collectors;
  *
  * @param level the log's feature level
  * @param bootstrapLevel the level up to which the hold is ignored; see {@link BootstrapLevel}
+ * @param unsafeSettings how many findings hold the step to the target level. Earlier steps are free, because they make
+ *     repairs possible.
  */
-record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes) {
+record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, int unsafeSettings) {
 
   private static final String FINALIZE = "'spike operator upgrade finalize'";
 
@@ -29,8 +31,23 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes) {
     return candidate > bootstrapLevel && nodes.stream().anyMatch(UpgradeNode::hold);
   }
 
+  UpgradeProgress withUnsafeSettings(int count) {
+    return new UpgradeProgress(level, bootstrapLevel, nodes, count);
+  }
+
+  /** Whether the next step is the last one of an upgrade, and all members support it. */
+  boolean isAtLastStep() {
+    return level + 1 == targetLevel() && level >= bootstrapLevel && isSupportedByAll(level + 1);
+  }
+
+  String describeUnsafeSettings() {
+    return (unsafeSettings == 1 ? "1 unsafe setting holds" : unsafeSettings + " unsafe settings hold")
+        + " the upgrade to level " + targetLevel() + "; run the commands that 'spike operator upgrade check' lists,"
+        + " or keep the settings with 'spike operator upgrade finalize --force'";
+  }
+
   boolean canRiseAutomatically() {
-    return isSupportedByAll(level + 1) && !isHeldBelow(level + 1);
+    return isSupportedByAll(level + 1) && !isHeldBelow(level + 1) && unsafeSettings == 0;
   }
 
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
@@ -59,6 +76,9 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes) {
       return status(UpgradeStatus.IN_PROGRESS, describePendingNodes() + "; level " + target + (isHeldBelow(target)
           ? " is held"
           : " follows the last node and prevents a rollback, because no responding node holds it"));
+    }
+    if (unsafeSettings > 0) {
+      return status(UpgradeStatus.HELD, describeUnsafeSettings());
     }
     return isHeldBelow(target)
         ? status(UpgradeStatus.HELD, "the upgrade to level " + target + " is held; roll back, or run " + FINALIZE)

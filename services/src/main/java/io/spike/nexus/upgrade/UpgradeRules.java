@@ -7,6 +7,7 @@ import io.spike.api.UpgradeFinding;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
@@ -28,26 +29,33 @@ import java.util.regex.Pattern;
 record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
 
   private static final int LEVEL_OF_0_2 = 5;
-  private static final int LEVEL_OF_0_3 = 6;
   /** The warnings whose repair needs an issuer's extended settings. */
   private static final Set<String> IMPORT_WARNINGS = Set.of(IssuerWarning.COPIED_DEFAULT_ROLE,
       IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
   /** What the scope check before 0.2.0 read differently from RE2: a count such as {00}, or a range that ends in '['. */
   private static final Pattern MISREAD_SYNTAX = Pattern.compile("\\{(\\d+,)?0\\d|\\[\\^?]?[^]]*-\\[");
 
-  /** @param writerScope the scope of the pilot who wrote it; empty if a superuser wrote or imported it */
+  /** The scope of the pilot who wrote a policy; empty if a superuser wrote or imported it. */
+  static Optional<Scope> writerScope(EventStore store, ActivePolicy policy) {
+    return store.history().descriptor(policy.sequence()).flatMap(written -> Scope.ofAuditRule(written.policy()));
+  }
+
   void checkPolicy(ActivePolicy policy, Optional<Scope> writerScope) {
     PolicyText text = policy.text();
-    if (writerScope.isPresent() && !ScopedPolicyFilter.isInside(writerScope.get(), text)) {
+    if (writerScope.isPresent() && ScopedPolicyFilter.escapes(writerScope.get(), text)) {
       add("policy-outside-scope", policy.name(), "the pilot of " + writerScope.get().path()
-          + " wrote it, and it can grant access outside that scope; the tenant's pilot should delete or correct it");
+          + " wrote it, and it grants access outside that scope, so the upgrade deletes it; to keep the access inside"
+          + " the scope, correct it first");
+    } else if (writerScope.isPresent() && !ScopedPolicyFilter.isInside(writerScope.get(), text)) {
+      add("policy-outside-scope", policy.name(), "the pilot of " + writerScope.get().path()
+          + " wrote it, and it may grant access outside that scope; the tenant's pilot should delete or correct it");
     } else if (writerScope.isEmpty() && !tenant.isEmpty() && MISREAD_SYNTAX.matcher(text.pathPattern()).find()) {
       add("policy-outside-scope", policy.name(), "its path pattern has syntax with which a scope's pilot could reach"
           + " outside that scope, and its author is unknown after an import; the tenant's pilot should review and rewrite it");
     }
     if (level >= LEVEL_OF_0_2 && text.losesReservedAccess()) {
-      add("policy-loses-access", policy.name(), "in 0.2.0, the alternatives of its path pattern that do not spell out "
-          + TransitAction.PREFIX + " also granted transit keys; name each key that is needed in a separate policy");
+      findings.accept(UpgradeFinding.withoutHold("policy-loses-access", tenant, policy.name(), "in 0.2.0, the alternatives of its path pattern that do not spell out "
+          + TransitAction.PREFIX + " also granted transit keys; name each key that is needed in a separate policy"));
     }
     if (level < LEVEL_OF_0_2) {
       checkGainedAccess(policy);
@@ -70,13 +78,15 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
       if (warning.rule().equals(IssuerWarning.OPEN_TO_OUTSIDERS)
           || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
         add("issuer-" + warning.rule(), issuer.name(), warning.text());
+      } else if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && level < FeatureLevel.UPGRADE_REPAIRS) {
+        findings.accept(UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
+            "the upgrade replaces the role 'default' with the role that it was copied from; its clients then log in again"));
       } else if (IMPORT_WARNINGS.contains(warning.rule())) {
-        String text = warning.text()
-            + (level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
-                ? ". To use new settings, finalize the upgrade first"
-                : "");
-        findings
-            .accept(new UpgradeFinding("issuer-" + warning.rule(), tenant, issuer.name(), text, /* advisory= */ true));
+        // Their repairs need that level, so holding a lower one would leave no way to make them.
+        findings.accept(level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
+            ? UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
+                warning.text() + ". That needs feature level " + FeatureLevel.EXTENDED_ISSUER_SETTINGS)
+            : new UpgradeFinding("issuer-" + warning.rule(), tenant, issuer.name(), warning.text()));
       }
     }
     for (IssuerRole role : issuer.roles()) {
@@ -87,8 +97,16 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
     }
   }
 
-  /** For an upgrade note of 0.3.0 or earlier. An upgrade from 0.3.0 does not make such a finding worse. */
+  /** @param sources the issuers whose blocks do not hold at this one yet */
+  void checkBlocks(Issuer issuer, List<String> sources) {
+    if (!sources.isEmpty()) {
+      findings.accept(UpgradeFinding.withoutHold("issuer-inherits-blocks", tenant, issuer.name(),
+          "the upgrade extends the earlier blocks of " + String.join(", ", sources) + " to this issuer; if one of those"
+              + " people must keep access, run 'spike auth unblock' first"));
+    }
+  }
+
   private void add(String rule, String name, String text) {
-    findings.accept(new UpgradeFinding(rule, tenant, name, text, /* advisory= */ level >= LEVEL_OF_0_3));
+    findings.accept(new UpgradeFinding(rule, tenant, name, text));
   }
 }

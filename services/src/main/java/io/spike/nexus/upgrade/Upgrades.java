@@ -18,6 +18,7 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import java.time.Duration;
@@ -46,12 +47,18 @@ public final class Upgrades {
   private final RaftNode raft;
   private final LogReader reader;
   private final LogWriter writer;
+  private final UpgradeChecks checks;
+  private volatile UnsafeSettings unsafeSettings = new UnsafeSettings(-1, 0);
 
-  public Upgrades(EventStore store, RaftNode raft, LogReader reader, LogWriter writer) {
+  /** @param permissionChange the last change of the system's policies and issuers before they were counted */
+  private record UnsafeSettings(long permissionChange, int count) {}
+
+  public Upgrades(EventStore store, RaftNode raft, LogReader reader, LogWriter writer, UpgradeChecks checks) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
     this.writer = writer;
+    this.checks = checks;
   }
 
   /** Starts raising the level whenever it is not held; {@code self} is this node's SPIFFE ID. */
@@ -64,7 +71,7 @@ public final class Upgrades {
   private Duration tick(Caller caller) throws Exception {
     int before = level();
     if (before < FeatureLevel.NEWEST) {
-      UpgradeProgress progress = progress(store, raft, queryPeers());
+      UpgradeProgress progress = checkedProgress(queryPeers(raft));
       if (progress.canRiseAutomatically()) {
         raise(caller, progress.level() + 1, Instant.now().plus(COMMIT_TIMEOUT));
       }
@@ -74,14 +81,14 @@ public final class Upgrades {
 
   /** Confirms the level with a quorum, because a stale one would promise a rollback that cannot work. */
   public Result<UpgradeStatus> status(Call call) throws Exception {
-    List<PeerReport> peers = queryPeers();
+    List<PeerReport> peers = queryPeers(raft);
     reader.catchUp(call.deadline());
     return new Result<>(localStatus(peers), store.state().position());
   }
 
   /** The status at this node's position; the cluster must be initialized. */
   public UpgradeStatus localStatus(List<PeerReport> peers) {
-    UpgradeStatus status = progress(store, raft, peers).status();
+    UpgradeStatus status = progressForStatus(peers).status();
     return level() < FeatureLevel.REHEARSALS && store.log().origin().restoreSequence() != 0
         ? new UpgradeStatus(status.featureLevel(), status.targetLevel(), status.state(), status.summary()
             + "; WARNING: this cluster was restored, and a rollback would start its waiting rotation rules and end its isolation from the original",
@@ -89,15 +96,26 @@ public final class Upgrades {
         : status;
   }
 
+  private UpgradeProgress progressForStatus(List<PeerReport> peers) {
+    try {
+      if (store.sealManager().isUnsealed()) {
+        return checkedProgress(peers);
+      }
+    } catch (SealedException _) {
+      // Sealed since the check above.
+    }
+    return progress(store, raft, peers);
+  }
+
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
   public static Optional<String> requiredAction(EventStore store, RaftNode raft, int needed, List<PeerReport> peers) {
     return store.state().cluster() == null ? Optional.empty() : progress(store, raft, peers).requiredAction(needed);
   }
 
-  /** Raises the level to the one that all members support, whether or not it is held. */
-  public Result<UpgradeStatus> finalizeUpgrade(Call call) throws Exception {
+  /** Raises the level to the one that all members support, despite a member's hold; {@code force} also accepts unsafe settings. */
+  public Result<UpgradeStatus> finalizeUpgrade(Call call, boolean force) throws Exception {
     reader.catchUp(call.deadline());
-    List<PeerReport> peers = queryPeers();
+    List<PeerReport> peers = queryPeers(raft);
     UpgradeProgress progress = progress(store, raft, peers);
     int target = progress.targetLevel();
     if (progress.level() < target && !progress.isSupportedByAll(target)) {
@@ -105,6 +123,11 @@ public final class Upgrades {
           progress.describePendingNodes() + "; every member must run the new version before you finalize");
     }
     for (int next = progress.level() + 1; next <= target; next++) {
+      // Before the last step too, because some settings hold the level only once it allows their repair.
+      int unsafe = !force && (next == progress.level() + 1 || next == target) ? checks.countUnsafeSettings() : 0;
+      if (unsafe > 0) {
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, progress.withUnsafeSettings(unsafe).describeUnsafeSettings());
+      }
       if (raise(call.permissions().authorize(store.state()), next, call.deadline())) {
         call.audit().setRecordedByEntry();
       }
@@ -131,8 +154,23 @@ public final class Upgrades {
     return store.state().requireCluster().featureLevel();
   }
 
-  List<PeerReport> queryPeers() throws Exception {
+  static List<PeerReport> queryPeers(RaftNode raft) throws Exception {
     return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+  }
+
+  /** With the unsafe settings, which are counted again only after a change, because a hold can last for days. */
+  private UpgradeProgress checkedProgress(List<PeerReport> peers) {
+    UpgradeProgress progress = progress(store, raft, peers);
+    if (!progress.isAtLastStep()) {
+      return progress;
+    }
+    long change = store.state().authorizationSequence(0);
+    UnsafeSettings counted = unsafeSettings;
+    if (counted.permissionChange != change) {
+      counted = new UnsafeSettings(change, checks.countUnsafeSettings());
+      unsafeSettings = counted;
+    }
+    return progress.withUnsafeSettings(counted.count);
   }
 
   private static UpgradeProgress progress(EventStore store, RaftNode raft, List<PeerReport> peers) {
@@ -146,7 +184,7 @@ public final class Upgrades {
     }
     return new UpgradeProgress(store.state().requireCluster().featureLevel(),
         Math.max(BootstrapLevel.read(store), rehearsalLevel(store)),
-        List.copyOf(nodes.values()));
+        List.copyOf(nodes.values()), 0);
   }
 
   /** A rehearsal is not held below this level, because a rollback would connect it to production's systems. */

@@ -14,7 +14,7 @@ class UpgradeProgressTest {
   private static final UpgradeNode DOWN = new UpgradeNode("down", false, "", 0, false);
 
   private static UpgradeProgress upgraded(UpgradeNode... nodes) {
-    return new UpgradeProgress(5, 0, List.of(nodes));
+    return new UpgradeProgress(5, 0, List.of(nodes), 0);
   }
 
   @Test
@@ -26,9 +26,9 @@ class UpgradeProgressTest {
 
   @Test
   void holdAppliesOnlyAboveBootstrapLevel() {
-    assertThat(new UpgradeProgress(4, 5, List.of(HOLDING)).canRiseAutomatically()).isTrue();
-    assertThat(new UpgradeProgress(5, 5, List.of(HOLDING)).canRiseAutomatically()).isFalse();
-    assertThat(new UpgradeProgress(4, 0, List.of(HOLDING)).canRiseAutomatically()).isFalse();
+    assertThat(new UpgradeProgress(4, 5, List.of(HOLDING), 0).canRiseAutomatically()).isTrue();
+    assertThat(new UpgradeProgress(5, 5, List.of(HOLDING), 0).canRiseAutomatically()).isFalse();
+    assertThat(new UpgradeProgress(4, 0, List.of(HOLDING), 0).canRiseAutomatically()).isFalse();
   }
 
   @Test

@@ -53,6 +53,11 @@ public final class FeatureLevel {
   public static final int ID_BLOCKS = 7;
   /** From this level on, the block of a person also holds at other issuers of the same provider. */
   public static final int PROVIDER_BLOCKS = 7;
+  /**
+   * From this level on, blocks from before {@link #PROVIDER_BLOCKS} hold at those issuers too, and the leader removes the
+   * unintended access that earlier releases stored.
+   */
+  public static final int UPGRADE_REPAIRS = 8;
   /** From this level on, page cursors have a key of their own. */
   public static final int CURSOR_KEY = 7;
   /** From this level on, the result of a login test says where the credential was rejected. */
