@@ -231,7 +231,7 @@ test("explanations and audit views accept the subjects of grants", async () => {
   await page.getByText("Invalid request").waitFor();
 });
 
-test("a glob is saved only after a confirmation, and is listed as a policy", async () => {
+test("a glob is rejected, and its explicit spelling is listed as a policy", async () => {
   const { page } = admin;
   await visit(page, "policy");
   await page.getByLabel("Name", { exact: true }).fill("glob");
@@ -239,11 +239,13 @@ test("a glob is saved only after a confirmation, and is listed as a policy", asy
   await page.getByLabel("Paths").fill(`${FOLDER}*`);
   await page.getByLabel("read", { exact: true }).check();
   await button(page, "Simulate change").click();
-  await button(page, "Save policy").click();
-  await page.getByRole("dialog").getByText("spike access grant").first().waitFor();
-  await inspect(page, "policy-confirm");
+  await page.getByText(`write ^${FOLDER}.*$`).waitFor();
+  await inspect(page, "policy-rejected");
+  assert.equal(await button(page, "Save policy").count(), 0);
   await assertReadsOnly(dana);
-  await button(page, "Save anyway").click();
+  await page.getByLabel("Paths").fill(`^${FOLDER.slice(0, -1)}[^/]*(/.*)?$`);
+  await button(page, "Simulate change").click();
+  await button(page, "Save policy").click();
   await link(page, "glob").waitFor();
   await assertReadsOnly(dana, DB, STRIPE, NEIGHBOR);
 

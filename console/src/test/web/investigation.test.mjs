@@ -5,7 +5,6 @@ import {
   awaitTile,
   button,
   call,
-  confirm,
   inspect,
   launchBrowser,
   link,
@@ -121,16 +120,16 @@ test("a policy is simulated before it is deleted", async () => {
 
   await link(page, "New policy").click();
   await page.getByLabel("Name", { exact: true }).fill("loose");
-  await page.getByLabel("Identities").fill("spiffe://spike\\.ist/workload/web");
-  await page.getByLabel("Paths").fill("^tenants/acme/smtp$");
-  await page.getByLabel("Exclusions").fill("^prod/\n");
+  await page.getByLabel("Identities").fill("spiffe://spike\\.ist/workload/web$");
+  await page.getByLabel("Paths").fill("^tenants/acme/(smtp|prod/db)$");
+  await page.getByLabel("Exclusions").fill("/prod/\n");
   await page.getByLabel("read", { exact: true }).check();
   await button(page, "Simulate change").click();
   await page.getByText("Likely mistake: unanchored").waitFor();
-  await confirm(page, "Save policy", "Save anyway");
-  await page.getByText("except ^prod/").waitFor();
+  await button(page, "Save policy").click();
+  await page.getByText("except /prod/").waitFor();
   await link(page, "loose").click();
-  assert.equal(await page.getByLabel("Exclusions").inputValue(), "^prod/");
+  assert.equal(await page.getByLabel("Exclusions").inputValue(), "/prod/");
 });
 
 test("a reveal is audited, and an edit uses check-and-set", async () => {

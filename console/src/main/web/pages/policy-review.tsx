@@ -1,5 +1,4 @@
 import { useMemo, useState } from "preact/hooks";
-import { ActionDialog } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
 import { Failure, Notice } from "../components/states";
 import { Report } from "../components/tables";
@@ -38,9 +37,6 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
     await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
     navigate("policies");
   };
-  const [isConfirming, setConfirming] = useState(false);
-  const mistakes = findings.data?.filter((finding) => finding.advice) ?? [];
-  const isUnchecked = Boolean(change.put && (findings.error || !may("policy lint")));
   if (invalid) return <Failure error={invalid} />;
   return (
     <>
@@ -67,30 +63,13 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
             type="button"
             class={change.put ? "primary" : "danger"}
             disabled={effects.loading || findings.loading}
-            onClick={() => (mistakes.length > 0 || isUnchecked ? setConfirming(true) : action.run(apply))}
+            onClick={() => action.run(apply)}
           >
             {change.put ? "Save policy" : "Delete policy"}
             {effects.error ? " without a simulation" : ""}
           </button>
         </div>
       </Panel>
-      {isConfirming && (
-        <ActionDialog
-          title="Save this policy?"
-          submit="Save anyway"
-          danger
-          run={apply}
-          onClose={() => setConfirming(false)}
-        >
-          <p>
-            {isUnchecked
-              ? "The policy could not be checked for mistakes."
-              : "The policy probably does not grant what you mean."}{" "}
-            The Access tab of a folder or secret gives access without patterns.
-          </p>
-          <Findings findings={mistakes} />
-        </ActionDialog>
-      )}
     </>
   );
 }

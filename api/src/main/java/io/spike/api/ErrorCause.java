@@ -20,6 +20,8 @@ public enum ErrorCause {
   SECRET_ID_REJECTED,
   /** The server has no such route. */
   UNKNOWN_ROUTE,
+  /** A pattern of the policy, or of another in its tenant, matches more than it shows. */
+  UNSAFE_POLICY,
   /** An operator cannot widen an issuer of a tenant that is closed to operators. */
   ISSUER_OF_CLOSED_TENANT,
   /** The node to add has not requested to join, or cannot be reached yet. */

@@ -19,7 +19,7 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
    * @param policy the policy's name
    * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused},
    *     {@code operator-written}, {@code unknown-issuer}, {@code ineffective-exclusion}, {@code glob},
-   *     {@code no-boundary}, {@code writes-policies} or {@code untrusted-domain}
+   *     {@code no-boundary} or {@code untrusted-domain}
    * @param text one sentence without a final period
    * @param advice if the policy probably does not grant what its author meant, an example and the grant to use instead; otherwise empty
    */
@@ -27,7 +27,7 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
   public record Finding(String policy,
       @JsonField(oneOf = {
           "unanchored", "unescaped-dot", "crosses-tenants", "shadowed", "unused",
-          "operator-written", "unknown-issuer", "ineffective-exclusion", "glob", "no-boundary", "writes-policies",
+          "operator-written", "unknown-issuer", "ineffective-exclusion", "glob", "no-boundary",
           "untrusted-domain"}) String rule,
       String text, @OmitEmpty String advice) {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
 import io.spike.api.PendingPaths;
-import io.spike.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -341,19 +340,6 @@ class AccessCommandsIT {
     assertThat(access.canRead(ann, "tenants/files/db")).isTrue();
     AccessFixture.expect(0, access.config("apply --yes --prune --tenant files", tenant));
     assertThat(access.canRead(ann, "tenants/files/db")).isFalse();
-  }
-
-  @Test
-  void globIsReportedWithTheGrantToUseAndListedInStatus() throws Exception {
-    access.put("glob/db");
-    assertThat(access.run(0,
-        "policy create --name glob --permissions read --spiffe-id-pattern ^spiffe://spike\\.ist/web$ --path-pattern glob/*"))
-        .contains("also matches glob-admin/key", "spike access grant spiffe://spike.ist/web glob/ --as reader")
-        .doesNotContain("end it with");
-    InProcessCluster.await("the status lists the policy", () -> access.run(0, "status").contains("policy glob: glob"));
-    access.run(1, "policy lint --risky");
-    access.run(0, "policy delete glob --yes");
-    InProcessCluster.await("the problem ends", () -> !access.run(0, "status").contains("risky-policies"));
   }
 
   @Test

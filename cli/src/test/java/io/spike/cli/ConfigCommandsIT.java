@@ -141,7 +141,8 @@ class ConfigCommandsIT {
     String files = tenant("except") + policy("except", "web", "get").replace("}", ", excludePatterns: [%s]}");
     run(0, "apply", files.formatted("/a$"));
     assertThat(run(0, "apply", files.formatted("/b$, /a$"))).contains("1 to update", "0 may widen");
-    assertThat(run(0, "apply", files.formatted("/b$, ^c$"))).contains("1 may widen", "^c$ matches no path");
+    assertThat(run(1, "apply", files.formatted("/b$, ^c$"))).contains("^c$ matches no path");
+    assertThat(run(0, "apply", files.formatted("/b$, /c$"))).contains("1 may widen");
     assertThat(run(0, "apply", files.formatted(""))).contains("1 may widen");
     run(0, "plan", files.formatted(""));
   }

@@ -35,7 +35,8 @@ class ImportCommandTest {
     shell = Shell.withDefaultAddress(target.address());
     source.respond(LIST, 200, "{'keys':[]}").respond(POLICIES, 200, "{'policies':[]}");
     target.respond(METADATA, 404, NOT_FOUND).respond(POLICIES, 200, "{'policies':[]}")
-        .respond(IMPORT, 200, "{'imported':true}");
+        .respond(IMPORT, 200, "{'imported':true}")
+        .respond(PUT_POLICY + "?action=respell", 200, "{'policies':[],'failed':[]}");
   }
 
   private Result run(String more) {
@@ -115,6 +116,18 @@ class ImportCommandTest {
         """);
     assertThat(imports()).hasSize(2).allSatisfy(request -> assertThat(request).endsWith("'dryRun':true}"));
     assertThat(target.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
+  }
+
+  @Test
+  void loosePolicyIsSpelledOutAndReported() {
+    source.respond(POLICIES, 200,
+        "{'policies':[{'name':'p','spiffiedPattern':'^spiffe://a/b$','pathPattern':'^a.*$','permissions':['read']}]}");
+    target.respond(PUT_POLICY, 200, "{}").respond(PUT_POLICY + "?action=respell", 200, "{'failed':[],'policies':[{'name':'p',"
+        + "'spiffeidPattern':'^spiffe://a/b$','pathPattern':'^a[^/]*(/.*)?$','permissions':['read']}]}");
+    Result result = run("");
+    assertThat(result.out() + result.err()).contains("policy p", "spelled out", "^a[^/]*(/.*)?$");
+    assertThat(target.requests).anyMatch(request -> request.contains("'fromGoSpike':true"))
+        .anyMatch(request -> request.startsWith(PUT_POLICY + " ") && request.contains("^a[^/]*(/.*)?$"));
   }
 
   @Test

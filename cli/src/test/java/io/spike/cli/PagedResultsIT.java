@@ -68,6 +68,14 @@ class PagedResultsIT {
     nexus.close();
   }
 
+  @Test
+  void accessListFindsReadOfLastSecret() {
+    growTo(5_003);
+    String last = paths.stream().max(String::compareTo).orElseThrow();
+    nexus.expose("leaver", last);
+    assertThat(nexus.run("access list spiffe://spike.ist/leaver -f json").out()).contains(last);
+  }
+
   /** A tenant restore and a watch take 500 changes at a time, and the others 1,000. */
   @Test
   void secretsAroundPageLimits() {

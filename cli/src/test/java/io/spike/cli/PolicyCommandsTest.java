@@ -364,23 +364,20 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void createSucceedsWithWarningIfCallerMayNotLintPolicy() {
+  void createSucceedsIfCallerMayNotLintPolicy() {
     nexus.respond(PUT, 200, "{}").respond(LINT, 401, "{'err':'access_unauthorized'}");
     Result result = shell
-        .run("policy create --name p --spiffe-id-pattern spiffe://a --path-pattern db --permissions read");
+        .run("policy create --name p --spiffe-id-pattern ^spiffe://a$ --path-pattern ^db$ --permissions read");
     assertThat(result.exitCode()).isZero();
-    assertThat(result.err()).contains("the patterns were not checked");
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
-  void lintFindingsWarnOrFailWithStrict() throws IOException {
+  void writePrintsLintFindings() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a.b$\npathPattern: ^db/.*$\npermissions: [read]\n");
     nexus.respond(PUT, 200, "{}").respond(LIST, 200, "{'policies':[]}").respond(LINT, 200,
         "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':0}");
     String warning = "spike: p1: unescaped-dot: a dot\n";
-    assertThat(shell.run("policy apply -f p1.yaml --strict")).isEqualTo(new Result(ExitCode.USAGE, "",
-        warning + "Error: nothing was changed: there are lint findings and --strict is set.\n"));
-    assertThat(nexus.requests).hasSize(1);
     assertThat(shell.run("policy apply -f p1.yaml"))
         .isEqualTo(new Result(ExitCode.OK, "Policy 'p1' applied successfully\n", warning));
     assertThat(shell.run("policy create --name p1 --spiffe-id-pattern ^spiffe://a.b$ --path-pattern ^db/.*$"

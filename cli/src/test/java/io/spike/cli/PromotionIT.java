@@ -199,7 +199,7 @@ class PromotionIT {
       put(name, "{'MERGER':'x'}");
     }
     Instant unrestricted = nexus.admin.readMetadata(root + "/metadata-early").secret().lastUpdated();
-    List.of("metadata", "list", "get").forEach(permission -> grant(permission, "^@/" + permission + ".*$"));
+    List.of("metadata", "list", "get").forEach(permission -> grant(permission, "^@/" + permission + "[^/]*$"));
     admin("secret metadata put @/metadata-bound --type workload --spiffe-id spiffe://spike.ist/other", ExitCode.OK);
     admin("secret metadata put @/metadata-early --not-before 1d", ExitCode.OK);
 

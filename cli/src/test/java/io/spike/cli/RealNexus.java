@@ -21,6 +21,7 @@ import io.spike.nexus.EarlierNodes;
 import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.policy.PolicyText;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
 import java.io.IOException;
@@ -133,6 +134,11 @@ public final class RealNexus implements AutoCloseable {
     node = EarlierNodes.start(NexusConfig.read(List.of(), environment), identity("spike/nexus"), audit,
         FeatureLevel.NEWEST);
     InProcessCluster.await("the node serves", node.state()::isServing);
+  }
+
+  /** Bypasses the API, which rejects some patterns that earlier releases stored. */
+  void storePolicy(String tenant, String name, PolicyText text) throws Exception {
+    EarlierNodes.storePolicy(node, tenant, name, text);
   }
 
   private SvidSource identity(String path) {

@@ -175,12 +175,12 @@ class EmbeddedValueExposureIT {
       assertThat(tenant.pilot().client().post("/v1/secret/data/" + tenant.path("app" + i),
           "{\"data\":" + configs.get(i).values() + "}").status()).isEqualTo(200);
     }
-    tenant.grant("leaver", "app.*");
+    tenant.grant("leaver", "app[^/]*");
     AuditCaller leaver = tenant.workload("leaver");
     for (int i = 0; i < read.size(); i++) {
       tenant.read(leaver, "app" + i);
     }
-    tenant.revoke("leaver", "app.*");
+    tenant.revoke("leaver", "app[^/]*");
 
     List<String> copies = IntStream.range(read.size(), configs.size())
         .filter(i -> read.stream().anyMatch(configs.get(i)::sharesCredentialWith)).mapToObj(i -> tenant.path("app" + i))

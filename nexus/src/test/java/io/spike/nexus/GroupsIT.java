@@ -76,7 +76,7 @@ class GroupsIT {
   void groupCannotPoseAsAnotherGrantee(TestCluster cluster) throws Exception {
     PeopleFixture people = new PeopleFixture(cluster, "groups-scoped");
     people.grant("pay");
-    people.pilot.ok(Routes.POLICIES, PeopleFixture.policy("loose", "spiffe://spike[.]ist/web", "^web/.*$", "read"));
+    people.pilot.ok(Routes.POLICIES, PeopleFixture.policy("loose", "spiffe://spike[.]ist/web$", "^web/.*$", "read"));
     people.trust(people.name);
     AuditCaller ann = people.logIn(ANN, "pay", "spiffe://spike.ist/web", "a(b");
     assertThat(people.get(ann, "pay/db").status()).isEqualTo(401);

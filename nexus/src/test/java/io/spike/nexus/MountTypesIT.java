@@ -194,7 +194,7 @@ class MountTypesIT {
         + text(call(follower, 200, "POST", "mounted/sops/encrypt/orders", PLAINTEXT), "data", "ciphertext") + "\"}";
     call(follower, 400, "POST", "mounted/transit/decrypt/orders", body);
 
-    grant("mounted", "(.*|spike/system/transit/(decrypt.*|.*/orders|.*/sops.*|[^/]+))", "execute");
+    grant("mounted", "(.*|spike/system/transit/(decrypt[^/]*(/.*)?|.*/orders|.*/sops[^/]*(/.*)?|[^/]+))", "execute");
     call(app, 403, "POST", "mounted/sops/decrypt/orders", body);
     call(app, 403, "POST", "mounted/transit/decrypt/sops%2Forders", body);
     call(follower, 400, "POST", "mounted/transit/decrypt/sops%2Forders", body);

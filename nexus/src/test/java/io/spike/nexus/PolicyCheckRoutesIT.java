@@ -95,7 +95,7 @@ class PolicyCheckRoutesIT {
     put("linted wide", "^spiffe://spike\\\\.ist/linted/.*$", "^linted/.*$", "read");
     String clean = lint("linted a", "^spiffe://spike\\\\.ist/other$", "^linted/db$");
     assertThat(pilot.post(LINT, clean).body()).isEqualTo("{\"findings\":[],\"unchecked\":0}");
-    String bad = lint("linted b", "^spiffe://spike.ist/linted/x$", "linted/none$");
+    String bad = lint("linted b", "^spiffe://spike.ist/linted/x$", "^[^/]+/none/");
     assertThat(pilot.post(LINT, bad).body()).contains("\"rule\":\"unanchored\"", "\"rule\":\"unescaped-dot\"",
         "\"rule\":\"crosses-tenants\"", "\"rule\":\"unused\"");
     assertThat(pilot.post(LINT, lint("linted c", "^spiffe://spike\\\\.ist/linted/x$", "^linted/db$")).body())

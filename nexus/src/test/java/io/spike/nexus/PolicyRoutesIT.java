@@ -161,13 +161,29 @@ class PolicyRoutesIT {
   void policyOnSystemPathsGrantsSecretListingAndPolicyManagement(TestCluster cluster) throws Exception {
     RawHttps admin = cluster.client(cluster.follower(), "spiffe://spike.ist/workload/admin");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(401);
-    put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/.*$", "\"list\",\"write\",\"read\"");
+    put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/(acl|secret)$", "\"list\",\"write\",\"read\"");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(200);
     assertThat(admin.post(LIST, "{}").status()).isEqualTo(200);
     assertResponse(admin.post(PUT, policy("theirs", "^spiffe://a$", "^x9$", "\"read\"")), 200, "{}");
     assertResponse(admin.post(DELETE, "{\"id\":\"theirs\"}"), 200, "{}");
     assertThat(admin.post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status()).isEqualTo(401);
     assertResponse(pilot.post(DELETE, "{\"id\":\"admins\"}"), 200, "{}");
+  }
+
+  @Test
+  void tenantWithLoosePolicyIsNotCreated() throws Exception {
+    String loose = policy("p", "^spiffe://a/b$", "shop/*", "\"read\"");
+    assertThat(pilot.post("/v1/tenants", "{\"name\":\"loose\",\"policies\":[" + loose + "]}").header("X-Spike-Message"))
+        .contains("write ^shop/.*$");
+    assertThat(pilot.post("/v1/tenants?action=get", "{\"name\":\"loose\"}").status()).isEqualTo(404);
+  }
+
+  @Test
+  void respellingKeepsPolicyWritesOnlyForGoSpike() throws Exception {
+    String policies = "\"policies\":[" + policy("all", "^spiffe://a/b$", "^.*$", "\"write\"") + "]}";
+    assertThat(pilot.post(PUT + "?action=respell", "{" + policies).body()).doesNotContain("all");
+    assertThat(pilot.post(PUT + "?action=respell", "{\"fromGoSpike\":true," + policies).body())
+        .contains("^.*$|^spike/system/acl$");
   }
 
   @Test

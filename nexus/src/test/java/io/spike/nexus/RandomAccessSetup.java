@@ -200,10 +200,13 @@ final class RandomAccessSetup {
         : pick(List.of(ids + "a/.*$", ids + "[ab]/staff/[^/]+$", ids + "a/(people/ann|apps/pay)$", ids + "b/.*$",
             "group:" + qualifiedIssuer("") + ":" + pick(GROUPS),
             "group:" + qualifiedIssuer(pick(tenants)) + ":" + pick(GROUPS)));
-    String json = PeopleFixture.policy(policyName, grantee,
-        root + (isOwnFolder ? "{{who}}/.*$" : pick(List.of(".*$", ".*$", "pay/.*$", "web/.*$"))), pick(PERMISSIONS));
+    String paths = isOwnFolder ? "{{who}}/.*$" : pick(List.of(".*$", ".*$", "pay/.*$", "web/.*$"));
+    String json = PeopleFixture.policy(policyName, grantee, root + paths, pick(PERMISSIONS));
+    // An exclusion must match some of the policy's paths.
+    List<String> exclusions = List.of(paths.startsWith("web") ? paths : "pay/.*$", "[^/]+/db$",
+        paths.startsWith("pay") ? "(ann|pay)/" : "(ann|web)/");
     return new Policy(tenant, policyName, random.nextBoolean()
-        ? PeopleFixture.excluding(json, root + pick(List.of("pay/.*$", "[^/]+/db$", "(ann|web)/")))
+        ? PeopleFixture.excluding(json, root + pick(exclusions))
         : "{'removeExclusions':true," + json.substring(1));
   }
 

@@ -26,7 +26,7 @@ final class StorageTenant {
     post(204, "sys/auth/approle", "{'type':'approle'}");
     post(204, ROLE, "{'role_id':'web-id','token_type':'service','secret_id_num_uses':1}");
     post(200, "transit/keys/k", "");
-    pilot.ok(Routes.POLICIES, policy("^d.*$"));
+    pilot.ok(Routes.POLICIES, policy("^d[^/]*(/.*)?$"));
   }
 
   Response vault(RawHttps client, int status, String method, String path, String body) throws Exception {

@@ -420,7 +420,7 @@ class TenantMoveIT {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String policy = "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/past/%s\","
         + "\"permissions\":[\"read\"]}";
-    post(from, "/v1/tenants", "{\"name\":\"past\",\"policies\":[" + policy.formatted("old") + "]}");
+    post(from, "/v1/tenants", "{\"name\":\"past\",\"policies\":[" + policy.formatted("old$") + "]}");
     put(from, "tenants/past/a", "canary");
     put(from, "tenants/beside/a", "canary");
     post(from, SECRETS + "?action=destroy", "{\"path\":\"tenants/past/a\",\"versions\":[1]}");
@@ -539,6 +539,19 @@ class TenantMoveIT {
             TenantSettings.NONE)),
         "", false);
     assertThat(to.post("/v1/acl/policy?action=list-tenant", "{\"tenant\":\"excepting\"}").body()).contains("^prod/");
+  }
+
+  @Test
+  void importSpellsOutLoosePatterns(TestCluster source) throws Exception {
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
+    PolicyDraft policy = new PolicyDraft("p", "^spiffe://spike[.]ist/a$", "shop/*", List.of("get"), List.of(), false);
+    List<byte[]> chunks = List.of(
+        crafted(source, "loose", List.of(new MovedPolicy("p", policy.toPolicyText("loose"))), TenantSettings.NONE));
+    assertThat(importChunks(to, chunks, "", false)).flatMap(TenantImportAnswer::warnings)
+        .anyMatch(warning -> warning.startsWith("policy p") && warning.contains("^.*shop[^/]*(/.*)?$"));
+    assertThat(to.post("/v1/acl/policy?action=list-tenant", "{\"tenant\":\"loose\"}").body())
+        .contains("^.*shop[^/]*(/.*)?$");
+    assertThat(importChunks(to, chunks, "", false).toString()).doesNotContain("policy p");
   }
 
   /** A chunk that the operator of another cluster could forge. */

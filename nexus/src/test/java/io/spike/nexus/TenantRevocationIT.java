@@ -44,7 +44,7 @@ class TenantRevocationIT {
       admin.put("tenants/" + name + "/db", "{'password':'p'}");
       vault(pilot, 204, "POST", "sys/auth/approle", "{'type':'approle'}");
       vault(pilot, 204, "POST", ROLE, "{'role_id':'web-id','token_type':'service','token_ttl':600}");
-      pilot.ok(Routes.POLICIES, policy("web", "^d.*$", "read','write"));
+      pilot.ok(Routes.POLICIES, policy("web", "^d[^/]*(/.*)?$", "read','write"));
       secretId = text(vault(pilot, 200, "POST", ROLE + "/secret-id", ""), "data", "secret_id");
       token = text(logIn(200, secretId), "auth", "client_token");
     }
@@ -95,7 +95,7 @@ class TenantRevocationIT {
         tenant.pilot.ok(Routes.POLICIES + "?action=get", "{'id':'web'}");
         tenant.pilot.ok(DELETE_POLICY, "{'id':'web'}");
       }
-      case "permission" -> tenant.pilot.ok(Routes.POLICIES, policy("web", "^d.*$", "write"));
+      case "permission" -> tenant.pilot.ok(Routes.POLICIES, policy("web", "^d[^/]*(/.*)?$", "write"));
       case "path" -> tenant.pilot.ok(Routes.POLICIES, policy("web", "^docs/.*$", "read"));
       case "block" -> tenant.pilot.ok(BLOCK, tenant.login());
       case "role" -> {

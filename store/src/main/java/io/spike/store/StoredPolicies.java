@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
@@ -280,7 +281,22 @@ public final class StoredPolicies {
 
   private Optional<ActivePolicy> activeVersionAt(UnsealedState unsealedState, Policy head, long sequence) {
     return PastPolicy.of(head, sequence, log::requireEntry)
-        .flatMap(past -> unsealedState.policies().read(past.textSequence(), past.created()));
+        .flatMap(past -> unsealedState.policies().read(past.textSequence(), past.created()))
+        .map(policy -> policy.writesPoliciesByWildcard() ? policy.atLevel(featureLevelAt(sequence)) : policy);
+  }
+
+  private int featureLevelAt(long sequence) {
+    long at = log.state().requireCluster().lastSequence();
+    while (true) {
+      Entry entry = log.requireEntry(at);
+      if (entry.event() instanceof ClusterEvent.Initialized initialized) {
+        return initialized.featureLevel();
+      }
+      if (at <= sequence && entry.event() instanceof ClusterEvent.FeatureLevelRaised raised) {
+        return raised.level();
+      }
+      at = entry.header().previousSequence();
+    }
   }
 
   /**

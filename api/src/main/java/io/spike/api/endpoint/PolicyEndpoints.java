@@ -21,6 +21,8 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.ResolveSubjectResponse;
+import io.spike.api.RespellPoliciesRequest;
+import io.spike.api.RespellPoliciesResponse;
 import io.spike.api.RevokeAccessRequest;
 import io.spike.api.RevokeAccessResponse;
 import io.spike.api.Routes;
@@ -77,10 +79,15 @@ public final class PolicyEndpoints {
 
   /**
    * Find likely mistakes in policies. Checks the policies in effect if the request contains none. A scoped pilot can
-   * check only its own tenant's policies.
+   * check only its own tenant's policies. Returns 400 for a policy whose patterns a write would reject.
    */
   public static final Endpoint<LintRequest, LintAnswer> LINT = Endpoint
       .read(Routes.POLICY_LINT, LintRequest.class, LintAnswer.class, "policy lint");
+
+  /** Rewrite policies whose patterns would be rejected, keeping their effect. Stores nothing. */
+  public static final Endpoint<RespellPoliciesRequest, RespellPoliciesResponse> RESPELL_POLICIES = Endpoint
+      .read(Routes.POLICIES, RespellPoliciesRequest.class, RespellPoliciesResponse.class, "policy list")
+      .withAction("respell");
 
   /**
    * Show who would gain or lose access after a policy change, based on access records. Superusers and auditors simulate

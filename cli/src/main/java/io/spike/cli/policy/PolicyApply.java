@@ -32,7 +32,6 @@ public final class PolicyApply extends ClusterVerb {
   private static final String FILE = "--file";
   private static final String DRY_RUN = "--dry-run";
   private static final String PRUNE = "--prune";
-  private static final String STRICT = "--strict";
   private static final String SIMULATE = "--simulate";
 
   public PolicyApply() {
@@ -55,7 +54,6 @@ public final class PolicyApply extends ClusterVerb {
         .with(Flag.toggle("show the changes without applying them", DRY_RUN))
         .with(Flag.toggle("show who would gain or lose access, based on the last 30 days, and prompt before applying",
             SIMULATE))
-        .with(Flag.toggle("apply nothing if 'spike policy lint' reports findings", STRICT))
         .with(Flag.toggle("delete all policies that are not in the files; prompts for confirmation", PRUNE))));
   }
 
@@ -81,7 +79,7 @@ public final class PolicyApply extends ClusterVerb {
 
   private static int apply(SpikeClient client, ParsedArguments parsed, Console console,
       SortedMap<String, PutPolicyRequest> desired) throws CommandException {
-    PolicyWarnings.check(client, List.copyOf(desired.values()), parsed.has(STRICT), console);
+    PolicyWarnings.check(client, List.copyOf(desired.values()), console);
     List<ObjectChange> changes = PolicyKind.compareOwn(client, desired.values(), parsed.has(PRUNE));
     List<ObjectChange> deletions = changes.stream().filter(change -> !desired.containsKey(change.name())).toList();
     AuditGapCollector gaps = new AuditGapCollector();
@@ -111,7 +109,7 @@ public final class PolicyApply extends ClusterVerb {
   /** Creates or updates policies for another command, and deletes none. */
   public static void write(SpikeClient client, Console console, SortedMap<String, PutPolicyRequest> desired,
       boolean isDryRun) throws CommandException {
-    PolicyWarnings.check(client, List.copyOf(desired.values()), false, console);
+    PolicyWarnings.check(client, List.copyOf(desired.values()), console);
     writeOrPrint(client, console, desired.keySet(), PolicyKind.compareOwn(client, desired.values(), false), isDryRun);
   }
 

@@ -56,7 +56,7 @@ public final class PolicyCreate extends ClusterVerb {
         throw e;
       }
       console.out().println("Policy created successfully.");
-      PolicyWarnings.check(client, List.of(policy), false, console);
+      PolicyWarnings.check(client, List.of(policy), console);
       return ExitCode.OK;
     };
   }

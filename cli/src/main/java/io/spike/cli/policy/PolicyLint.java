@@ -35,7 +35,6 @@ public final class PolicyLint extends ClusterVerb {
             + "\n  unescaped-dot     a SPIFFE ID pattern has an unescaped dot",
         "  glob              a pattern uses * as in a file name",
         "  no-boundary       a wildcard continues a name, so that shop.* matches shop-admin",
-        "  writes-policies   a wildcard lets its holders write policies",
         "  untrusted-domain  the SPIFFE ID pattern is outside the cluster's trust domains",
         "  crosses-tenants   the policy reaches across tenants"
             + "\n  shadowed          another policy already grants the same access"

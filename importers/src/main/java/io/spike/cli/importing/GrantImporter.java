@@ -167,6 +167,9 @@ final class GrantImporter {
 
   private void put(Planned planned, VaultGrant grant, @Nullable StoredObject stored) throws CommandException {
     Values values = write(grant, stored);
+    if (grant.continuesName())
+      run.report().warn(item(grant.name()), "as in Vault, its * also matches longer names; it is spelled out as "
+          + values.text("pathPattern") + " for " + values.text("spiffeidPattern"));
     if (stored != null) {
       run.provenance().removeContent(item(grant.name()), VaultGrant.contentOf(stored.values()));
       existing.remove(stored);

@@ -2,6 +2,9 @@ package io.spike.cli.importing;
 
 import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.RespellPoliciesRequest;
+import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.cli.config.kind.PolicyKind;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.HashMap;
@@ -26,15 +29,25 @@ final class PolicyImporter {
   }
 
   /** Imports one policy; throws {@link SpikeException} for errors that affect all policies. */
-  void importPolicy(PutPolicyRequest policy) {
+  void importPolicy(PolicyDetails original) {
+    PutPolicyRequest policy = respell(original).withCas(0);
     PolicyDetails existing = existingByName.get(policy.name());
-    if (existing != null && isSame(existing, policy)) {
+    if (existing != null && (isSame(existing, policy) || isSame(existing, original.toRequest()))) {
       report.countPolicy(false);
     } else if (existing != null) {
       report.skipPolicy(policy.name(), "a different policy with this name already exists in this cluster");
-    } else {
-      put(policy);
+    } else if (put(policy) && !isSame(original, policy)) {
+      report.warn("policy " + policy.name(), PolicyKind.describeRespelling(policy));
     }
+  }
+
+  /** If there is no other spelling, the write is rejected with the reason. */
+  private PutPolicyRequest respell(PolicyDetails policy) {
+    // Only Go SPIKE has no policy versions.
+    return target
+        .call(PolicyEndpoints.RESPELL_POLICIES,
+            new RespellPoliciesRequest("", List.of(policy.toRequest()), policy.version() == 0))
+        .policies().stream().findFirst().orElse(policy.toRequest());
   }
 
   private static boolean isSame(PolicyDetails a, PutPolicyRequest b) {
@@ -43,7 +56,7 @@ final class PolicyImporter {
         && Set.copyOf(a.excludePatterns()).equals(Set.copyOf(b.excludePatterns()));
   }
 
-  private void put(PutPolicyRequest policy) {
+  private boolean put(PutPolicyRequest policy) {
     try {
       if (dryRun) {
         target.lint("", List.of(policy));
@@ -51,8 +64,10 @@ final class PolicyImporter {
         target.putPolicy(policy);
       }
       report.countPolicy(true);
+      return true;
     } catch (SpikeException e) {
       report.skipPolicy(policy.name(), ImportTarget.describeRejection(e));
+      return false;
     }
   }
 }

@@ -138,7 +138,7 @@ final class SpikeSourceImporter {
       report.skipPolicy(listed.name(), sourceSkipReason(e));
       return;
     }
-    importer.importPolicy(policy.toRequest().withCas(0));
+    importer.importPolicy(policy);
   }
 
   // ---- error handling

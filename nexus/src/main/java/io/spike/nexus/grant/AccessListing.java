@@ -310,6 +310,10 @@ final class AccessListing {
     String access = states.contains(AccessEntry.ACTIVE)
         ? ListAccessResponse.YES
         : states.contains(AccessEntry.POSSIBLE) || !gaps.isEmpty() ? ListAccessResponse.UNKNOWN : ListAccessResponse.NO;
+    // Missing uses leave no doubt about the access, so they count only from here on.
+    if (!uses.isComplete()) {
+      gaps.add("there was not enough time to search all secrets for past use; name a folder");
+    }
     return new ListAccessResponse(access, List.copyOf(entries), List.copyOf(gaps), reads, auditGaps, null);
   }
 }

@@ -11,6 +11,8 @@ import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.policy.ReservedPaths;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,19 +45,16 @@ public final class AccessLists {
       Targets targets = new Targets(rules.store(), call, view);
       GrantTarget target = parseTarget(targets, request.path());
       List<String> auditGaps = new ArrayList<>();
-      List<String> secrets = List.of();
+      TargetUses uses = new TargetUses();
       if (!mayAudit) {
         auditGaps.add("only superusers, and the pilots and auditors of a whole tenant, can see past use");
       } else if (target.kind() == GrantTarget.Kind.TRANSIT_KEY) {
         auditGaps.add("the uses of a transit key are listed by: spike audit who-read " + target.actionPath("decrypt"));
       } else {
-        secrets = targets.secretsAt(target, Targets.MAX_SECRETS + 1);
-        if (secrets.size() > Targets.MAX_SECRETS) {
-          auditGaps.add("only the first " + Targets.MAX_SECRETS
-              + " secrets were searched for uses; name a smaller folder, or run 'spike audit blast-radius'");
-        }
+        // The other half of the time is for the policies.
+        Instant now = Instant.now();
+        uses.search(indexReader, targets, target, now.plus(Duration.between(now, call.deadline()).dividedBy(2)));
       }
-      TargetUses uses = new TargetUses(indexReader, secrets);
       if (mayAudit) {
         AuditFilter filter = AuditFilter.SUCCESSFUL
             .inTenant(trail.visibleTenant(call, target.equals(GrantTarget.root("")) ? null : target.tenant()));

@@ -25,7 +25,7 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
     try {
       return trail.run(call, (indexReader, view) -> {
         AccessListing listing = new AccessListing(rules, new Targets(rules.store(), call, view), indexReader, target,
-            new TargetUses(indexReader, List.of()));
+            new TargetUses());
         Stream<String> others = listing.ofSubject(grant.subject(), List.of(), true).entries().stream()
             .filter(
                 entry -> entry.state().equals(AccessEntry.ACTIVE) && !listing.isForMember(entry)

@@ -22,9 +22,33 @@ import java.util.TreeMap;
 /** Who has read or written the secrets of a target. Only for a caller with audit authority there. For one read. */
 final class TargetUses {
 
-  private final Map<String, List<IndexedRecord>> byIdentity = new HashMap<>();
+  private static final int PAGE_SIZE = 1_000;
 
-  TargetUses(IndexReader indexReader, List<String> paths) {
+  private final Map<String, List<IndexedRecord>> byIdentity = new HashMap<>();
+  private boolean isComplete = true;
+
+  /** Adds the uses of all secrets of the target, or of as many as there is time for. */
+  void search(IndexReader indexReader, Targets targets, GrantTarget target, Instant deadline) {
+    List<String> page = targets.secretsAt(target, PAGE_SIZE);
+    add(indexReader, page);
+    while (page.size() == PAGE_SIZE) {
+      if (Instant.now().isAfter(deadline)) {
+        isComplete = false;
+        return;
+      }
+      String last = page.getLast();
+      page = targets.view().firstPaths(target.toString(), last, PAGE_SIZE + 1).stream()
+          .filter(path -> !path.equals(last)).limit(PAGE_SIZE).toList();
+      add(indexReader, page);
+    }
+  }
+
+  /** False if the search ran out of time. */
+  boolean isComplete() {
+    return isComplete;
+  }
+
+  private void add(IndexReader indexReader, List<String> paths) {
     indexReader.usesOf(paths, Integer.MAX_VALUE).values().forEach(uses -> uses
         .forEach(use -> byIdentity.computeIfAbsent(use.identity(), _ -> new ArrayList<>()).add(use.newestRecord())));
   }

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Checks the path of a request against the caller's scope and against what is stored. For one read. */
 record Targets(EventStore store, Call call, ReadView view) {
 
-  /** Larger folders are not counted or searched for uses. */
+  /** Larger folders are not counted. */
   static final int MAX_SECRETS = 5_000;
 
   /** Throws unless the caller administers the target, and its tenant has keys or does not exist. */

@@ -2,10 +2,10 @@ package io.spike.nexus.move;
 
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.tenant.OperatorLockout;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.move.Inventory;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicyText;
@@ -30,13 +30,25 @@ record PolicyImport(ChunkImport run) {
       }
       active(name).ifPresent(_ -> run.addUnrevoked("policy " + name));
     }
-    for (MovedPolicy policy : run.chunk.policies()) {
-      Predicate<ActivePolicy> mayGrantMore = local -> !local.text().isRestrictionOf(policy.text());
+    for (MovedPolicy exported : run.chunk.policies()) {
+      MovedPolicy policy = respell(exported);
+      Predicate<ActivePolicy> mayGrantMore = local -> !local.text().isRestrictionOf(policy.text())
+          && !local.text().isRestrictionOf(exported.text());
       if (!run.isPreparing() || active(policy.name()).filter(mayGrantMore).isPresent()) {
-        importPolicy(policy);
+        importPolicy(policy, exported.text());
       }
       active(policy.name()).filter(mayGrantMore).ifPresent(_ -> run.addUnrevoked("policy " + policy.name()));
     }
+  }
+
+  /** A policy that has no explicit spelling moves as it is, because its holders must not lose access. */
+  private MovedPolicy respell(MovedPolicy exported) {
+    String tenant = run.chunk.source().tenant();
+    PolicyDraft draft = PolicyDraft.of(exported.name(), exported.text());
+    return draft.validationError() != null || draft.toActivePolicy(tenant).mistakes(tenant).isEmpty()
+        ? exported
+        : draft.respell(tenant, FeatureLevel.NEWEST)
+            .map(explicit -> new MovedPolicy(exported.name(), explicit.toPolicyText(tenant))).orElse(exported);
   }
 
   private Optional<ActivePolicy> active(String name) {
@@ -48,11 +60,11 @@ record PolicyImport(ChunkImport run) {
         .map(history -> history.changes().getFirst());
   }
 
-  private void importPolicy(MovedPolicy policy) throws Exception {
+  private void importPolicy(MovedPolicy policy, PolicyText exported) throws Exception {
     String what = "policy " + policy.name();
     Optional<PolicyHistory.Change> last = lastChange(policy.name());
     long version = last.filter(change -> !change.deleted()).map(PolicyHistory.Change::version).orElse(0L);
-    if (active(policy.name()).filter(local -> local.text().equals(policy.text())).isPresent()) {
+    if (active(policy.name()).filter(local -> local.text().equals(policy.text()) || local.text().equals(exported)).isPresent()) {
       run.policies.existing++;
       return;
     }
@@ -60,8 +72,7 @@ record PolicyImport(ChunkImport run) {
       run.report(what, version == 0 ? ChunkImport.DELETED_HERE : ChunkImport.CHANGED_HERE);
       return;
     }
-    PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
-        policy.text().permissions().stream().map(Permission::wireName).toList(), policy.text().excludePatterns(), true);
+    PolicyDraft draft = PolicyDraft.of(policy.name(), policy.text());
     String error = run.tenant.filter(tenant -> OperatorLockout.isClosedToOperators(run.store.state(), tenant))
         .isPresent()
             ? OperatorLockout.POLICY_WRITE_DENIED
@@ -73,6 +84,10 @@ record PolicyImport(ChunkImport run) {
     PolicyText text = draft.toPolicyText(run.chunk.source().tenant());
     if (!run.requireFeatureLevel(what, text.minFeatureLevel(), "it uses a newer feature")) {
       return;
+    }
+    if (!policy.text().equals(exported)) {
+      run.warn(what + " has patterns that match more than they appear to; it is spelled out with the same effect, as "
+          + text.describe());
     }
     ChunkImport.Write write = () -> run
         .write(Mutation.of(policy.name(), new PolicyCommand.WritePolicy(OptionalLong.of(version)), text.encode()));

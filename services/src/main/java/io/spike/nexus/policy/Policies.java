@@ -17,9 +17,11 @@ import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyHistory;
+import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.proposal.Caller;
@@ -77,7 +79,7 @@ public final class Policies {
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
             + "another name"),
-        replacement(draft, text));
+        replacement(call, draft, text));
   }
 
   /**
@@ -100,7 +102,9 @@ public final class Policies {
           if (OperatorLockout.isClosedToOperators(view, number)) {
             throw Failure.badRequest(OperatorLockout.POLICY_WRITE_DENIED);
           }
-          draft.requireMayReplace(store.policies().activePolicies(number).policy(draft.name()));
+          PolicySet active = store.policies().activePolicies(number);
+          draft.requireMayReplace(active.policy(draft.name()));
+          PatternRule.requireWritable(call, view, active, draft);
           return new LogWriter.Authorized(number, caller);
         });
     return new LogPosition(written.clusterEpoch(), written.sequence());
@@ -113,13 +117,13 @@ public final class Policies {
     awaitRequiredFeatureLevel(call, text);
     return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         policyNotFound(),
-        replacement(draft, text));
+        replacement(call, draft, text));
   }
 
   /** Like {@link #delete}, for a superuser in a tenant that is open to operators. */
   public LogPosition deleteAsOperator(Call call, String tenant, String name, OptionalLong cas) throws Exception {
     return write(call, requireTenantForOperator(call, tenant), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
-        policyNotFound(), _ -> true);
+        policyNotFound(), (_, _) -> true);
   }
 
   /** The tenants, of those whose policies apply in this one, whose policies the caller can write. The first gets its grants. */
@@ -139,7 +143,7 @@ public final class Policies {
     int number = tenant.equals(tenantOf(call)) ? tenants.requireNumber(tenant) : requireTenantForOperator(call, tenant);
     return write(call, call.requestId() + "/" + policy.sequence(), number,
         Mutation.of(policy.name(), new PolicyCommand.DeletePolicy(OptionalLong.of(policy.version()))), policyNotFound(),
-        _ -> true);
+        (_, _) -> true);
   }
 
   private int requireTenantForOperator(Call call, String tenant) throws Exception {
@@ -160,18 +164,20 @@ public final class Policies {
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
     return write(call, tenants.requireNumberAfterCatchUp(call, tenantOf(call)),
         Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
-        policyNotFound(), _ -> true);
+        policyNotFound(), (_, _) -> true);
   }
 
-  /** Checks a change against the current policy of that name. */
+  /** Checks a change against the current policies of its tenant. */
   private interface ChangeCheck {
-    boolean onlyRevokes(Optional<ActivePolicy> existing) throws Failure;
+    boolean onlyRevokes(LogState view, PolicySet active) throws Failure;
   }
 
-  private static ChangeCheck replacement(PolicyDraft draft, PolicyText text) {
-    return existing -> {
+  private static ChangeCheck replacement(Call call, PolicyDraft draft, PolicyText text) {
+    return (view, active) -> {
+      Optional<ActivePolicy> existing = active.policy(draft.name());
       draft.requireMayReplace(existing);
-      return existing.filter(policy -> policy.covers(text)).isPresent();
+      PatternRule.requireWritable(call, view, active, draft);
+      return existing.filter(policy -> policy.isNarrowedBy(text)).isPresent();
     };
   }
 
@@ -189,11 +195,12 @@ public final class Policies {
         throw Failure.badRequest("the tenant is closed to operators, so only its pilot can change its policies");
       }
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
-      Optional<ActivePolicy> existing = store.policies().activePolicies(tenant).policy(mutation.path());
+      PolicySet active = store.policies().activePolicies(tenant);
+      Optional<ActivePolicy> existing = active.policy(mutation.path());
       if (existing.isPresent() && !ScopedPolicyFilter.isOwnedByCaller(call, existing.get().text())) {
         throw failureIfNotOwned;
       }
-      return new LogWriter.Authorized(tenant, caller, check.onlyRevokes(existing));
+      return new LogWriter.Authorized(tenant, caller, check.onlyRevokes(view, active));
     });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }

@@ -9,6 +9,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -50,7 +51,7 @@ public final class PolicyChecks {
   public record Findings(List<PolicyLint.Finding> findings, long uncheckedPolicies) {}
 
   /**
-   * Lints a tenant's policies.
+   * Lints a tenant's policies. Fails for a draft whose patterns a write would reject.
    *
    * @param name the tenant's name; empty for the caller's own
    * @param drafts valid drafts to check as if they were active; empty to check the active policies
@@ -83,14 +84,54 @@ public final class PolicyChecks {
     });
   }
 
+  /**
+   * The result of {@link #respell}.
+   *
+   * @param failed the names of the drafts that have no such spelling
+   */
+  public record Respelled(List<PolicyDraft> changed, List<String> failed) {}
+
+  /**
+   * Rewrites those of the drafts that would be rejected as new policies, or lose access at the newest feature level.
+   * Invalid ones are left for their write to report.
+   *
+   * @param name the tenant's name; empty for the caller's own
+   * @param isFromGoSpike whether they have been deciding by Go SPIKE's rules, instead of this cluster's
+   */
+  public Result<Respelled> respell(Call call, String name, List<PolicyDraft> drafts, boolean isFromGoSpike)
+      throws Exception {
+    String tenant = name.isEmpty() ? Policies.tenantOf(call) : name;
+    return reader.read(call, view -> {
+      int level = isFromGoSpike ? FeatureLevel.FIRST : view.state().requireCluster().featureLevel();
+      List<PolicyDraft> changed = new ArrayList<>();
+      List<String> failed = new ArrayList<>();
+      for (PolicyDraft draft : drafts) {
+        if (draft.validationError() == null) {
+          ActivePolicy policy = draft.toActivePolicy(tenant).atLevel(level);
+          if (!policy.mistakes(tenant).isEmpty() || (tenant.isEmpty() && policy.writesPoliciesByWildcard())) {
+            draft.respell(tenant, level).ifPresentOrElse(changed::add, () -> failed.add(draft.name()));
+          }
+        }
+      }
+      return new Respelled(changed, failed);
+    });
+  }
+
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view)
       throws Failure, TenantClosedException {
+    if (store.tenants().number(tenant).isEmpty()) {
+      // A configuration can define a tenant together with its policies.
+      for (PolicyDraft draft : drafts) {
+        PatternRule.requireNoMistakes(tenant, draft);
+      }
+    }
     int number = tenants.requireNumber(tenant);
     Policies.requirePoliciesReadable(store, number);
     PolicySet active = PolicySet.of(tenant,
         ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(number).all()));
     TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
+      PatternRule.requireWritable(call, view, store.policies().activePolicies(number), draft);
       proposed.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
           draft.toPolicyText(tenant)));
     }

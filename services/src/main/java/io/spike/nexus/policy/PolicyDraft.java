@@ -11,8 +11,10 @@ import io.spike.store.policy.CallerSegments;
 import io.spike.store.policy.Exclusions;
 import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.PatternMistake;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyPattern;
+import io.spike.store.policy.PolicyRepair;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.policy.SpiffeIdPatterns;
@@ -33,6 +35,11 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
 
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::wireName)
       .collect(Collectors.joining(", "));
+
+  public static PolicyDraft of(String name, PolicyText text) {
+    return new PolicyDraft(name, text.spiffeIdPattern(), text.pathPattern(),
+        text.permissions().stream().map(Permission::wireName).toList(), text.excludePatterns(), true);
+  }
 
   /**
    * Validates the policy against Go SPIKE's rules and limits on the compiled RE2 patterns.
@@ -92,6 +99,25 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   /** A valid draft, compiled to evaluate it before it is stored. */
   public ActivePolicy toActivePolicy(String tenant) {
     return new ActivePolicy(name, 1, 0, 0, 0, toPolicyText(tenant));
+  }
+
+  /**
+   * A valid draft without {@link PatternMistake}s that has the same effect as this valid one; empty if none is found.
+   *
+   * @param featureLevel the level whose rules it has been deciding by
+   */
+  public Optional<PolicyDraft> respell(String tenant, int featureLevel) {
+    ActivePolicy before = toActivePolicy(tenant).atLevel(featureLevel);
+    PolicyText text = PolicyRepair.explicit(tenant, before.text());
+    PolicyDraft explicit = of(name,
+        tenant.isEmpty() && before.writesPoliciesByWildcard() ? PolicyRepair.withPolicyWrites(text) : text);
+    if (explicit.validationError() != null) {
+      return Optional.empty();
+    }
+    ActivePolicy after = explicit.toActivePolicy(tenant);
+    // These depend on how a pattern is written, and not only on what it matches.
+    return Optional.of(explicit).filter(_ -> after.mistakes(tenant).isEmpty()
+        && after.text().form() == before.text().form() && after.reservedPaths().equals(before.reservedPaths()));
   }
 
   /** Throws if its author may not know of the exclusions that it would remove. */

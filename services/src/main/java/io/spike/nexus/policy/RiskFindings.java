@@ -30,6 +30,10 @@ record RiskFindings(EventStore store, Set<String> trustDomains) {
   /** Adds the risks of a policy. They replace the advice to add anchors, which would leave a glob as wide as it was. */
   void addTo(List<PolicyLint.Finding> findings, String tenant, ActivePolicy policy) {
     for (PolicyLint.Finding risk : of(tenant, policy, policy.name())) {
+      if (risk.rule() == PolicyLint.Rule.INEFFECTIVE_EXCLUSION) {
+        // PolicyLint reports it.
+        continue;
+      }
       OptionalInt unanchored = IntStream.range(0, findings.size())
           .filter(
               i -> findings.get(i).rule() == PolicyLint.Rule.UNANCHORED && findings.get(i).field().equals(risk.field()))

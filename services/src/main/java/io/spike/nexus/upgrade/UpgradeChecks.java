@@ -90,6 +90,7 @@ public final class UpgradeChecks {
       return 0;
     }
     new ImportedPolicyChecks(store, name, findings::add).check(policies);
+    new PolicyPatternChecks(name, findings::add).check(policies);
     UpgradeRules rules = new UpgradeRules(name, view.requireCluster().featureLevel(), findings::add);
     for (ActivePolicy policy : policies) {
       rules.checkPolicy(policy, UpgradeRules.writerScope(store, policy));

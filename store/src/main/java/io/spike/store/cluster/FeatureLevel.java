@@ -26,6 +26,8 @@ public final class FeatureLevel {
   public static final int GET_AND_DELETE_PERMISSIONS = 6;
   /** From this level on, a policy can exclude paths. */
   public static final int POLICY_EXCLUSIONS = 6;
+  /** From this level on, no wildcard allows writing policies, and a tenant with an unsafe policy gets no new ones. */
+  public static final int EXPLICIT_POLICIES = 8;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */

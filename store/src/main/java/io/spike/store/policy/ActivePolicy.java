@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.tenant.TenantPath;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,9 +28,10 @@ public final class ActivePolicy {
   private final Exclusions exclusions;
   private final @Nullable CallerSegments callerSegments;
   private final ReservedPaths.Grants reserved;
+  private volatile @Nullable List<PatternMistake> mistakes;
 
   /**
-   * Compiles a policy.
+   * Compiles a policy, to decide as at the newest feature level.
    *
    * @param version from 1
    * @param sequence the entry that wrote this version
@@ -52,10 +54,10 @@ public final class ActivePolicy {
     this.path = PolicyPattern.of(text.widestPathPattern());
     this.exclusions = new Exclusions(text.excludePatterns());
     this.callerSegments = CallerSegments.of(text.spiffeIdPattern(), text.pathPattern());
-    this.reserved = new ReservedPaths.Grants(text, path);
+    this.reserved = new ReservedPaths.Grants(text, path, FeatureLevel.NEWEST);
   }
 
-  private ActivePolicy(ActivePolicy original, long created) {
+  private ActivePolicy(ActivePolicy original, long created, ReservedPaths.Grants reserved) {
     this.name = original.name;
     this.version = original.version;
     this.sequence = original.sequence;
@@ -67,11 +69,38 @@ public final class ActivePolicy {
     this.path = original.path;
     this.exclusions = original.exclusions;
     this.callerSegments = original.callerSegments;
-    this.reserved = original.reserved;
+    this.reserved = reserved;
   }
 
   public ActivePolicy withCreated(long time) {
-    return new ActivePolicy(this, time);
+    return new ActivePolicy(this, time, reserved);
+  }
+
+  /** The same policy, deciding as all nodes do at this feature level. */
+  public ActivePolicy atLevel(int featureLevel) {
+    return reserved.operations().contains(ReservedPaths.ACL)
+        ? new ActivePolicy(this, created, new ReservedPaths.Grants(text, path, featureLevel))
+        : this;
+  }
+
+  /** Whether it allows writing policies only through a wildcard, which ends at {@link FeatureLevel#EXPLICIT_POLICIES}. */
+  public boolean writesPoliciesByWildcard() {
+    return permits(Permission.WRITE) && appliesTo(ReservedPaths.ACL, Permission.WRITE)
+        && !atLevel(FeatureLevel.EXPLICIT_POLICIES).appliesTo(ReservedPaths.ACL, Permission.WRITE);
+  }
+
+  /**
+   * The mistakes in its patterns, which are analyzed once.
+   *
+   * @param tenant the policy's own; empty for the system tenant
+   */
+  public List<PatternMistake> mistakes(String tenant) {
+    List<PatternMistake> found = mistakes;
+    if (found == null) {
+      found = List.copyOf(PatternMistake.findAll(tenant, text));
+      mistakes = found;
+    }
+    return found;
   }
 
   /** Unique in its tenant. */
@@ -218,6 +247,26 @@ public final class ActivePolicy {
   /** Whether a replacement with this valid text provably allows nothing that it does not. */
   public boolean covers(PolicyText next) {
     return next.isRestrictionOf(text) || covers(new ActivePolicy(name, version, sequence, created, updated, next));
+  }
+
+  /** Like {@link #covers(PolicyText)}, but compares what the patterns match, which takes longer. */
+  public boolean isNarrowedBy(PolicyText next) {
+    if (covers(next)) {
+      return true;
+    }
+    ActivePolicy other = new ActivePolicy(name, version, sequence, created, updated, next);
+    String paths = other.path.text();
+    boolean hasSameCaptures = callerSegments == null
+        || (text.spiffeIdPattern().equals(next.spiffeIdPattern()) && other.callerSegments != null
+            && callerSegments.hasSameSegments(other.callerSegments));
+    // Even an exclusion that matches nothing withholds a tenant's settings.
+    return hasSameCaptures && (next.hasExclusions() || !text.hasExclusions())
+        && text.form() == next.form() && text.isForGroup() == next.isForGroup()
+        && other.permissions.stream().allMatch(this::permits) && reserved.covers(other.reserved)
+        && (spiffeId.covers(other.spiffeId) || !PathSearch.exists(List.of(other.spiffeId.text()), List.of(spiffeId.text())))
+        && (path.covers(other.path) || !PathSearch.exists(List.of(paths), List.of(path.text())))
+        && text.excludePatterns().stream().allMatch(exclusion -> next.excludePatterns().contains(exclusion)
+            || !PathSearch.exists(List.of(paths, exclusion), next.excludePatterns()));
   }
 
   /** Whether it provably allows everything that the other policy does. */

@@ -106,6 +106,10 @@ public final class CallerSegments {
         .orElse(null);
   }
 
+  boolean hasSameSegments(CallerSegments other) {
+    return namesBySegment.equals(other.namesBySegment) && unescapedSegments.equals(other.unescapedSegments);
+  }
+
   /** Whether the path has this caller's segments. */
   boolean matches(String caller, String path) {
     String[] segments = path.split("/", -1);

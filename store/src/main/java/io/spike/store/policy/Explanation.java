@@ -35,6 +35,8 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
     PRECISION("has patterns that are too broad for a reserved path"),
+    /** Only a wildcard matches the path for writing policies. */
+    POLICY_WRITES("does not allow writing policies, because its path pattern does not spell out " + ReservedPaths.ACL),
     /** The path stands for an operation that would also reach the excluded paths. */
     RESERVED("has exclusions, so it does not grant this reserved path"),
     /** The alternative that matches does not spell out the transit paths. */

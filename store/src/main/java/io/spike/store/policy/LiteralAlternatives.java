@@ -31,6 +31,20 @@ final class LiteralAlternatives {
     };
   }
 
+  /** Matches only what the pattern spells out: no dot or class matches anything. */
+  static PatternTree withoutWildcards(PatternTree tree) {
+    return switch (tree) {
+      case Alternation(List<PatternTree> alternatives) ->
+        new Alternation(alternatives.stream().map(LiteralAlternatives::withoutWildcards).toList());
+      case Concatenation(List<PatternTree> parts) ->
+        new Concatenation(parts.stream().map(LiteralAlternatives::withoutWildcards).toList());
+      case Repeated(PatternTree element, int min, int max) -> new Repeated(withoutWildcards(element), min, max);
+      case PatternTree.Anchor _ -> tree;
+      case PatternTree.Atom _,PatternTree.Unsupported _ ->
+        IntStream.rangeClosed('/', 'z').anyMatch(c -> tree.isLiteral((char) c)) ? tree : PatternTree.Scan.NO_CHARACTER;
+    };
+  }
+
   private static Optional<PatternTree> inGroups(String text, List<PatternTree> parts) {
     return anyOf(IntStream.range(0, parts.size()).boxed()
         .flatMap(i -> containing(text, parts.get(i)).<PatternTree>map(reduced -> {

@@ -17,9 +17,20 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
 
   private static final String SAMPLE_CHARACTERS = "xX0-_./";
 
-  /** @param suffix turns a name into an example of its neighbor */
-  static Optional<LoosePattern> find(String pattern, String suffix) {
-    return alternatives(PatternTree.of(pattern)).flatMap(parts -> find(parts, suffix).stream()).findFirst();
+  /**
+   * The first mistake of any alternative.
+   *
+   * @param suffix turns a name into an example of its neighbor
+   * @param isStartFixed whether nothing can precede what the pattern spells out
+   */
+  static Optional<LoosePattern> find(String pattern, String suffix, boolean isStartFixed) {
+    return alternatives(PatternTree.of(pattern))
+        .flatMap(parts -> findGlob(parts, suffix, isStartFixed).or(() -> findOpenEnd(parts, suffix, isStartFixed)).stream())
+        .findFirst();
+  }
+
+  static Optional<LoosePattern> findGlob(String pattern) {
+    return alternatives(PatternTree.of(pattern)).flatMap(parts -> findGlob(parts, "-admin", false).stream()).findFirst();
   }
 
   /** Opens one level of groups, so that {@code ^(a.*|b)$} is checked like {@code ^a.*$|^b$}. */
@@ -45,17 +56,34 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
         : Stream.of(tree);
   }
 
-  private static Optional<LoosePattern> find(List<PatternTree> parts, String suffix) {
+  private static Optional<LoosePattern> findGlob(List<PatternTree> parts, String suffix, boolean isStartFixed) {
     for (int i = 0; i < parts.size(); i++) {
       if (parts.get(i) instanceof PatternTree.Repeated(PatternTree element, int min, int max) && min == 0
           && max == PatternTree.UNBOUNDED && literal(element).isPresent()) {
         LoosePattern glob = describe(PolicyLint.Rule.GLOB, parts,
-            Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix);
+            Stream.concat(parts.stream().limit(i), Stream.of(element)).toList(), suffix, isStartFixed);
         boolean isFolder = element.isLiteral('/')
             && parts.stream().skip(i + 1L).allMatch(part -> part instanceof PatternTree.Anchor || isAnyText(part));
         return Optional.of(new LoosePattern(glob.rule, glob.stem, glob.isLiteral && isFolder, glob.unintended));
       }
+      if (containsGlob(parts.get(i))) {
+        return Optional.of(new LoosePattern(PolicyLint.Rule.GLOB, "", false, ""));
+      }
     }
+    return Optional.empty();
+  }
+
+  private static boolean containsGlob(PatternTree tree) {
+    return switch (tree) {
+      case PatternTree.Concatenation(List<PatternTree> parts) -> parts.stream().anyMatch(LoosePattern::containsGlob);
+      case PatternTree.Alternation(List<PatternTree> choices) -> choices.stream().anyMatch(LoosePattern::containsGlob);
+      case PatternTree.Repeated(PatternTree element, int min, int max) ->
+        (min == 0 && max == PatternTree.UNBOUNDED && literal(element).isPresent()) || containsGlob(element);
+      default -> false;
+    };
+  }
+
+  private static Optional<LoosePattern> findOpenEnd(List<PatternTree> parts, String suffix, boolean isStartFixed) {
     boolean hasEnd = !parts.isEmpty() && parts.getLast().isAnchored(true);
     List<PatternTree> body = hasEnd && parts.getLast() instanceof PatternTree.Anchor
         ? parts.subList(0, parts.size() - 1)
@@ -66,27 +94,32 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
       return Optional.empty();
     }
     // A separator before the wildcard, as in app-.*, shows that the author means a family of names.
-    boolean isOpenEnded = (hasWildcard || !hasEnd) && (isOptionalSlash(stem.getLast())
-        || literal(stem.getLast()).filter(text -> Character.isLetterOrDigit(text.codePointAt(0))).isPresent());
-    boolean isOpenAtStart = literal(stem.getFirst()).isPresent();
-    if (isAnyText(stem.getFirst()) || !(isOpenEnded || isOpenAtStart)) {
+    PatternTree last = stem.getLast();
+    boolean endsWithName = isOptionalSlash(last)
+        || literal(last).filter(text -> Character.isLetterOrDigit(text.codePointAt(0))).isPresent();
+    boolean endsWithSeparator = !endsWithName && (literal(last).isPresent() || last instanceof PatternTree.Anchor);
+    boolean isOpenEnded = hasWildcard ? endsWithName : !hasEnd && !endsWithSeparator;
+    boolean isOpenAtStart = !isStartFixed
+        && !stem.getFirst().isBoundedBy(false, part -> part instanceof PatternTree.Anchor || isAnyText(part));
+    // With a wildcard at each end and no anchor, as in .*shop.*, the author means any name that contains the text.
+    if ((hasWildcard && isAnyText(stem.getFirst())) || !(isOpenEnded || isOpenAtStart)) {
       return Optional.empty();
     }
     return Optional
         .of(describe(isOpenEnded && hasWildcard ? PolicyLint.Rule.NO_BOUNDARY : PolicyLint.Rule.UNANCHORED, parts, stem,
-            suffix))
+            suffix, isStartFixed))
         .filter(found -> !found.unintended.isEmpty());
   }
 
   private static LoosePattern describe(PolicyLint.Rule rule, List<PatternTree> parts, List<PatternTree> start,
-      String suffix) {
+      String suffix, boolean isStartFixed) {
     String sample = sample(new PatternTree.Concatenation(start));
     String stem = sample.endsWith("/") ? sample.substring(0, sample.length() - 1) : sample;
     Pattern compiled = Pattern.compile(new PatternTree.Concatenation(parts).toPattern());
-    // No SPIFFE ID contains a second scheme, so nothing can precede one.
-    Stream<String> candidates = stem.startsWith("spiffe:")
-        ? Stream.of(stem + suffix)
-        : Stream.of(stem + suffix + "/key", "other/" + stem + "/key", "other/" + stem);
+    String neighbor = stem + suffix + (stem.startsWith("spiffe:") ? "" : "/key");
+    Stream<String> candidates = isStartFixed
+        ? Stream.of(neighbor)
+        : Stream.of(neighbor, "other/" + stem + "/key", "other/" + stem, "other/" + sample + "x");
     return new LoosePattern(rule, stem,
         start.stream()
             .allMatch(part -> part instanceof PatternTree.Anchor || literal(part).isPresent() || isOptionalSlash(part)

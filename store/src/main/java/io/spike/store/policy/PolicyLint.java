@@ -37,8 +37,6 @@ public final class PolicyLint {
     GLOB("glob"),
     /** A wildcard continues a name. */
     NO_BOUNDARY("no-boundary"),
-    /** A wildcard includes the permission to write policies. */
-    WRITES_POLICIES("writes-policies"),
     /** No caller can have an ID that matches. */
     UNTRUSTED_DOMAIN("untrusted-domain");
 
@@ -81,21 +79,19 @@ public final class PolicyLint {
       String id = policy.text().spiffeIdPattern();
       String path = policy.text().widestPathPattern();
       if (!policy.text().isForGroup()) {
-        checkAnchors(PolicyRisks.ID_FIELD, id)
+        checkAnchors(PatternMistake.ID_FIELD, id)
             .ifPresent(
-                text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.ID_FIELD)));
+                text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PatternMistake.ID_FIELD)));
       }
-      checkAnchors(PolicyRisks.PATH_FIELD, path)
+      checkAnchors(PatternMistake.PATH_FIELD, path)
           .ifPresent(
-              text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PolicyRisks.PATH_FIELD)));
+              text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text, "", PatternMistake.PATH_FIELD)));
       if (!policy.text().isForGroup() && hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }
-      for (String exclusion : policy.text().excludePatterns()) {
-        checkExclusion(all.tenant(), policy.text(), exclusion).ifPresent(text -> findings
-            .add(new Finding(policy.name(), Rule.INEFFECTIVE_EXCLUSION, "the exclusion " + exclusion + " " + text)));
-      }
+      policy.mistakes(all.tenant()).stream().filter(mistake -> mistake.rule() == Rule.INEFFECTIVE_EXCLUSION)
+          .forEach(mistake -> findings.add(new Finding(policy.name(), mistake.rule(), mistake.describe())));
       if (all.isSystem() && crossesTenants(policy.pathPrefix())
           && PathSearch.exists(List.of(path, "^" + TENANTS), List.of())
           && !policy.excludesAll(TENANTS, "[a-z0-9][a-z0-9-]*/.+")) {
@@ -116,17 +112,6 @@ public final class PolicyLint {
       }
     }
     return findings;
-  }
-
-  private static Optional<String> checkExclusion(String tenant, PolicyText text, String exclusion) {
-    if (!PathSearch.exists(List.of(text.widestPathPattern(), exclusion), List.of())) {
-      return Optional.of("matches no path that pathPattern does; both are matched against the "
-          + (text.form() == PatternForm.FULL ? "full path" : "path relative to the tenant"));
-    }
-    return text.form() == PatternForm.INNER && PatternForm.of(tenant, exclusion) == PatternForm.FULL
-        ? Optional.of("is matched against the path relative to the tenant, like pathPattern; leave out " + TENANTS
-            + tenant + "/")
-        : Optional.empty();
   }
 
   private static String describeUnused(PolicyText text) {

@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.spike.api.TransitPaths;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.transit.TransitAction;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>Go SPIKE's three paths keep its rule (its ADR-0033): the path pattern matches the whole path, and the identity
  * pattern the whole ID. A wildcard is enough, so {@code {{name}}} is excluded: a namespace can be named spike.
+ * <li>Whoever writes policies can give itself any access, so that also needs a pattern that spells out {@link #ACL}.
  * <li>A transit path needs an alternative that spells out the transit prefix, so that no wildcard for secrets allows
  * decryption. This restricts only {@code execute}, because a secret can have the same path. At another mount than
  * {@code transit/}, the prefix includes the at sign, so that a new mount widens no policy.
@@ -66,22 +68,32 @@ public final class ReservedPaths {
     return fullPath.endsWith(SECRETS) && TenantPath.find(fullPath).filter(at -> at.path().equals(SECRETS)).isPresent();
   }
 
+  /** A pattern for the paths that no policy with exclusions grants, in the form of such a policy of this tenant. */
+  static String withheldByExclusions(String tenant, PatternForm form) {
+    return tenant.isEmpty()
+        ? "^(" + ACL + "|" + CIPHER + "|(tenants/[^/]+/)?" + SECRETS + ")$"
+        : Literals.exactly((form == PatternForm.FULL ? "tenants/" + tenant + "/" : "") + SECRETS);
+  }
+
   /** The rules, applied to one policy. Immutable. */
   static final class Grants {
 
     private final PolicyText text;
     private final Set<String> operations;
+    private final boolean writesPolicies;
     private final boolean hasSecretIds;
     private final PrefixGrant transit;
     private final PrefixGrant mountedTransit;
 
-    Grants(PolicyText text, PolicyPattern path) {
+    Grants(PolicyText text, PolicyPattern path, int featureLevel) {
       this.text = text;
       String pathPattern = text.widestPathPattern();
       operations = text.hasExclusions() || CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())
           ? Set.of()
           : ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
               && isAnchoredOrWildcard(text.spiffeIdPattern())).collect(Collectors.toUnmodifiableSet());
+      writesPolicies = operations.contains(ACL) && (featureLevel < FeatureLevel.EXPLICIT_POLICIES
+          || matchesEntirely(LiteralAlternatives.withoutWildcards(PatternTree.of(pathPattern)).toPattern(), ACL));
       hasSecretIds = isSecretIds(path.prefix());
       transit = PrefixGrant.of(text, TransitPaths.PREFIX);
       mountedTransit = PrefixGrant.of(text, TransitPaths.MOUNTED_PREFIX);
@@ -103,6 +115,9 @@ public final class ReservedPaths {
       if (isSecretIds(fullPath) ? !hasSecretIds : ALL.contains(fullPath) && !operations.contains(fullPath)) {
         return Explanation.Mismatch.PRECISION;
       }
+      if (!writesPolicies && permission.parent() == Permission.WRITE && fullPath.equals(ACL)) {
+        return Explanation.Mismatch.POLICY_WRITES;
+      }
       if (permission != Permission.EXECUTE || TransitAction.ofFullPath(fullPath).isEmpty()) {
         return null;
       }
@@ -115,6 +130,7 @@ public final class ReservedPaths {
     /** Whether the rules provably withhold nothing from this policy that they leave to the other. */
     boolean covers(Grants other) {
       return operations.containsAll(other.operations) && (hasSecretIds || !other.hasSecretIds)
+          && (writesPolicies || !other.writesPolicies || !other.text.permits(Permission.WRITE))
           && transit.covers(other.transit) && mountedTransit.covers(other.mountedTransit);
     }
 

@@ -1,5 +1,7 @@
 package io.spike.store.projection;
 
+import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -33,6 +35,7 @@ public final class TenantPolicies extends SynchronousProjection {
   private final ActivePolicies sets = new ActivePolicies();
   private final TenantAvailability availability;
   private final TenantLoader loader;
+  private volatile int featureLevel = FeatureLevel.FIRST;
 
   TenantPolicies(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames names,
       TenantAvailability availability, SkippedEntries skipped) {
@@ -62,6 +65,7 @@ public final class TenantPolicies extends SynchronousProjection {
 
   @Override
   void updateFrom(LogState now) {
+    featureLevel = now.cluster() == null ? FeatureLevel.FIRST : now.requireCluster().featureLevel();
     now.tenants().keySet().stream().filter(tenant -> !keys.isUnavailable(tenant)).forEach(loader::defer);
     // Every decision consults them.
     loader.load(SYSTEM);
@@ -73,7 +77,7 @@ public final class TenantPolicies extends SynchronousProjection {
     List<ActivePolicy> policies = new ArrayList<>();
     for (Policy head : heads) {
       if (head.isActive()) {
-        read(head.textSequence(), head.created()).ifPresent(policies::add);
+        read(head.textSequence(), head.created()).map(policy -> policy.atLevel(featureLevel)).ifPresent(policies::add);
       }
       if (Thread.currentThread().isVirtual()) {
         // Virtual threads are not preempted, and other tenants' requests share this one's carrier.
@@ -85,7 +89,8 @@ public final class TenantPolicies extends SynchronousProjection {
   }
 
   /**
-   * The policy that the entry at {@code sequence} wrote, active or not; empty if it cannot be decrypted.
+   * The policy that the entry at {@code sequence} wrote, active or not; empty if it cannot be decrypted. It allows all that
+   * it did at any feature level.
    *
    * @param created when it was created, or recreated after its last deletion
    */
@@ -107,7 +112,8 @@ public final class TenantPolicies extends SynchronousProjection {
     String name = decryptor.name(header, descriptor);
     PolicyText text = PolicyText.decode(decryptor.value(header, value));
     try {
-      return new ActivePolicy(name, header.version(), header.sequence(), created, header.logTime(), text);
+      return new ActivePolicy(name, header.version(), header.sequence(), created, header.logTime(), text)
+          .atLevel(FeatureLevel.FIRST);
     } catch (IllegalArgumentException e) {
       throw new DecryptionException(String.valueOf(e.getMessage()));
     }
@@ -123,6 +129,12 @@ public final class TenantPolicies extends SynchronousProjection {
           next.storedPayload(PayloadType.VALUE).orElseThrow());
       case PolicyEvent.PolicyDeleted _ ->
         remove(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
+      case ClusterEvent.Initialized initialized -> featureLevel = initialized.featureLevel();
+      case ClusterEvent.FeatureLevelRaised raised -> {
+        featureLevel = raised.level();
+        // No other tenant's policies can grant a reserved path that depends on the level.
+        update(SYSTEM, before -> before.with(before.all().stream().map(each -> each.atLevel(raised.level())).toList()));
+      }
       default -> {
       }
     }
@@ -144,7 +156,7 @@ public final class TenantPolicies extends SynchronousProjection {
    */
   private void add(Header header, byte[] descriptor, byte[] value) throws DecryptionException {
     try {
-      ActivePolicy written = decryptPolicy(header, descriptor, value, header.logTime());
+      ActivePolicy written = decryptPolicy(header, descriptor, value, header.logTime()).atLevel(featureLevel);
       update(header.tenant(), before -> before
           .with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
     } catch (DecryptionException e) {

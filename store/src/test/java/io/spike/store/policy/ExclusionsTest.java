@@ -74,8 +74,8 @@ class ExclusionsTest {
   void grantsNoOperationThatReachesExcludedPaths() {
     for (String path : List.of(ReservedPaths.ACL, ReservedPaths.SECRETS, ReservedPaths.CIPHER,
         "tenants/acme/" + ReservedPaths.SECRETS, "prod/a\nb", "prod/a\u2028b", "prod/\ud83d\ude00")) {
-      assertThat(allows("", policy("", ".*"), path)).as(path).isTrue();
-      assertThat(allows("", policy("", ".*", "^prod/.*$"), path)).as(path).isFalse();
+      assertThat(allows("", policy("", ".*|^spike/system/acl$"), path)).as(path).isTrue();
+      assertThat(allows("", policy("", ".*|^spike/system/acl$", "^prod/.*$"), path)).as(path).isFalse();
     }
   }
 

@@ -76,8 +76,11 @@ class PolicySetTest {
   @CsvSource({"^spike/system/acl$,true", "spike/system/acl,true", "^spike/system/.*$,true", ".*,true", "^.*$,true",
       "acl,false", "system,false", "spike,false", "^spike,false", "acl$,false"})
   void reservedPathIsGrantedOnlyIfPatternMatchesWholePath(String path, boolean reached) {
+    assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.READ)
+        .findAllowingPolicy(ALICE, ReservedPaths.ACL, Permission.READ).isPresent()).isEqualTo(reached);
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
-        .findAllowingPolicy(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
+        .findAllowingPolicy(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent())
+        .isEqualTo(reached && path.contains(ReservedPaths.ACL));
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
         .findAllowingPolicy(ALICE, ReservedPaths.ACL + "/x", Permission.WRITE).isPresent())
         .as("other paths still match by substring").isEqualTo(!path.endsWith("acl$"));

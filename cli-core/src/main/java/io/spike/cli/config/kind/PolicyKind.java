@@ -4,6 +4,8 @@ import io.spike.api.DeleteTenantPolicyRequest;
 import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.PutTenantPolicyRequest;
+import io.spike.api.RespellPoliciesRequest;
+import io.spike.api.RespellPoliciesResponse;
 import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.config.model.Cluster;
@@ -19,12 +21,14 @@ import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /** An access policy. Whoever plans a configuration has a built-in role, so its own access depends on none. */
 public final class PolicyKind implements ObjectKind {
@@ -33,6 +37,8 @@ public final class PolicyKind implements ObjectKind {
   private static final String PATH = "pathPattern";
   public static final String EXCLUSIONS = "excludePatterns";
   private static final String PERMISSIONS = "permissions";
+  /** Keeps a request below the size limit, also if its policies have many exclusions. */
+  private static final int RESPELL_BATCH = 50;
 
   /** The fields that can change. */
   public static final List<String> FIELDS = List.of(GRANTEE, PATH, EXCLUSIONS, PERMISSIONS);
@@ -67,6 +73,31 @@ public final class PolicyKind implements ObjectKind {
         ? cluster.client().policies("", "")
         : cluster.client().call(PolicyEndpoints.LIST_TENANT_POLICIES, new TenantPoliciesRequest(tenant)).policies();
     return Objects.requireNonNull(policies).stream().map(policy -> stored(tenant, policy)).toList();
+  }
+
+  /** Replaces the patterns that no cluster would accept in a new policy with a spelling that has the same effect. */
+  public static List<StoredObject> respell(Cluster cluster, String tenant, List<StoredObject> policies) {
+    Map<String, StoredObject> byName = new LinkedHashMap<>();
+    policies.forEach(policy -> byName.put(policy.values().text("name"), policy));
+    for (List<StoredObject> batch : policies.stream().gather(Gatherers.windowFixed(RESPELL_BATCH)).toList()) {
+      RespellPoliciesResponse response = cluster.client().call(PolicyEndpoints.RESPELL_POLICIES,
+          new RespellPoliciesRequest(tenant, batch.stream().map(StoredObject::values)
+              .map(values -> new PutPolicyRequest(values.text("name"), values.text(GRANTEE), values.text(PATH),
+                  values.texts(PERMISSIONS), OptionalLong.empty(), values.texts(EXCLUSIONS)))
+              .toList(), false));
+      response.policies().forEach(policy -> byName.computeIfPresent(policy.name(),
+          (_, old) -> new StoredObject(values(tenant, policy), old.version(), "", describeRespelling(policy))));
+      response.failed().forEach(name -> byName.computeIfPresent(name, (_, old) -> new StoredObject(old.values(),
+          old.version(), "", "another cluster would reject its patterns; correct what 'spike policy lint' reports")));
+    }
+    return List.copyOf(byName.values());
+  }
+
+  public static String describeRespelling(PutPolicyRequest policy) {
+    return "its patterns did not show what they match, so they are spelled out with the same effect: "
+        + policy.pathPattern()
+        + (policy.excludePatterns().isEmpty() ? "" : " except " + String.join(" and ", policy.excludePatterns()))
+        + " for " + policy.spiffeIdPattern() + "; narrow them unless that is meant";
   }
 
   private static StoredObject stored(String tenant, PolicyDetails policy) {

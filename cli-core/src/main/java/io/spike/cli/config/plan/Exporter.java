@@ -2,6 +2,7 @@ package io.spike.cli.config.plan;
 
 import io.spike.cli.config.kind.GrantKind;
 import io.spike.cli.config.kind.Kinds;
+import io.spike.cli.config.kind.PolicyKind;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;
 import io.spike.cli.config.model.Configuration;
@@ -29,7 +30,7 @@ public final class Exporter {
       for (ObjectKind kind : Kinds.ALL) {
         if (selection.kindsIn(cluster).contains(kind))
           problems.attempt(kind.name() + " in " + Problems.describe(tenant),
-              () -> add(kind, kind.read(cluster, tenant), configuration, warnings));
+              () -> add(kind, read(cluster, kind, tenant, warnings), configuration, warnings));
       }
     }
     problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
@@ -44,6 +45,20 @@ public final class Exporter {
     } catch (SpikeException e) {
       warnings.accept("grants are exported as the policies that store them: " + e.getMessage());
       return configuration;
+    }
+  }
+
+  private static List<StoredObject> read(Cluster cluster, ObjectKind kind, String tenant, Consumer<String> warnings)
+      throws CommandException {
+    List<StoredObject> objects = kind.read(cluster, tenant);
+    try {
+      return kind.equals(Kinds.POLICY) ? PolicyKind.respell(cluster, tenant, objects) : objects;
+    } catch (SpikeException e) {
+      // A node that is not upgraded yet does not know the request.
+      if (e.kind() != SpikeException.Kind.INVALID)
+        throw e;
+      warnings.accept("the policies of " + Problems.describe(tenant) + " are exported as stored: " + e.getMessage());
+      return objects;
     }
   }
 

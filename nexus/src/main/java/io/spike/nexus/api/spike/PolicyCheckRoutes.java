@@ -6,6 +6,8 @@ import io.spike.api.ExplainRequest;
 import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.RespellPoliciesRequest;
+import io.spike.api.RespellPoliciesResponse;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.call.Call;
@@ -17,9 +19,10 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP routes for explaining and linting policies. */
+/** HTTP routes for explaining, linting and rewriting policies. */
 public final class PolicyCheckRoutes {
 
   private final PolicyChecks checks;
@@ -37,6 +40,8 @@ public final class PolicyCheckRoutes {
             .authorizedOn(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
         route(PolicyEndpoints.LINT, routes::lint).authorizedOn(PolicyCheckRoutes::resource)
+            .validatedBy(PolicyCheckRoutes::validationError),
+        route(PolicyEndpoints.RESPELL_POLICIES, routes::respell).authorizedOn(ReservedPaths.ACL)
             .validatedBy(PolicyCheckRoutes::validationError));
   }
 
@@ -64,6 +69,21 @@ public final class PolicyCheckRoutes {
       }
     }
     return null;
+  }
+
+  private static @Nullable String validationError(RespellPoliciesRequest request) {
+    String error = request.tenant().isEmpty() ? null : Validation.tenantName(request.tenant());
+    return error == null ? null : "tenant " + error;
+  }
+
+  private Result<RespellPoliciesResponse> respell(Call call, RespellPoliciesRequest request) throws Exception {
+    return checks
+        .respell(call, request.tenant(), request.policies().stream().map(PolicyRoutes::draft).toList(),
+            request.fromGoSpike())
+        .map(found -> new RespellPoliciesResponse(found.changed().stream()
+            .map(draft -> new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(),
+                draft.permissions(), OptionalLong.empty(), draft.excludePatterns()))
+            .toList(), found.failed()));
   }
 
   private Result<LintAnswer> lint(Call call, LintRequest request) throws Exception {

@@ -13,6 +13,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.policy.PatternRule;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.TenantChange;
@@ -87,6 +88,7 @@ public final class TenantRoutes {
     }
     // Otherwise the tenant would be created without some of its policies.
     for (PutPolicyRequest policy : request.policies()) {
+      PatternRule.requireNoMistakes(request.name(), PolicyRoutes.draft(policy));
       policies.awaitRequiredFeatureLevel(call, PolicyRoutes.draft(policy).toPolicyText(request.name()));
     }
     Result<TenantView> tenant = lifecycle.create(call, request.name(), toTenantChange(request));
