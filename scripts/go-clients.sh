@@ -61,7 +61,7 @@ sys.exit(any(n['seal'] != '$1' for n in json.load(sys.stdin)['nodes']))" || retu
 }
 
 seal() {
-  "$root/spike" operator seal < "$work/yes" > "$work/out"
+  "$root/spike" operator seal --yes > "$work/out"
   all sealed-by-operator
 }
 
@@ -183,7 +183,10 @@ for program in "$@"; do
   printf 'name: %s\nspiffeidPattern: %s\npathPattern: ^x$\npermissions:\n  - write\n' "$p" "$id" > "$work/p.yaml"
   see 'policy apply' "Policy '$p' applied successfully" "$program" policy apply --file "$work/p.yaml"
   see 'policy get after apply' '.*Path Pattern: \^x\$.*Permissions: write.*' "$program" policy get --name "$p"
-  input=$work/yes see 'policy delete' '.*Policy deleted successfully\.' "$program" policy delete --name "$p"
+  # Go's CLI reads the reply from a pipe, and has no --yes.
+  delete=("$program" policy delete --name "$p")
+  [ "$program" != "$root/spike" ] || delete+=(--yes)
+  input=$work/yes see 'policy delete' '.*Policy deleted successfully\.' "${delete[@]}"
   see 'policy get of nothing' '.*(not found|No policy|no policy).*' "$program" policy get --name "$p"
 
   printf 'plain %s' "$number" > "$work/plain"

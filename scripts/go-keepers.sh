@@ -69,10 +69,10 @@ print(next(k['address'] for k in json.load(sys.stdin)['keepers'] if k['name'] ==
 done
 
 lose_nodes 'all Nexus nodes killed, unsealed by themselves from Keepers of Go'
-spike operator rotate root --drop-old-recovery > "$work/out"
+spike operator rotate root --drop-old-recovery --yes > "$work/out"
 within 60 'the root key was rotated' status 's["rootKey"]["epoch"] == 2 and not s["rootKey"].get("rotation")'
 lose_nodes 'all Nexus nodes killed again, unsealed by themselves under the new root key'
-echo y | spike operator seal > "$work/out"
+spike operator seal --yes > "$work/out"
 within 60 'sealed by an operator' status 'all(n["seal"] == "sealed-by-operator" for n in s["nodes"])'
 spike operator unseal > "$work/out"
 within 60 'unsealed by an operator' whole

@@ -135,7 +135,8 @@ test("the device flow works with PKCE enforced", () => logIn("device"));
 test("the console works with a public client", useConsole);
 
 test("a confidential secret works in the browser and the console", async () => {
-  spike("auth", "issuer", "update", "sso", "--client-id", "confidential", "--client-secret-file", `${HOME}/secret`);
+  const client = ["--client-id", "confidential", "--client-secret-file", `${HOME}/secret`];
+  spike("auth", "issuer", "update", "sso", ...client, "--yes");
   await logIn("browser");
   await useConsole();
   await assert.rejects(logIn("device"), /needs a public client/);

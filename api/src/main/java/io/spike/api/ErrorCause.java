@@ -24,6 +24,8 @@ public enum ErrorCause {
   UNSAFE_POLICY,
   /** An operator cannot widen an issuer of a tenant that is closed to operators. */
   ISSUER_OF_CLOSED_TENANT,
+  /** The write has {@link Headers#UNLESS_MANAGED}, and a rotation rule manages keys of the secret. */
+  MANAGED_KEYS,
   /** The node to add has not requested to join, or cannot be reached yet. */
   NODE_NOT_WAITING,
   /** The cluster needs no recovery shard. */

@@ -24,6 +24,12 @@ public final class Headers {
   /** Request header on reads: a {@link Consistency}. Ignored by writes. */
   public static final String CONSISTENCY = "X-Spike-Consistency";
 
+  /**
+   * Request header on secret writes: with the value {@code true}, the write is refused with {@link
+   * ErrorCause#MANAGED_KEYS} if a rotation rule manages any key of the secret.
+   */
+  public static final String UNLESS_MANAGED = "X-Spike-Unless-Managed";
+
   /** On every response that reflects data: the {@link Position} that it reflects. */
   public static final String POSITION = "X-Spike-Position";
 

@@ -32,7 +32,7 @@ final class DuringCommand extends BenchSubcommand {
     return Confirmation.addTo(Command.named("during", "-- CMD...",
         "Write secrets while CMD runs, and report failures and the longest write stall.",
         "Uses the cluster configured in the environment, or else the development cluster in this directory.\n"
-            + "On a terminal, prompts before it uses the former. Deletes its test secrets afterwards.\n"
+            + "Prompts before it uses the former. Deletes its test secrets afterwards.\n"
             + "Exits with 2 if a write or CMD fails.")
         .with(Flag.value("SECONDS", "timeout for each write, including retries", "--patience")
             .withDefault(10)));

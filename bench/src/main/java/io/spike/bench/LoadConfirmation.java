@@ -8,11 +8,11 @@ final class LoadConfirmation {
 
   private LoadConfirmation() {}
 
-  /** Throws if a person declines. Without a terminal there is no prompt, so scripts never block. */
+  /** Throws unless a person confirms. */
   static void require(Cluster cluster) throws CommandException {
     if (cluster.devFile().isEmpty()
-        && !Confirmation.confirmOnTerminal("Your environment names the cluster at " + cluster.description()
-            + ".\nA benchmark slows it down, and its writes stay in the log. Continue?"))
+        && !Confirmation.confirmOnStderr("Your environment names the cluster at " + cluster.description()
+            + ". A benchmark slows it down, and its writes stay in the log. Continue?"))
       throw CommandException.usage("nothing was measured; use --yes to skip the prompt.");
   }
 }

@@ -66,7 +66,7 @@ final class ScenarioCommand extends ReportingCommand {
     return BaselineOptions.addTo(Confirmation.addTo(Command.named(scenario.command(), "", scenario.description(),
         "Without --own, uses the cluster at --addr or SPIKE_ADDR if SPIFFE_ENDPOINT_SOCKET or SVID files are set,",
         "or else the 'spike dev' cluster of this directory, or else a temporary cluster. Contexts are ignored.",
-        "On a terminal, prompts before it uses the environment's cluster, unless --addr, --running or --yes is given.",
+        "Prompts before it uses the environment's cluster, unless --addr, --running or --yes is given.",
         "Deletes its test secrets afterwards, also when it is interrupted.")
         .with(Flag
             .value("N", "comma-separated numbers of operations in flight; each is measured separately", "--concurrency")

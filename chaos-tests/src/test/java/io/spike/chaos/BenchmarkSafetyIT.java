@@ -59,6 +59,14 @@ class BenchmarkSafetyIT {
   }
 
   @Test
+  void scriptWithoutYesLoadsNothing() {
+    Spike.Result result = Spike.run(cluster.environment(), WRITE.split(" "));
+
+    assertThat(result.status()).isEqualTo(1);
+    assertThat(result.err()).contains("https://", "--yes");
+  }
+
+  @Test
   @Tag("nightly")
   void confirmedRunRemovesOnlyItsSecrets() throws Exception {
     assertThat(onTerminal(WRITE, "y\n").orFail().out()).contains("write of ");
@@ -68,7 +76,7 @@ class BenchmarkSafetyIT {
 
   @Test
   void interruptedScriptRemovesItsSecrets() throws Exception {
-    ProcessBuilder builder = Spike.command((WRITE + " --rounds 600").split(" "));
+    ProcessBuilder builder = Spike.command((WRITE + " --rounds 600 --yes").split(" "));
     builder.environment().putAll(cluster.environment());
     Process bench = builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     try {
@@ -91,7 +99,7 @@ class BenchmarkSafetyIT {
 
     Spike.runIn(cluster.directory().resolveSibling(""), "",
         "bench read --running --policies 3 --secrets 5 --concurrency 1 --warm-up 0 --seconds 1".split(" ")).orFail();
-    Spike.run(cluster.environment(), "bench", "during", "--patience", "120", "--", "true").orFail();
+    Spike.run(cluster.environment(), "bench", "during", "--yes", "--patience", "120", "--", "true").orFail();
 
     assertThat(Spike.run(cluster.environment(), "policy", "list").out()).isEqualTo(policies);
     assertThat(secrets()).isEqualTo(secretsBefore);

@@ -125,6 +125,7 @@ class AuditReportsTest {
     String lost = "- spiffe://a/c loses secret get of x by policy readers version 1; requested 3 times, last 2026-01-02T03:04:05Z\n";
     assertThat(shell.run("policy", "simulate", "--file", file)).isEqualTo(new Result(ExitCode.CHANGES, lost, ""));
     assertThat(shell.run("policy", "simulate", "-f", file, "--format", "json").out()).startsWith("{\"gains\":false,");
+    shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
     Result rejected = shell.run("policy", "apply", "--file", file, "--simulate");
     assertThat(rejected.out()).isEqualTo(lost + "Apply anyway? (y/N): Operation canceled.\n");

@@ -142,8 +142,8 @@ class ConfigCommandsIT {
     run(0, "apply", files.formatted("/a$"));
     assertThat(run(0, "apply", files.formatted("/b$, /a$"))).contains("1 to update", "0 may widen");
     assertThat(run(1, "apply", files.formatted("/b$, ^c$"))).contains("^c$ matches no path");
-    assertThat(run(0, "apply", files.formatted("/b$, /c$"))).contains("1 may widen");
-    assertThat(run(0, "apply", files.formatted(""))).contains("1 may widen");
+    assertThat(run(0, "apply --yes", files.formatted("/b$, /c$"))).contains("1 may widen");
+    assertThat(run(0, "apply --yes", files.formatted(""))).contains("1 may widen");
     run(0, "plan", files.formatted(""));
   }
 

@@ -62,7 +62,7 @@ class ConfigSafeguardsIT {
     config(0, "apply", rule("author", "a"));
     ReadMetadataRequest path = new ReadMetadataRequest("tenants/author/a");
     var grants = nexus.admin.call(RotationEndpoints.DERIVED_KEY_GRANTS, path).grants();
-    nexus.run("secret put tenants/author/a password=y");
+    nexus.run("secret put tenants/author/a password=y --yes");
     config(0, "apply", rule("author", "a").replace("name: a,", "name: a, length: 40,"));
     assertThat(nexus.admin.call(RotationEndpoints.DERIVED_KEY_GRANTS, path).grants()).hasSize(1).isEqualTo(grants);
   }

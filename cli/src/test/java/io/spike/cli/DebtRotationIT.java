@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which rotations {@code rotation-debt --rotate} requests. The node is not shared, because the debt covers all secrets. */
 class DebtRotationIT {
 
-  private static final String ROTATE = "audit rotation-debt --rotate --wait 0";
+  private static final String ROTATE = "audit rotation-debt --rotate --wait 0 --yes";
 
   private static RealNexus nexus;
 
@@ -50,7 +50,7 @@ class DebtRotationIT {
     long version = nexus.admin.readMetadata(path).currentVersion();
     Rotation started = nexus.admin.rotations()
         .report(RotationReportRequest.start(nexus.admin.rotations().get(path).orElseThrow(), version, Duration.ZERO));
-    nexus.run("secret patch " + path + " --generate password");
+    nexus.run("secret patch " + path + " --generate password --yes");
     nexus.admin.rotations().report(RotationReportRequest.finish(started, version + 1, false));
   }
 
@@ -94,7 +94,7 @@ class DebtRotationIT {
     String path = "tenants/marks/db";
     nexus.run("secret put " + path + " password=marks build=k3Jx9QmZ2pLw");
     nexus.expose("marks", path);
-    nexus.run("secret patch " + path + " --generate password");
+    nexus.run("secret patch " + path + " --generate password --yes");
     assertThat(nexus.shell().run("audit rotation-debt").out()).contains(path);
 
     assertThat(nexus.shell().run("audit non-secret-keys marks --add build --add commit").out()).contains("build",
@@ -114,7 +114,7 @@ class DebtRotationIT {
     nexus.shell().run(ROTATE);
     assertThat(requests(path)).isOne();
 
-    nexus.run("secret destroy " + path + " -v 1");
+    nexus.run("secret destroy " + path + " -v 1 --yes");
     assertThat(nexus.shell().run(ROTATE).out()).containsPattern(path + ".*assumed");
     assertThat(requests(path)).isOne();
   }
@@ -147,7 +147,7 @@ class DebtRotationIT {
   void planComesBeforeAnyRequest() {
     String path = create("tenants/plan/db", "password=plan");
     nexus.expose("plan", path);
-    String command = ROTATE + " --path tenants/plan -f json";
+    String command = ROTATE.replace(" --yes", "") + " --path tenants/plan -f json";
     Shell shell = nexus.shell();
     shell.terminal = true;
 
@@ -252,7 +252,7 @@ class DebtRotationIT {
     String path = createWithLeaversKey("mover");
     allow("mover", "tenants/mover/env", "read");
 
-    assertThat(nexus.shell().run(ROTATE + " --path tenants/mover --yes").err())
+    assertThat(nexus.shell().run(ROTATE + " --path tenants/mover").err())
         .contains("breaks the derived key tenants/mover/env#URL", "can still read")
         .doesNotContain("rotation updates URL");
 

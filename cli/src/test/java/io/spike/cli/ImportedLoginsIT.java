@@ -121,7 +121,7 @@ class ImportedLoginsIT {
       move.policy("terraform", "secret/data/* read");
       assertThat(VaultMove.rows(move.run(), "notCarried"))
           .anyMatch(row -> row.startsWith("token creation of role approle/terraform"));
-      move.runInTenant("auth role update approle reader --token-creation allow");
+      move.runInTenant("auth role update approle reader --token-creation allow --yes");
       move.run("--prune", "--yes");
       assertThat(canCreateToken(move.spike, "terraform")).isFalse();
       assertThat(canCreateToken(move.spike, "reader")).as("a local decision stays").isTrue();
@@ -152,7 +152,7 @@ class ImportedLoginsIT {
       assertThat(move.spike.logIn("eks", "web", podToken(Instant.now().plusSeconds(600)))).isPresent();
       assertThat(move.spike.logIn("eks", "web", stale)).isEmpty();
 
-      move.runInTenant("auth issuer update eks --expiry-claim exp");
+      move.runInTenant("auth issuer update eks --expiry-claim exp --yes");
       assertThat(warnings(move.run(flags))).contains("--expiry-claim warnafter");
       assertThat(move.spike.logIn("eks", "web", stale)).as("an existing issuer keeps its logins").isPresent();
     }
@@ -263,7 +263,7 @@ class ImportedLoginsIT {
       move.vault.write("auth/ci/config", configWithDefaultRole("deploy"));
       move.runInTenant("auth role put ci default --bound-claim /aud=vault --token-type service"
           + " --spiffe-id spiffe://spike.ist/tenant/unrepaired/vault/ci/deploy/{sub|escape}");
-      move.runInTenant("auth issuer update eks --expiry-claim exp");
+      move.runInTenant("auth issuer update eks --expiry-claim exp --yes");
 
       Shell.Result report = move.run("--issuer", eks, "--verify");
 

@@ -51,16 +51,16 @@ class IncidentCommandsIT {
     assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(refused.out()).contains("in " + path + "#key", "spike incident replace " + id + " key",
         "spike auth block spiffe://spike.ist/ann");
-    assertThat(exitCode("incident resolve " + id + " --kind secret --reason done")).isEqualTo(ExitCode.CONFLICT);
-    assertThat(exitCode("incident rotate " + id + " --wait 0")).isEqualTo(ExitCode.CHANGES);
+    assertThat(exitCode("incident resolve " + id + " --kind secret --reason done --yes")).isEqualTo(ExitCode.CONFLICT);
+    assertThat(exitCode("incident rotate " + id + " --wait 0 --yes")).isEqualTo(ExitCode.CHANGES);
 
-    nexus.run("secret patch " + path + " key=sk_new", "incident resolve " + id + " --kind svid --reason deleted");
+    nexus.run("secret patch " + path + " key=sk_new", "incident resolve " + id + " --kind svid --reason deleted --yes");
     assertThat(nexus.run("audit rotation-debt").err()).contains("open incident").doesNotContain("no secrets need");
     assertThat(exitCode("audit rotation-debt --check")).isEqualTo(ExitCode.CHANGES);
     assertThat(exitCode("incident get " + id + " --check")).isEqualTo(ExitCode.CHANGES);
     assertThat(exitCode("incident list --check")).isEqualTo(ExitCode.CHANGES);
 
-    nexus.run("incident resolve " + id + " --replaced --reason revoked", "incident close " + id,
+    nexus.run("incident resolve " + id + " --replaced --reason revoked --yes", "incident close " + id,
         "incident get " + id + " --check");
     Path report = directory.resolve("report.html");
     String verify = "audit verify " + report + " --log-key " + nexus.run("audit key").out().strip();
@@ -79,7 +79,7 @@ class IncidentCommandsIT {
     assertThat(blocked.exitCode()).as("no record names the login").isEqualTo(ExitCode.INCOMPLETE);
     String id = blocked.err().replaceFirst("(?s).*spike incident get (\\d+).*", "$1");
     assertThat(nexus.run("incident get " + id + " -f json").out()).contains("identity_unknown", "the login is blocked");
-    nexus.run("incident resolve " + id + " --kind gap --reason unused", "incident close " + id);
+    nexus.run("incident resolve " + id + " --kind gap --reason unused --yes", "incident close " + id);
   }
 
   @Test
@@ -134,7 +134,7 @@ class IncidentCommandsIT {
     nexus.run("secret put tenants/gone/db password=gone-1", "tenant erase gone --confirm gone");
     assertThat(exitCode("audit rotation-debt")).isEqualTo(ExitCode.INCOMPLETE);
 
-    nexus.run("audit rotation-debt --acknowledge sandbox");
+    nexus.run("audit rotation-debt --acknowledge sandbox --yes");
 
     assertThat(nexus.run("audit rotation-debt").err()).contains("tenant_erased", "acknowledged by", "sandbox");
   }

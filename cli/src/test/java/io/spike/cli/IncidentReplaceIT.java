@@ -202,7 +202,7 @@ class IncidentReplaceIT {
 
     for (String kind : List.of("secret-ids", "role", "policy")) {
       assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through " + kind);
-      run("incident resolve " + id + " --kind " + kind + " --force --reason legitimate");
+      run("incident resolve " + id + " --kind " + kind + " --force --reason legitimate --yes");
     }
     replace(nexus.shell("spike/pilot/role/auditor"), ExitCode.NOT_FOUND, "", "token --dry-run");
     assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("accepted secret IDs");
@@ -221,7 +221,7 @@ class IncidentReplaceIT {
     id = run("incident open approle:job").split(" ", 3)[1];
 
     assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("through login");
-    run("incident resolve " + id + " --kind login --force --reason needed");
+    run("incident resolve " + id + " --kind login --force --reason needed --yes");
     assertThat(replace(ExitCode.CHANGES, fresh, "token")).contains("end that access");
     run("auth block approle:job");
     replace(0, fresh, "token");
@@ -246,7 +246,7 @@ class IncidentReplaceIT {
     id = run("incident open " + login).split(" ", 3)[1];
 
     assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through login");
-    run("incident resolve " + id + " --kind login --force --reason stays");
+    run("incident resolve " + id + " --kind login --force --reason stays --yes");
     assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("end that access");
     run("auth block " + login);
     replace(0, fresh, "token");
@@ -292,7 +292,7 @@ class IncidentReplaceIT {
     leak("T/ci");
 
     assertThat(replace(ExitCode.CHANGES, fresh, "T/ci#api_key")).contains("through tokens");
-    run("incident resolve " + id + " --kind tokens --force --reason needed");
+    run("incident resolve " + id + " --kind tokens --force --reason needed --yes");
     assertThat(replace(ExitCode.CHANGES, fresh, "T/ci#api_key --place T/db")).contains("end that access");
     run("auth block " + tenant + ":" + address);
     replace(0, fresh, "T/ci#api_key");
@@ -307,10 +307,10 @@ class IncidentReplaceIT {
     allow(leaver, "T/db", "read");
     runAsLeaver("secret get T/db");
     open();
-    run("incident resolve " + id + " --kind svid --reason expired");
+    run("incident resolve " + id + " --kind svid --reason expired --yes");
 
     assertThat(replace(ExitCode.CHANGES, fresh, "token --place T/db")).contains("through root-key");
-    run("incident resolve " + id + " --kind root-key --reason destroyed");
+    run("incident resolve " + id + " --kind root-key --reason destroyed --yes");
     replace(0, fresh, "token");
   }
 
@@ -417,7 +417,7 @@ class IncidentReplaceIT {
     String item = run("incident get " + id + " -f json").replaceAll("\\s", "")
         .replaceFirst(expand(".*\"id\":\"(\\w+)\",\"state\":\"exposed\",\"kind\":\"secret\",\"name\":\"T/db\".*"),
             "$1");
-    run("incident resolve " + id + " " + item + " --force --reason needed");
+    run("incident resolve " + id + " " + item + " --force --reason needed --yes");
 
     nexus.shell().run("incident rotate " + id + " --yes --wait 0");
 
@@ -510,7 +510,7 @@ class IncidentReplaceIT {
 
     run("incident mark " + id + " PRICE --dry-run");
     assertThat(run("audit non-secret-keys " + tenant)).doesNotContain("PRICE");
-    run("incident mark " + id + " PRICE T/dev#HOOK");
+    run("incident mark " + id + " PRICE T/dev#HOOK --yes");
 
     assertThat(run("audit non-secret-keys " + tenant)).contains("PRICE").doesNotContain("HOOK");
     assertThat(nexus.admin.readMetadata(expand("T/dev")).settings().nonSecretKeys()).containsExactly("HOOK");

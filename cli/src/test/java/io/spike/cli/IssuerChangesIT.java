@@ -96,10 +96,39 @@ class IssuerChangesIT {
   }
 
   @Test
-  void scriptSeesRemovedSettingsWithoutPrompt() {
+  void scriptCannotRemoveConditionWithoutYes() {
+    String before = run("auth issuer get ci -f yaml").out();
+    String loose = before.replaceAll("(?m)^( *-? *)ref:", "$1other:");
+    String config = run("config export --kind Issuer").out().replaceAll("\\bref:", "other:");
+
+    assertRefused("auth role put ci deploy --spiffe-id /tenant/" + tenant + "/ci --tenant " + tenant, "y\n");
+    assertRefused("auth issuer apply -f -", loose);
+    assertRefused("config apply -f -", config);
+    assertRefused("auth apply -f -", before.replace("name: ci", "name: first") + "---\n" + loose);
+
+    assertThat(run("auth issuer get ci -f yaml").out()).isEqualTo(before);
+    assertThat(run("auth issuer list").out()).doesNotContain("first");
+  }
+
+  private void assertRefused(String command, String input) {
+    shell.input = input.getBytes(UTF_8);
+    Shell.Result result = shell.run(command);
+    assertThat(result.exitCode()).as(result.toString()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains("--yes");
+  }
+
+  @Test
+  void issuerUpdateKeepsOtherBoundClaims() {
+    run("auth issuer update ci --bound-claim env=prod");
+
+    assertThat(run("auth issuer get ci -f json").out()).contains("\"org\"", "\"acme\"", "\"env\"", "\"prod\"");
+  }
+
+  @Test
+  void removedSettingsAreListed() {
     run("auth role update ci deploy --max-ttl 2h --token-type batch --token-creation deny");
 
-    assertThat(run("auth role put ci deploy --spiffe-id ID").err().lines()).startsWith("spike: this change removes:",
+    assertThat(run("auth role put ci deploy --spiffe-id ID --yes").err().lines()).startsWith("spike: this change removes:",
         "  role 'deploy': bound claim ref=main|next", "  role 'deploy': token type batch",
         "  role 'deploy': TTL 1h0m0s",
         "  role 'deploy': maximum TTL 2h0m0s", "  role 'deploy': denial of token creation",
@@ -110,7 +139,7 @@ class IssuerChangesIT {
     assertThat(run("auth issuer update ci --bound-claim org=* --client-id new --dry-run").err())
         .contains("issuer: bound claim org=acme (becomes org=*)\n", "issuer: client ID old");
     shell.input = run("auth issuer get ci -f yaml").out().replace("deploy", "renamed").getBytes(UTF_8);
-    assertThat(shell.run("auth issuer apply -f -").err()).contains("  role 'deploy'\n", "  new role 'renamed'\n");
+    assertThat(shell.run("auth issuer apply -f - --yes").err()).contains("  role 'deploy'\n", "  new role 'renamed'\n");
     run("auth issuer delete ci --yes");
   }
 
@@ -149,7 +178,7 @@ class IssuerChangesIT {
 
   @Test
   void copyByEarlierClientKeepsNewSettings() {
-    run("auth issuer update ci --allow-missing-iss --default-role deploy --expiry-claim warnafter --client-id a --scope email");
+    run("auth issuer update ci --allow-missing-iss --default-role deploy --expiry-claim warnafter --client-id a --scope email --yes");
     run("auth role update ci deploy --token-creation deny");
     putAsEarlierClient(Issuer.appRole("machines", tenant));
     run("auth role put machines web --token-creation deny --spiffe-id /tenant/" + tenant + "/web");
@@ -193,7 +222,7 @@ class IssuerChangesIT {
     run(create);
     assertThat(run("auth issuer get pods").out()).contains("warnafter");
 
-    run("auth issuer update pods --expiry-claim exp");
+    run("auth issuer update pods --expiry-claim exp --yes");
     run(create);
     assertThat(run("auth issuer get pods").out()).doesNotContain("warnafter");
   }

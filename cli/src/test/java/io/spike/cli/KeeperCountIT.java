@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class KeeperCountIT {
 
-  private static final String GROW = "operator rotate root --keepers 3";
+  private static final String GROW = "operator rotate root --keepers 3 --yes";
 
   @TempDir
   Path directory;
@@ -40,11 +40,11 @@ class KeeperCountIT {
       grow(site);
       site.startKeeper(0);
       site.stopNode(2);
-      assertThat(site.runAs(SUPERUSER, "operator rotate root --keepers 1", 5).err())
+      assertThat(site.runAs(SUPERUSER, "operator rotate root --keepers 1 --yes", 5).err())
           .contains("nexus-2 does not respond");
       site.restartAll();
 
-      site.run("operator rotate root --keepers 1");
+      site.run("operator rotate root --keepers 1 --yes");
       site.restartAfterEachStep("third");
       site.stopKeeper(1);
       site.stopKeeper(2);
@@ -111,7 +111,7 @@ class KeeperCountIT {
       other.contribute(2, shard, 1, 0);
 
       assertThat(site.runAs(SUPERUSER, GROW, 5).err()).contains("is the same server as Keeper 2");
-      assertThat(site.runAs(SUPERUSER, "operator rotate root --keepers 2", 5).err())
+      assertThat(site.runAs(SUPERUSER, "operator rotate root --keepers 2 --yes", 5).err())
           .contains("not known to be this cluster's");
     }
   }
@@ -123,7 +123,7 @@ class KeeperCountIT {
       site.bootstrap();
       site.run("secret put db password=first");
       site.stopKeeper(2);
-      site.run("operator rotate root");
+      site.run("operator rotate root --yes");
       site.exportShards("second");
       site.run("operator backup save open.backup");
     }

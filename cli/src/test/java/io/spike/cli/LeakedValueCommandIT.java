@@ -134,7 +134,7 @@ class LeakedValueCommandIT {
 
     replace(ExitCode.OK);
     run("incident close 1", ExitCode.CONFLICT);
-    run("incident resolve 1 --replaced --reason revoked", ExitCode.OK);
+    run("incident resolve 1 --replaced --reason revoked --yes", ExitCode.OK);
     run("incident close 1", ExitCode.OK);
 
     nexus.run("secret put " + root + "again key=" + key);
@@ -211,7 +211,7 @@ class LeakedValueCommandIT {
     assertThat(search("marmalade", "-f json", ExitCode.INCOMPLETE).out()).contains("leaked in version 2");
 
     nexus.run("secret patch " + root + "stripe STRIPE_KEY=" + newKey() + " OTHER_TOKEN=" + newKey());
-    run("incident resolve 1 --replaced --reason revoked", ExitCode.OK);
+    run("incident resolve 1 --replaced --reason revoked --yes", ExitCode.OK);
     assertThat(run("incident close 1", ExitCode.CONFLICT).out()).contains("unrecognized_value");
   }
 
@@ -238,7 +238,7 @@ class LeakedValueCommandIT {
     pilot.input = key.getBytes(UTF_8);
     pilot.run("incident open --value -");
     replace(ExitCode.OK);
-    run("incident resolve 1 --replaced --reason revoked", ExitCode.OK);
+    run("incident resolve 1 --replaced --reason revoked --yes", ExitCode.OK);
 
     assertThat(run("incident close 1", ExitCode.CONFLICT).out()).contains("marked_value", root + "web");
   }

@@ -3,6 +3,7 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +42,15 @@ class ManagedKeysIT {
       "secret patch @db --generate password", "secret patch @db --remove password", "secret rollback @db -v 1",
       "secret delete @db", "secret undelete @db -v 3", "secret destroy @db --all", "secret delete -r @",
       "secret copy @other @db --overwrite", "secret move @other @db --overwrite", "apply --prune -f FILE"})
-  void terminalIsPromptedUnlessYes(String template, RealNexus nexus, @TempDir Path directory) throws IOException {
+  void changeNeedsConfirmation(String template, RealNexus nexus, @TempDir Path directory) throws IOException {
     String at = createSecrets(nexus);
     Path file = Files.writeString(directory.resolve("secrets.yaml"),
         "folder: " + at + "\nsecrets: {other: {value: {password: other}}}");
     String command = template.replace("@", at).replace("FILE", file.toString());
 
+    Shell.Result scripted = nexus.shell().run(command);
+    assertThat(scripted.exitCode()).as(scripted.toString()).isEqualTo(ExitCode.USAGE);
+    assertThat(scripted.err()).contains(WARNING, "--yes");
     Shell.Result declined = decline(nexus, command);
     assertThat(declined.err()).contains(WARNING, "password");
     // Deleting a folder has a prompt of its own.
@@ -59,14 +63,14 @@ class ManagedKeysIT {
   }
 
   @Test
-  void scriptsAndHarmlessChangesAreNotPrompted(RealNexus nexus) {
+  void harmlessChangesAreNotPrompted(RealNexus nexus) {
     String at = createSecrets(nexus);
     for (String command : List.of("patch @db host=a", "delete @db -v 1", "undelete @db -v 1", "put @new password=a")) {
       Shell.Result result = decline(nexus, "secret " + command.replace("@", at));
       assertThat(result.out()).as(command).isEqualTo("OK\n");
       assertThat(result.err()).as(command).doesNotContain(WARNING);
     }
-    assertThat(nexus.run("secret patch " + at + "db password=x").err()).contains(WARNING);
+    nexus.run("secret patch " + at + "db host=b");
   }
 
   @Test
@@ -74,7 +78,7 @@ class ManagedKeysIT {
     String at = createSecrets(nexus);
     String pending = at + "spike-rotator/db";
     String restore = "tenant restore " + at + " --as-of " + Instant.now();
-    nexus.run("secret put " + pending + " new=x", "secret patch " + at + "db password=x");
+    nexus.run("secret put " + pending + " new=x", "secret patch " + at + "db password=x --yes");
 
     for (String command : List.of(restore, "secret delete -r " + at)) {
       Shell.Result preview = nexus.shell().run(command + " --dry-run");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NarrowPolicyCommandsIT {
 
   @Test
-  void exclusionsSurviveGetAndApplyAndTheirRemovalIsReported(RealNexus nexus) {
+  void exclusionsSurviveGetAndApplyAndTheirRemovalNeedsYes(RealNexus nexus) {
     nexus.run("tenant create except-cli");
     Shell pilot = nexus.shell("spike/pilot/scope/tenants/except-cli");
     String flags = " --name p --spiffeid-pattern ^spiffe://a/b$ --path-pattern ^.*$ --permissions get";
@@ -23,7 +23,13 @@ class NarrowPolicyCommandsIT {
     }
     assertThat(pilot.run("policy apply --dry-run" + flags).out())
         .isEqualTo("~ p\n    - excludePatterns: ^b{1,2}$, ^a$\n");
-    assertThat(pilot.run("policy apply" + flags).err()).contains("the exclusion ^a$ was removed");
+    String withoutOne = "policy apply" + flags + " --exclude-pattern ^b{1,2}$";
+    assertThat(pilot.run(withoutOne).err()).contains("removes the exclusion ^a$", "--yes");
+    pilot.input = pilot.run("config export --kind Policy").out().replace("^a$", "^c$").getBytes(StandardCharsets.UTF_8);
+    assertThat(pilot.run("config apply -f -").err()).contains("--yes");
+    assertThat(pilot.run("policy get p").out()).contains("^a$");
+    assertThat(pilot.run(withoutOne + " --yes").exitCode()).isZero();
+    assertThat(pilot.run("policy get p").out()).doesNotContain("^a$");
   }
 
   @Test

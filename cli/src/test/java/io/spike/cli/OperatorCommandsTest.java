@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery files match upstream SPIKE's byte for byte. */
 class OperatorCommandsTest {
@@ -135,7 +137,7 @@ class OperatorCommandsTest {
         "spike operator rotate all", "run 'spike operator shards export' now")
         .doesNotContain("never exported");
     nexus.respond(ROTATE, 200, "{'epoch':3}");
-    assertThat(shell.run("operator rotate root --drop-old-recovery").out())
+    assertThat(shell.run("operator rotate root --drop-old-recovery --yes").out())
         .isEqualTo("The root key is now at epoch 3.\n");
     assertThat(nexus.requests).filteredOn(request -> request.startsWith(ROTATE)).containsExactly(
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
@@ -174,6 +176,7 @@ class OperatorCommandsTest {
   @Test
   void sealRequiresConfirmationButUnsealDoesNot() {
     nexus.respond(SEAL, 200, "{}").respond(UNSEAL, 200, "{}");
+    shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("operator seal").out()).endsWith("(y/N): Operation canceled.\n");
     shell.input = new byte[0];
@@ -264,6 +267,20 @@ class OperatorCommandsTest {
     assertThat(nexus.requests).containsOnly(Routes.CLUSTER);
 
     assertThat(shell.run("operator rotate root --drop-old-recovery --yes").out()).contains("epoch 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"operator rotate root", "tenant seal acme", "operator holders threshold 1", "operator seal"})
+  void scriptWithoutYesChangesNothing(String command) {
+    nexus.respond(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}").respond("/v1/tenants?action=get", 200,
+        "{'tenants':[{'name':'acme','state':'active','shards':5,'threshold':3}]}");
+    shell.input = "y\n".getBytes(UTF_8);
+
+    Shell.Result result = shell.run(command);
+
+    assertThat(nexus.requests).allMatch(request -> request.equals(Routes.CLUSTER) || request.contains("action=get"));
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains("--yes");
   }
 
   @Test

@@ -77,7 +77,7 @@ class PlannedMoveIT {
       RestoreFromTargetIT.copy(target(), directory.resolve("copy"));
       old.run(CANCEL, "secret put db password=later");
 
-      Shell.Result result = discarding.shell().run("operator backup restore --from " + directory.resolve("copy")
+      Shell.Result result = discarding.shell().run("operator backup restore --yes --from " + directory.resolve("copy")
           + " --temp-dir " + directory + " --final " + position);
 
       assertThat(result.out()).contains("has not confirmed").doesNotContain("No write is lost");
@@ -113,7 +113,7 @@ class PlannedMoveIT {
           (_, _) -> successor.client(ROLE + "restore", (_, _, _, _) -> link.toFile().delete()));
       assertFails(
           interrupted
-              .run("operator backup restore --from " + link + " --temp-dir " + directory + " --final " + position),
+              .run("operator backup restore --yes --from " + link + " --temp-dir " + directory + " --final " + position),
           ExitCode.UNAVAILABLE, "was not completed");
 
       int shipped = files(".increment").size();
@@ -142,7 +142,7 @@ class PlannedMoveIT {
   }
 
   private static void assertReadOnly(RealNexus frozen) throws Exception {
-    for (String write : List.of("secret put db password=refused", "tenant create acme", "operator rotate root")) {
+    for (String write : List.of("secret put db password=refused", "tenant create acme", "operator rotate root --yes")) {
       assertFails(frozen.shell().run(write), ExitCode.NOT_READY, "spike operator move cancel");
     }
     assertThat(frozen.run("secret get db").out()).contains("first");
@@ -207,7 +207,7 @@ class PlannedMoveIT {
 
   private Shell.Result restore(Shell shell, String positionAndFlags) {
     shell.directory = directory;
-    return shell.run("operator backup restore --from " + target() + " --final " + positionAndFlags);
+    return shell.run("operator backup restore --yes --from " + target() + " --final " + positionAndFlags);
   }
 
   private Path target() {

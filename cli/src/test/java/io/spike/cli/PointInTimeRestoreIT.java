@@ -223,9 +223,10 @@ class PointInTimeRestoreIT {
   @Test
   void terminalOffersToReapply() {
     Shell shell = fake.shell();
+    shell.directory = directory;
     shell.terminal = true;
     shell.input = "y\nn\n".getBytes(UTF_8);
-    Shell.Result result = restore(shell, "reversible.backup --shard old --to " + point);
+    Shell.Result result = shell.run("operator backup restore reversible.backup --shard old --to " + point);
     assertThat(result.out()).contains("Reapply these revocations?", "Operation canceled");
     assertThat(result.err()).contains("the restore reapplies");
   }
@@ -350,7 +351,7 @@ class PointInTimeRestoreIT {
 
   private static Shell.Result restore(Shell shell, String flags) {
     shell.directory = directory;
-    return shell.run("operator backup restore " + flags);
+    return shell.run("operator backup restore --yes " + flags);
   }
 
   private static void unseal(RealNexus nexus) throws IOException {

@@ -195,6 +195,7 @@ class PolicyCommandsTest {
   @CsvSource({"y,true", "Y,true", "yes,false", "n,false", "'',false"})
   void deletePromptsAndUsesCas(String input, boolean deletes) {
     nexus.respond(GET, 200, P1).respond(DELETE, 200, "{}");
+    shell.terminal = true;
     shell.input = (input + "\n").getBytes(UTF_8);
     assertDone(shell.run("policy delete p1"), "Are you sure you want to delete policy 'p1'? (y/N): "
         + (deletes ? "Policy deleted successfully.\n" : "Operation canceled.\n"));
@@ -251,9 +252,11 @@ class PolicyCommandsTest {
     nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(DELETE, 200, "{}");
     String shown = "- p2\n    - spiffeidPattern: ^spiffe://b$\n    - pathPattern: ^api$\n    - permissions: super\n";
     assertDone(shell.run("policy apply -f p1.yaml --prune --dry-run"), "  p1\n" + shown);
+    shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
-    assertDone(shell.run("policy apply -f p1.yaml --prune"),
-        shown + "Delete 1 policy that is not in the files? (y/N): Operation canceled.\n");
+    assertThat(shell.run("policy apply -f p1.yaml --prune").out())
+        .isEqualTo(shown + "Delete 1 policy that is not in the files? (y/N): Operation canceled.\n");
+    shell.terminal = false;
     assertThat(nexus.requests).noneMatch(request -> request.startsWith(DELETE));
     assertDone(shell.run("policy apply -f p1.yaml --prune --yes"),
         shown + "Policy 'p1' applied successfully\nPolicy 'p2' deleted\n");

@@ -218,7 +218,7 @@ final class RestartableSite extends InProcessCluster<Integer, NexusNode> {
 
   /** Restores into this empty cluster, and unseals it with a threshold of the exported shards. */
   void restore(String flags, String shardDirectory) throws IOException {
-    runAs("spike/pilot/role/restore", "operator backup restore " + flags, 0);
+    runAs("spike/pilot/role/restore", "operator backup restore --yes " + flags, 0);
     for (int index = cluster().threshold(); index > 0; index--) {
       Shell shell = shell("spike/pilot/role/restore");
       shell.input = Files.readAllBytes(directory.resolve(shardDirectory).resolve("spike.recovery." + index + ".txt"));

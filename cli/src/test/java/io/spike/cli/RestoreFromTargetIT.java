@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class RestoreFromTargetIT {
 
-  private static final String RESTORE = "operator backup restore --from target";
+  private static final String RESTORE = "operator backup restore --yes --from target";
   private static final String RESTORER = "spike/pilot/role/restore";
 
   @RegisterExtension
@@ -267,6 +267,12 @@ class RestoreFromTargetIT {
   }
 
   @Test
+  void scriptWithoutLogKeyNeedsYes() {
+    assertThat(shell.run(RESTORE.replace(" --yes", "")).err()).contains("--log-key", "--yes");
+    assertThat(uploads).hasValue(0);
+  }
+
+  @Test
   void foreignOrEmptyShardIsRefused() {
     shell.input = RecoveryText.print(1, "x".repeat(32).getBytes(UTF_8));
     assertRefused(" --dry-run --shard=-", ExitCode.VERIFICATION_FAILED, "shard 1 does not belong");
@@ -344,7 +350,7 @@ class RestoreFromTargetIT {
         throw new IllegalStateException("interrupted after the first chunk");
       }));
       var _ = catchThrowable(() -> interrupted
-          .run("operator backup restore --temp-dir " + directory + " --from " + original.resolve("earlier") + flags));
+          .run("operator backup restore --yes --temp-dir " + directory + " --from " + original.resolve("earlier") + flags));
       try (SpikeClient client = nexus.client(RESTORER)) {
         assertThat(client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId()).isNotEmpty();
       }

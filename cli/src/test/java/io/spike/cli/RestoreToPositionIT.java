@@ -110,7 +110,7 @@ class RestoreToPositionIT {
 
   @Test
   void scriptWithoutShardsIsWarnedAndContinues() {
-    Shell.Result result = restore(beforeKeyChanges);
+    Shell.Result result = restore(beforeKeyChanges + " --yes");
     assertThat(result.err().lines()).filteredOn(line -> line.contains("transit key (name encrypted)")).hasSize(6);
     assertThat(result.exitCode()).isZero();
     assertThat(uploads).hasPositiveValue();

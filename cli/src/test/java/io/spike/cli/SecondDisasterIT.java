@@ -91,7 +91,7 @@ class SecondDisasterIT {
   private static void restore(RealNexus empty, String arguments) throws IOException {
     Shell shell = empty.shell("spike/pilot/role/restore");
     shell.directory = directory;
-    Shell.Result result = shell.run("operator backup restore --from " + arguments);
+    Shell.Result result = shell.run("operator backup restore --yes --from " + arguments);
     assertThat(result.exitCode()).as(result.err()).isZero();
     shell.input = Files.readAllBytes(directory.resolve("shard"));
     assertThat(shell.run("operator shards submit").exitCode()).isZero();

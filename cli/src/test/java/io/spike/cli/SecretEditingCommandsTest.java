@@ -302,7 +302,9 @@ class SecretEditingCommandsTest {
     assertThat(writes()).isEmpty();
 
     shell.terminal = false;
-    assertThat(shell.run("apply --prune -f " + file).err()).contains("the file does not name: " + folder);
+    assertThat(shell.run("apply --prune -f " + file).err()).contains("the file does not name: " + folder, "--yes");
+    assertThat(writes()).isEmpty();
+    shell.run("apply --prune --yes -f " + file);
     assertThat(writes()).hasSize(1);
   }
 
@@ -337,6 +339,7 @@ class SecretEditingCommandsTest {
   void recursiveDeletePromptsAndReportsProgress() {
     assertThat(shell.run("secret delete -r a --dry-run").out()).isEqualTo("would delete a/x\nwould delete a/y\n");
     assertThat(shell.run("secret delete -r a").exitCode()).isEqualTo(ExitCode.USAGE);
+    shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("secret delete -r a").out()).contains("2 secrets under a/?", "canceled");
     assertThat(writes()).isEmpty();

@@ -28,18 +28,12 @@ class SecretMistakesIT {
 
   @Test
   void pathWithEqualsSignStillWorks(RealNexus nexus) {
-    assertThat(nexus.run("secret put env=prod/db a=b").err()).contains("looks like key=value");
+    assertThat(nexus.shell().run("secret put env=prod/db a=b").err()).contains("looks like key=value", "--yes");
+    assertThat(nexus.shell().run("secret get env=prod/db").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+    nexus.run("secret put env=prod/db a=b --yes");
     assertThat(nexus.run("secret put env=prod/db a=c").err()).isEmpty();
     assertThat(nexus.run("secret put ldap/key=admin a=b").err()).isEmpty();
     assertThat(nexus.run("secret put token=ci a=b --yes", "secret patch token=ci a=c").err()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"customer=3f2b8c1e-7a4d-4e0b-9c55-0d1e2f3a4b5c", "host=db1.eu-west-1.example.org",
-      "commit=9fceb02d0ae598e95dc970b74767f19372d61af8", "branch=SHOP-1234-add-a-login-page", "compass=north/db",
-      "secret_type=db/web", "key=signing"})
-  void scriptCanCreatePathWithLabel(String path, RealNexus nexus) {
-    assertThat(nexus.run("secret put " + path + " a=b").out()).isEqualTo("OK\n");
   }
 
   @ParameterizedTest

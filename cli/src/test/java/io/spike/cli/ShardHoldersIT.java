@@ -26,7 +26,7 @@ class ShardHoldersIT {
 
   private static final String RECOVERER = "spike/pilot/role/recover";
   private static final String RESTORER = "spike/pilot/role/restore";
-  private static final String RESTORE = "operator backup restore --from target --shard -";
+  private static final String RESTORE = "operator backup restore --yes --from target --shard -";
 
   @TempDir
   Path directory;
@@ -152,10 +152,10 @@ class ShardHoldersIT {
       awaitRootEpoch(2);
       assertThat(gpg.decrypt(holders("shard alice --from new-target", ""))).isEqualTo(alice);
 
-      nexus.run("operator rotate root");
+      nexus.run("operator rotate root --yes");
       awaitStatus("waiting for 'spike operator shards export'", "holders-not-approved");
       assertThat(files("new-target/shards")).hasSize(2);
-      assertThat(holders("approve", "y\n")).contains("alice " + new String(
+      assertThat(holders("approve --yes", "")).contains("alice " + new String(
           gpg.run("--with-colons", "--list-keys", "alice"), UTF_8).replaceFirst("(?s).*\nfpr:+(\\w+):.*", "$1"));
       awaitRootEpoch(3);
     }
@@ -208,7 +208,7 @@ class ShardHoldersIT {
     try (RealNexus _ = start("original", "target", true)) {
       nexus.exportShard(directory.resolve("plain"));
       awaitStatus("Backup    verified");
-      nexus.run("operator rotate root --drop-old-recovery");
+      nexus.run("operator rotate root --drop-old-recovery --yes");
       awaitStatus("1 older backup");
       Stream.of("alice", "bob").forEach(this::register);
       awaitRootEpoch(2);
@@ -243,7 +243,7 @@ class ShardHoldersIT {
     try (RealNexus _ = start("rehearsal", "unused", false)) {
       run(RESTORER, restore + " --rehearsal", String.join("", shards), 0);
       shards.subList(0, 2).forEach(this::submit);
-      nexus.run("operator rotate root");
+      nexus.run("operator rotate root --yes");
       awaitStatus("a rehearsal stores no shards", "waiting for 'spike operator shards export'");
       assertThat(refusal("approve --yes", "", 1)).contains("rehearsal");
     }

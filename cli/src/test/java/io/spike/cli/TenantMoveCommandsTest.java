@@ -47,6 +47,7 @@ class TenantMoveCommandsTest {
     nexus.respond(RESTORE, 200, DIFFERENT);
     assertThat(shell.run("tenant restore acme --as-of 1.42 --dry-run"))
         .isEqualTo(new Result(ExitCode.CHANGES, TABLE, ""));
+    shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("tenant restore acme --as-of 1.42").out())
         .isEqualTo(TABLE + "Roll back 2 secrets to 1.42? (y/N): Operation canceled.\n");

@@ -36,6 +36,7 @@ class TenantPruneIT {
           .isEqualTo(ExitCode.CONFLICT);
       assertThat(shell.run(prune).exitCode()).isEqualTo(ExitCode.USAGE);
       assertThat(shell.run(prune + " --yes --confirm-destroy other").exitCode()).isEqualTo(ExitCode.USAGE);
+      shell.terminal = true;
       shell.input = "n\n".getBytes(UTF_8);
       Shell.Result canceled = shell.run(prune);
       assertThat(canceled.exitCode()).isEqualTo(ExitCode.CONFLICT);
@@ -47,7 +48,6 @@ class TenantPruneIT {
       assertThat(partial.exitCode()).isEqualTo(ExitCode.CONFLICT);
       assertThat(partial.out()).startsWith("{").contains("\"changed\"", "--confirm-destroy");
       assertThat(isReadable(destination, 3)).isFalse();
-      shell.terminal = true;
       shell.input = "y\ny\n".getBytes(UTF_8);
       assertThat(shell.run(prune).exitCode()).isEqualTo(ExitCode.CONFLICT);
       assertThat(isReadable(destination, 1)).isTrue();

@@ -352,7 +352,7 @@ class UndoIT {
     };
     Console quiet = editor.console();
     return Spike.run(command,
-        new Console(reply, quiet.out(), quiet.err(), quiet.environment(), quiet.directory(), false, quiet.connector()));
+        new Console(reply, quiet.out(), quiet.err(), quiet.environment(), quiet.directory(), true, quiet.connector()));
   }
 
   private static String printedCommand(Shell.Result result) {
@@ -401,6 +401,7 @@ class UndoIT {
   void secretThatIsDeletedAgainDuringThePromptStaysDeleted() {
     nexus.run("secret put " + folder + "db k=v", "secret put " + folder + "mail k=v",
         "secret delete -r " + folder + " --yes");
+    editor.terminal = true;
     editor.input = "y\n".getBytes(UTF_8);
     editor.beforeInput = () -> nexus.run("secret undelete " + folder + "db", "secret delete " + folder + "db");
 

@@ -86,7 +86,7 @@ class VersionedBucketRestoreIT {
       try (RealNexus restored = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
         Shell shell = restored.shell("spike/pilot/role/restore");
         shell.environment.putAll(settings);
-        String restore = "operator backup restore --temp-dir " + directory + " --from " + target;
+        String restore = "operator backup restore --yes --temp-dir " + directory + " --from " + target;
 
         objects.forEach(object -> s3.putObject(request -> request.bucket("locked").key(object.key())
             .contentMD5(Md5Utils.md5AsBase64(new byte[1])), RequestBody.fromBytes(new byte[1])));

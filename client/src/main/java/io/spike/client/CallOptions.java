@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     default. A response that is still arriving at the deadline is read to its end
  * @param consistency the read consistency; ignored by writes
  * @param asOf the point in time to read; null for the current state. A write with this set is rejected as invalid
+ * @param unlessManaged whether a write to a secret fails as a conflict if a rotation rule manages any of its keys
  */
 public record CallOptions(@Nullable String requestId, @Nullable Duration deadline, Consistency consistency,
-    @Nullable AsOf asOf) {
+    @Nullable AsOf asOf, boolean unlessManaged) {
 
   /**
    * The maximum deadline. The cluster remembers a request ID for 20 minutes, so a write retried for longer could take
@@ -37,6 +38,12 @@ public record CallOptions(@Nullable String requestId, @Nullable Duration deadlin
       checkDeadline(deadline);
   }
 
+  /** Creates options whose writes are not conditional on rotation rules. */
+  public CallOptions(@Nullable String requestId, @Nullable Duration deadline, Consistency consistency,
+      @Nullable AsOf asOf) {
+    this(requestId, deadline, consistency, asOf, false);
+  }
+
   static void checkDeadline(Duration deadline) {
     if (!deadline.isPositive())
       throw new IllegalArgumentException("the deadline must be positive");
@@ -48,21 +55,26 @@ public record CallOptions(@Nullable String requestId, @Nullable Duration deadlin
 
   /** Returns a copy with the given request ID. */
   public CallOptions withRequestId(String id) {
-    return new CallOptions(id, deadline, consistency, asOf);
+    return new CallOptions(id, deadline, consistency, asOf, unlessManaged);
   }
 
   /** Returns a copy with the given deadline. */
   public CallOptions withDeadline(Duration limit) {
-    return new CallOptions(requestId, limit, consistency, asOf);
+    return new CallOptions(requestId, limit, consistency, asOf, unlessManaged);
   }
 
   /** Returns a copy with the given read consistency. */
   public CallOptions withConsistency(Consistency requested) {
-    return new CallOptions(requestId, deadline, requested, asOf);
+    return new CallOptions(requestId, deadline, requested, asOf, unlessManaged);
   }
 
   /** Returns a copy that reads as of the given point in time; null for the current state. */
   public CallOptions withAsOf(@Nullable AsOf moment) {
-    return new CallOptions(requestId, deadline, consistency, moment);
+    return new CallOptions(requestId, deadline, consistency, moment, unlessManaged);
+  }
+
+  /** Returns a copy whose writes fail if a rotation rule manages any key of the secret. */
+  public CallOptions withUnlessManaged() {
+    return new CallOptions(requestId, deadline, consistency, asOf, true);
   }
 }

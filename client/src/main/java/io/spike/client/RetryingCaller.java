@@ -430,6 +430,8 @@ final class RetryingCaller implements AutoCloseable {
         builder.header(Headers.AS_OF, asOf.toString());
       if (!options.consistency().equals(Consistency.LINEARIZABLE))
         builder.header(Headers.CONSISTENCY, options.consistency().toString());
+      if (options.unlessManaged())
+        builder.header(Headers.UNLESS_MANAGED, "true");
       StreamedCall streamed = operation.streamed();
       // A large stream would delay small requests that share its connection.
       if (streamed != null)

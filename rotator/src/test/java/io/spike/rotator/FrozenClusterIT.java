@@ -56,7 +56,7 @@ class FrozenClusterIT {
 
       assertThat(
           successor.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", "--from", target.toString(),
-              "--temp-dir", newHome.toString()).orFail().out())
+              "--temp-dir", newHome.toString(), "--yes").orFail().out())
           .contains("No write is lost");
       successor.submitShard(shards).orFail();
       Files.writeString(successor.targets, Files.readString(old.targets));

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 /** A superuser who runs the commands that an incident prints, and confirms only what the team has done. */
 final class IncidentResponder {
 
+  private static final Pattern PROMPTING = Pattern
+      .compile(" (delete|incident (resolve|rotate)|secret (put|patch|undelete)) ");
+
   final List<String> history = new ArrayList<>();
 
   private final RotatorFixture spike;
@@ -85,7 +88,7 @@ final class IncidentResponder {
   /** A command may fail, for example because an earlier one made it obsolete. The next scan then says what is left. */
   private void run(String command) throws Exception {
     List<String> words = List.of(Pattern.compile("@FILE")
-        .matcher(command.replace("'", "") + (command.contains(" delete ") ? " --yes" : ""))
+        .matcher(command.replace("'", "") + (PROMPTING.matcher(command).find() ? " --yes" : ""))
         .replaceAll(_ -> Values.randomText(24)).split(" ", -1));
     String outcome = switch (words.getFirst()) {
       case "spike" -> describe(spike.cli(words.stream().skip(1).toArray(String[]::new)));

@@ -51,7 +51,7 @@ class LostSiteIT {
 
       try (RotatorFixture restored = new RotatorFixture(newHome, "--empty")) {
         restored.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", "--from", remains.toString(),
-            "--temp-dir", newHome.toString()).orFail();
+            "--temp-dir", newHome.toString(), "--yes").orFail();
         restored.submitShard(shards).orFail();
         restored.defineTarget("db", definition);
         restored.cli("secret", "rotation", "resume").orFail();

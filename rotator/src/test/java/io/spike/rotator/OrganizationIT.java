@@ -55,11 +55,11 @@ class OrganizationIT extends DatabaseFixture {
     String id = open("first");
     List<IncidentItem> rows = rows(id);
     List<IncidentItem> noise = rows.stream().filter(this::isNoise).toList();
-    run("", Stream.concat(Stream.of("incident", "mark", id), noise.stream().map(IncidentItem::id)).toList());
+    run("", Stream.concat(Stream.of("incident", "mark", id, "--yes"), noise.stream().map(IncidentItem::id)).toList());
     for (IncidentItem row : rows(id)) {
       handle(id, row.id());
     }
-    run("", List.of("incident", "resolve", id, "--replaced", "--reason", "revoked at the providers"));
+    run("", List.of("incident", "resolve", id, "--replaced", "--reason", "revoked at the providers", "--yes"));
     run("", List.of("incident", "close", id));
 
     System.out.printf("first leaver: %d rows, %d noise, %d credentials, %d commands%n", rows.size(), noise.size(),
@@ -126,7 +126,7 @@ class OrganizationIT extends DatabaseFixture {
     IncidentItem row = rows(id).stream().filter(each -> each.id().equals(rowId)).findFirst().orElseThrow();
     String old = valueOf(row);
     if (old.equals(PLACEHOLDER_PASSWORD)) {
-      run("", List.of("incident", "resolve", id, rowId, "--force", "--reason", "only on laptops"));
+      run("", List.of("incident", "resolve", id, rowId, "--force", "--reason", "only on laptops", "--yes"));
       return;
     }
     assertThat(organization.credentialsIn(old)).as("%s", row).hasSize(1);

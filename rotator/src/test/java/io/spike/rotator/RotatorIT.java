@@ -255,7 +255,7 @@ class RotatorIT extends DatabaseRotationCases {
       spike.admin.deletePolicy("leaver", OptionalLong.empty());
       assertThat(spike.cli("audit", "rotation-debt").out()).contains(path);
 
-      Spike.Result rotated = spike.cli("audit", "rotation-debt", "--rotate");
+      Spike.Result rotated = spike.cli("audit", "rotation-debt", "--rotate", "--yes");
 
       assertThat(rotated.err()).contains("rotated " + path, "did not rotate " + manual + ": ", "no rotation rule");
       assertThat(rotated.out()).contains(manual).doesNotContain(path);

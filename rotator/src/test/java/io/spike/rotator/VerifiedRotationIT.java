@@ -280,7 +280,7 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.settle(path);
     assertThat(spike.cli("incident", "rotate", id, "--yes", "--wait", "0").toString()).contains("--replace-copies");
     assertThat(spike.read(env).get("DB_PASSWORD")).isEqualTo(old);
-    var result = spike.cli("incident", "rotate", id, "--replace-copies", "--wait", "0");
+    var result = spike.cli("incident", "rotate", id, "--yes", "--replace-copies", "--wait", "0");
 
     assertThat(result.toString()).contains("no-user:password: the rule has switched users");
     assertThat(result.status()).isEqualTo(10);
@@ -301,11 +301,11 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.cli("incident", "rotate", id, "--yes", "--wait", "0");
     spike.settle(planted);
 
-    assertThat(spike.cli("incident", "rotate", id, "--replace-copies", "--wait", "0").toString())
+    assertThat(spike.cli("incident", "rotate", id, "--yes", "--replace-copies", "--wait", "0").toString())
         .contains("confirm the rule to follow");
     assertThat(spike.read(path).byKey()).isEqualTo(leaked);
 
-    spike.cli("incident", "rotate", id, "--replace-copies", "--place", planted, "--wait", "0").orFail();
+    spike.cli("incident", "rotate", id, "--yes", "--replace-copies", "--place", planted, "--wait", "0").orFail();
     assertThat(spike.read(path)).isEqualTo(spike.read(planted));
   }
 

@@ -141,7 +141,7 @@ final class SiteLoss {
     Await.until("the empty node leads", () -> operator.status().hasNonNull("leader"));
     List<String> shards = plan.hasHolders() ? new GpgHolders(cluster, operator).decryptShards() : List.of();
     String output = cluster.runCli(RESTORER,
-        Shell.toArguments("operator", "backup", "restore", "--from",
+        Shell.toArguments("operator", "backup", "restore", "--yes", "--from",
             ArchiveServer.URL, "--temp-dir", Cluster.DIRECTORY, "--shard",
             plan.hasHolders() ? "-" : operator.writeShards(Cluster.DIRECTORY.resolve("shards"))),
         String.join("\n", shards));

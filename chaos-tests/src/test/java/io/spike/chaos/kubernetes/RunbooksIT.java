@@ -230,8 +230,8 @@ class RunbooksIT {
         "--dry-run --from " + MinioPod.URL))).contains("REACHES", "A restore would reach");
     writer.awaitProgress();
     String position = Pattern.compile("restore --from-target --final (\\S+)")
-        .matcher(pods.run(steps.get(1) + " <<< y")).results().findFirst().orElseThrow().group(1);
-    assertThat(pods.run("! " + steps.get(2).replace("1.4711", "1.1"))).contains("frozen at " + position);
+        .matcher(pods.run(steps.get(1) + " --yes")).results().findFirst().orElseThrow().group(1);
+    assertThat(pods.run("! " + steps.get(2).replace("1.4711", "1.1 --yes"))).contains("frozen at " + position);
     Shell.Script restore = pods.shell.start(ON_TERMINAL + steps.get(2).replace("1.4711", position));
     restore.awaitOutput("Continue?");
     restore.send("y");

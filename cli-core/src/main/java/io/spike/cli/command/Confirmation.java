@@ -6,7 +6,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 
-/** A yes/no confirmation prompt, answered on standard input or skipped with {@code --yes}. */
+/** A yes/no confirmation. A person gives it on a terminal, and a script with {@code --yes}. */
 public final class Confirmation {
 
   public static final String YES = "--yes";
@@ -15,13 +15,13 @@ public final class Confirmation {
   private Confirmation() {}
 
   public static Command addTo(Command command) {
-    return command.with(Flag.toggle("skip the confirmation prompt", YES));
+    return command.with(Flag.toggle("confirm without a prompt; a script fails where it needs this", YES));
   }
 
   /**
    * Whether to proceed; prints a message if not. As in Go SPIKE, only {@code y} and {@code Y} confirm.
    *
-   * @throws CommandException if there is no input, so that a script does not assume success
+   * @throws CommandException if nobody can reply
    */
   public static boolean confirm(ParsedArguments parsed, Console console, String prompt) throws CommandException {
     return parsed.has(YES) || prompt(console, prompt);
@@ -37,7 +37,7 @@ public final class Confirmation {
     return !parsed.has(YES) && console.isInteractive();
   }
 
-  /** Whether a person types {@code expected}. Always false with {@code --yes} or without a terminal, so scripts never block. */
+  /** Whether a person types {@code expected}, for what {@code --yes} does not cover. Always false in a script. */
   public static boolean confirmByTyping(ParsedArguments parsed, Console console, String prompt, String expected)
       throws CommandException {
     if (!canPrompt(parsed, console))
@@ -47,22 +47,28 @@ public final class Confirmation {
     return readLine(console).strip().equals(expected);
   }
 
-  /** For a program that has no {@link Console}. Prompts on standard error, and only if a person can reply. */
-  public static boolean confirmOnTerminal(String prompt) throws CommandException {
-    Console console = Console.ofProcess((_, _) -> {
+  /** Like {@link #confirm}, for a program that has no {@link Console}. Prompts on standard error. */
+  public static boolean confirmOnStderr(String prompt) throws CommandException {
+    return prompt(Console.ofProcess((_, _) -> {
       throw new IllegalStateException("a prompt does not connect");
-    });
-    return !console.isInteractive() || prompt(console.withOutputOnStderr(), prompt);
+    }).withOutputOnStderr(), prompt);
   }
 
-  /** For an offer, after which the command continues either way. */
+  /** For an optional step, after which the command continues either way. Always false without a terminal. */
   public static boolean offer(Console console, String prompt) throws CommandException {
+    if (!console.isInteractive())
+      return false;
     console.out().print(prompt + " (y/N): ");
     console.out().flush();
     return readLine(console).strip().equalsIgnoreCase("y");
   }
 
   private static boolean prompt(Console console, String prompt) throws CommandException {
+    // A script's standard input is data, which must not be taken for a reply.
+    if (!console.isInteractive()) {
+      console.notice(prompt);
+      throw CommandException.usage("nothing was changed: there is no terminal to prompt on; confirm with " + YES + ".");
+    }
     if (offer(console, prompt))
       return true;
     console.out().println("Operation canceled.");
@@ -70,11 +76,11 @@ public final class Confirmation {
     return false;
   }
 
-  /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
+  /** Prints {@code warning}, and then does what {@link #confirm} does. */
   public static boolean warnAndConfirm(ParsedArguments parsed, Console console, String warning)
       throws CommandException {
     console.notice(warning);
-    return !console.isInteractive() || confirm(parsed, console, "Continue?");
+    return confirm(parsed, console, "Continue?");
   }
 
   private static String readLine(Console console) throws CommandException {

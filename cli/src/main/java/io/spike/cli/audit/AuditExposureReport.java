@@ -116,7 +116,7 @@ public final class AuditExposureReport extends ClusterVerb {
             "List secrets to rotate because an identity that knows them has lost access.",
             "A secret leaves the list once a new version changes all of the exposed credentials, which revokes nothing;",
             "'spike incident' tracks that. The list also has every exposed item of an incident.",
-            "On a terminal, --rotate prints its plan and prompts first.",
+            "--rotate prints its plan and prompts first.",
             "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))))
         .with(Flag.toggle("exit with 10 if there is debt, or an incident is open", IncidentGet.CHECK)),
         0,

@@ -38,7 +38,9 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
 
   /** Null without {@code --rotate}. */
   static @Nullable DebtRotation of(ParsedArguments parsed, Console console) throws CommandException {
-    parsed.rejectDependentsWithout(ROTATE, "--wait", DRY_RUN, "--yes");
+    parsed.rejectDependentsWithout(ROTATE, "--wait", DRY_RUN);
+    if (!parsed.has(GapAcknowledgment.ACKNOWLEDGE))
+      parsed.rejectDependentsWithout(ROTATE, Confirmation.YES);
     return parsed.has(ROTATE) ? new DebtRotation(parsed, console, RotationWaiter.of(parsed)) : null;
   }
 
@@ -80,7 +82,7 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
 
   private boolean confirm(RotationPlan plan) throws CommandException {
     long count = plan.steps().stream().filter(PlannedRotation::isRotation).count();
-    if (count == 0 || !console.isInteractive() || parsed.has("--yes"))
+    if (count == 0 || Confirmation.isConfirmed(parsed))
       return true;
     // Standard output is for the report, and may be redirected.
     Console screen = console.withOutputOnStderr();

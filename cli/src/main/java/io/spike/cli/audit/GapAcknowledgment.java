@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Acknowledges the gaps of the rotation debt for {@code rotation-debt --acknowledge}. */
-record GapAcknowledgment(Console console, String reason) {
+record GapAcknowledgment(ParsedArguments parsed, Console console) {
 
-  private static final String ACKNOWLEDGE = "--acknowledge";
+  static final String ACKNOWLEDGE = "--acknowledge";
 
   static Command addTo(Command command) {
     return command.with(Flag.value("REASON",
@@ -29,7 +29,7 @@ record GapAcknowledgment(Console console, String reason) {
     if (parsed.value(ACKNOWLEDGE, "").isBlank() || parsed.has(DebtRotation.ROTATE))
       throw CommandException
           .usage(ACKNOWLEDGE + " needs a reason, and cannot be used with " + DebtRotation.ROTATE + ".");
-    return new GapAcknowledgment(console, parsed.value(ACKNOWLEDGE, ""));
+    return new GapAcknowledgment(parsed, console);
   }
 
   void run(SpikeClient client, AuditGapCollector gaps) throws CommandException {
@@ -38,11 +38,12 @@ record GapAcknowledgment(Console console, String reason) {
       console.notice("there is no gap that can be acknowledged");
       return;
     }
-    if (console.isInteractive()) {
+    if (!Confirmation.isConfirmed(parsed)) {
       gaps.all().stream().filter(gap -> !gap.ids().isEmpty()).forEach(gap -> console.notice(gap.message()));
-      if (!Confirmation.offer(console.withOutputOnStderr(), "Acknowledge these gaps?"))
+      if (!Confirmation.confirm(parsed, console.withOutputOnStderr(), "Acknowledge these gaps?"))
         return;
     }
+    String reason = parsed.value(ACKNOWLEDGE, "");
     for (int i = 0; i < ids.size(); i += AcknowledgeGapsRequest.MAX_IDS) {
       client.call(IncidentEndpoints.ACKNOWLEDGE_GAPS,
           new AcknowledgeGapsRequest(ids.stream().skip(i).limit(AcknowledgeGapsRequest.MAX_IDS).toList(), reason));

@@ -63,7 +63,7 @@ final class IncidentMark extends ClusterVerb {
           rows.add(row);
       }
       MarkPlan plan = new MarkPlan(scan, rows);
-      if (parsed.has(DRY_RUN) || (!rows.isEmpty() && Confirmation.canPrompt(parsed, console))) {
+      if (parsed.has(DRY_RUN) || (!rows.isEmpty() && !Confirmation.isConfirmed(parsed))) {
         plan.describe().forEach(line -> console.out().println("would mark as " + line));
         if (parsed.has(DRY_RUN))
           return ExitCode.OK;

@@ -44,7 +44,7 @@ final class IncidentOpen extends ClusterVerb {
         "Open an incident, and list everything that an identity took or left behind.",
         """
             WHO is one identity as in 'spike access grant', such as an address, a login or a SPIFFE ID, or the path
-            of a secret or folder that has leaked. On a terminal, it offers to block the logins that it finds.
+            of a secret or folder that has leaked. It blocks the logins that it finds with --block, or if you accept its offer.
             For a leaked string or file, use --value instead of WHO. It finds the secrets, tokens and secret IDs that
             match, and who read them, and stores none of the input. It exits with 9 if something could not be
             searched, and otherwise with 4 if nothing matches.
@@ -128,7 +128,7 @@ final class IncidentOpen extends ClusterVerb {
         .map(IncidentItem::name).toList();
     if (parsed.has(BLOCK) && scan.items().stream().noneMatch(item -> kinds.contains(item.kind())))
       console.notice("nothing was blocked, because the subject has no login");
-    return parsed.has(BLOCK) || (!logins.isEmpty() && console.isInteractive()
+    return parsed.has(BLOCK) || (!logins.isEmpty()
         && Confirmation.offer(console.withOutputOnStderr(), "Block " + String.join(", ", logins) + "?"))
             ? logins
             : List.of();

@@ -109,7 +109,7 @@ final class IncidentResolve extends ClusterVerb {
 
   private static boolean confirm(ParsedArguments parsed, Console console, List<IncidentItem> items)
       throws CommandException {
-    if (!Confirmation.canPrompt(parsed, console))
+    if (Confirmation.isConfirmed(parsed))
       return true;
     new IncidentPrinter(console, Format.HUMAN).printTable(shown(items));
     return Confirmation.confirm(parsed, console,

@@ -33,7 +33,7 @@ final class IncidentRotate extends ClusterVerb {
     return RotatedCopies.addTo(DebtRotation.addPlanFlagsTo(Command.named("rotate", "<id>",
         "Rotate an incident's exposed secrets that have a rule, and revoke their old credentials.",
         "It takes over the derived keys whose author has lost access, and names the copies that stop working.",
-        "On a terminal, it prints its plan and prompts first, and afterwards offers to update those copies.",
+        "It prints its plan and prompts first. Without --yes, it afterwards offers to update those copies.",
         "It then shows what is left, and exits with 10 if a secret is still exposed."),
         "print the plan and change nothing; exits with 10 if a secret is exposed"));
   }

@@ -6,6 +6,8 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.config.kind.PolicyFields;
+import io.spike.cli.config.kind.PolicyKind;
+import io.spike.cli.config.model.ObjectChange;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.io.YamlFile;
 import io.spike.cli.line.Command;
@@ -14,6 +16,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.policy.PolicyApply;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +70,19 @@ final class AuthApply extends ClusterVerb {
     }
     return client -> {
       IssuerWriter writer = new IssuerWriter(client, parsed, console);
-      for (Issuer issuer : issuers.values()) {
-        if (!writer.apply(issuer))
-          return ExitCode.OK;
-      }
+      List<IssuerWriter.Change> changes = new ArrayList<>();
+      for (Issuer issuer : issuers.values())
+        changes.add(writer.review(issuer, "the change of issuer '" + issuer.name() + "'"));
+      List<ObjectChange> policyChanges = policies.isEmpty()
+          ? List.of()
+          : PolicyKind.compareOwn(client, policies.values(), false);
+      boolean removesExclusions = PolicyApply.printRemovedExclusions(console, policyChanges);
+      if (!writer.confirmIf(removesExclusions || changes.stream().anyMatch(IssuerWriter.Change::removes)))
+        return ExitCode.OK;
+      for (IssuerWriter.Change change : changes)
+        writer.write(change);
       if (!policies.isEmpty())
-        PolicyApply.write(client, console, policies, writer.isDryRun());
+        PolicyApply.write(client, console, policies, policyChanges, writer.isDryRun());
       return ExitCode.OK;
     };
   }

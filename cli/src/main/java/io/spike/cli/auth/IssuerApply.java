@@ -29,7 +29,7 @@ final class IssuerApply extends ClusterVerb {
     return IssuerWriter
         .addTo(Command.named("apply", "", "Create or replace an issuer, with all its roles, from a file.", """
             The file is YAML or JSON, as 'spike auth issuer get' prints it. Roles that it omits are deleted.
-            The command names the roles and conditions that it removes, and asks on a terminal.
+            The command names the roles and conditions that it removes, and prompts first.
 
             Example:
               spike auth issuer get sso -f yaml > sso.yaml

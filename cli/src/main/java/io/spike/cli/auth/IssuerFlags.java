@@ -96,14 +96,14 @@ final class IssuerFlags {
     return claims;
   }
 
-  /** Reads the flags and their files. The result replaces the fields of an issuer for which a flag was given. */
+  /** Reads the flags and their files. The result replaces the fields and the bound claims that a flag names. */
   static UnaryOperator<Issuer> parseUpdate(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(KEYS, DISCOVERY_URL, JWKS_URL);
     parsed.rejectTogether(JWKS_URL, DISCOVERY_URL);
     boolean hasNewKeySource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
     String keys = readNonSecretFile(parsed, KEYS, console);
     String caCertificates = readNonSecretFile(parsed, CA_FILE, console);
-    Map<String, List<String>> claims = boundClaims(parsed);
+    Map<String, List<String>> givenClaims = boundClaims(parsed);
     String clientSecret = readClientSecret(parsed, console);
     String expiryClaim = parsed.value(EXPIRY_CLAIM, "exp");
     if (!expiryClaim.matches("exp|warnafter"))
@@ -113,12 +113,14 @@ final class IssuerFlags {
       List<String> audiences = new ArrayList<>(parsed.has(AUDIENCE) ? parsed.values(AUDIENCE) : old.audiences());
       if (!clientId.isEmpty() && !audiences.contains(clientId))
         audiences.add(clientId);
+      Map<String, List<String>> claims = new TreeMap<>(old.boundClaims());
+      claims.putAll(givenClaims);
       boolean keepsCaCertificates = !parsed.has(CA_FILE) && (keys.isEmpty() || !clientId.isEmpty());
       return old.toBuilder().issuer(parsed.value(ISSUER, old.issuer())).audiences(audiences)
           .discoveryUrl(hasNewKeySource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl())
           .jwksUrl(hasNewKeySource ? parsed.value(JWKS_URL, "") : old.jwksUrl())
           .keys(hasNewKeySource ? keys : old.keys()).caBundle(keepsCaCertificates ? old.caBundle() : caCertificates)
-          .boundClaims(claims.isEmpty() ? old.boundClaims() : claims)
+          .boundClaims(claims)
           .subjectClaim(parsed.value(SUBJECT_CLAIM, old.subjectClaim())).clientId(clientId)
           .scopes(parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes())
           .clientSecret(clientSecret.isEmpty() ? old.clientSecret() : clientSecret)

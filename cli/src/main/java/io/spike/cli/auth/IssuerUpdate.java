@@ -20,8 +20,8 @@ final class IssuerUpdate extends ClusterVerb {
   protected Command declareCommand() {
     return IssuerWriter.addTo(IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.",
         """
-            Each flag replaces its whole setting, so repeat the bound claims that you want to keep. To clear a setting,
-            use 'spike auth issuer apply'. The command names the conditions that it removes, and asks on a terminal.
+            --bound-claim replaces the values of the claim that it names, and any other flag its whole setting. To remove
+            a setting, use 'spike auth issuer apply'. The command names the conditions that it removes, and prompts first.
             New keys keep existing tokens valid. Changing --issuer or --bound-claim, or removing an audience, revokes them.
 
             Example:

@@ -15,7 +15,9 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a trusted JWT issuer in the cluster for a {@code spike auth} command, or only checks it in a dry run, and
@@ -46,14 +48,51 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     IssuerLookup.printWarnings(console, response);
   }
 
-  /** Prints the server's review of the change, and prompts on a terminal if it removes something. False if declined. */
-  boolean replace(Issuer old, Issuer desired) throws CommandException {
-    IssuersAnswer review = send(replacement(old, desired), true);
-    if (printChanges(review) && !isDryRun() && console.isInteractive()
-        && !Confirmation.confirm(parsed, console, "Continue?"))
-      return false;
-    printOutcome(old, desired, isDryRun() ? review : send(replacement(old, desired), false));
-    return true;
+  /** Prints the server's review of the change, and needs a confirmation if it removes something. */
+  void replace(Issuer old, Issuer desired) throws CommandException {
+    Change change = review(old, desired, "this change");
+    if (confirmIf(change.removes()))
+      write(change);
+  }
+
+  /** Creates or replaces the issuer. */
+  void apply(Issuer desired) throws CommandException {
+    Change change = review(desired, "this change");
+    if (confirmIf(change.removes()))
+      write(change);
+  }
+
+  /**
+   * A change that has not been made yet.
+   *
+   * @param old null for a new issuer, like {@code dryRun}
+   */
+  record Change(@Nullable Issuer old, Issuer desired, @Nullable IssuersAnswer dryRun, boolean removes) {}
+
+  /** @param title what the printed review calls the change */
+  Change review(Issuer desired, String title) throws CommandException {
+    Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
+    return old.isPresent() ? review(old.get(), desired, title) : new Change(null, desired, null, false);
+  }
+
+  private Change review(Issuer old, Issuer desired, String title) throws CommandException {
+    IssuersAnswer dryRun = send(replacement(old, desired), true);
+    return new Change(old, desired, dryRun, printChanges(dryRun, title));
+  }
+
+  /** Returns whether to proceed. */
+  boolean confirmIf(boolean removes) throws CommandException {
+    return !removes || isDryRun() || Confirmation.confirm(parsed, console, "Continue?");
+  }
+
+  void write(Change change) throws CommandException {
+    Issuer old = change.old();
+    if (old == null)
+      create(change.desired(), "");
+    else if (isDryRun())
+      printOutcome(old, change.desired(), Objects.requireNonNull(change.dryRun()));
+    else
+      replaceConfirmed(old, change.desired());
   }
 
   private static IssuerWrite replacement(Issuer old, Issuer desired) {
@@ -61,32 +100,23 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   }
 
   /** Returns whether the change may remove a role or a condition. */
-  private boolean printChanges(IssuersAnswer review) {
+  private boolean printChanges(IssuersAnswer review, String title) {
     List<IssuerChange> changes = review.changes();
     if (changes == null) {
-      console.notice("this change may remove conditions or widen access; only nodes of 0.4.0 or later report that");
+      console.notice(title + " may remove conditions or widen access; only nodes of 0.4.0 or later report that");
       return true;
     }
     List<IssuerChange> removals = changes.stream().filter(IssuerChange::removal).toList();
     if (!removals.isEmpty())
-      printList("this change removes", removals);
+      printList(title + " removes", removals);
     if (review.mayWidenAccess())
-      printList("this change may widen access", changes.stream().filter(change -> !change.removal()).toList());
+      printList(title + " may widen access", changes.stream().filter(change -> !change.removal()).toList());
     return !removals.isEmpty();
   }
 
   private void printList(String title, List<IssuerChange> changes) {
     console.notice(title + (changes.isEmpty() ? "" : ":"));
     changes.forEach(change -> console.err().println("  " + change.text()));
-  }
-
-  /** Creates or replaces the issuer. Returns false if the user declined. */
-  boolean apply(Issuer desired) throws CommandException {
-    Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
-    if (old.isPresent())
-      return replace(old.get(), desired);
-    create(desired, "");
-    return true;
   }
 
   /** Replaces {@code old}, and says which tokens that revoked. */

@@ -23,7 +23,7 @@ final class RolePut extends ClusterVerb {
     return IssuerWriter.addTo(RoleFlags.addTo(
         Command.named("put", "<issuer> <role>", "Create or replace a role, which maps an issuer's JWTs to a SPIFFE ID.",
             """
-                --spiffe-id is required. Settings that you omit are removed: the command names them, and asks on a terminal.
+                --spiffe-id is required. Settings that you omit are removed: the command names them, and prompts first.
                 To keep them, use 'spike auth role update'. Changing a role's SPIFFE ID or bound claims revokes its tokens.
                 Examples:
                   spike auth role put github deploy --spiffe-id /ci/deploy --bound-claim ref=refs/heads/main

@@ -37,7 +37,7 @@ public final class BackupRestore extends ClusterVerb {
             "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
             "original's. Afterwards, submit the backup's recovery shards with 'spike operator shards submit'.\n"
                 + "If the restore is interrupted, run it again to resume.\n"
-                + "With --to, first lists the keys and revocations that it undoes, and prompts on a terminal."
+                + "With --to, first lists the keys and revocations that it undoes, and prompts."
                 + "\nWith --from, restores the latest change at a backup target; with a file too, whichever is ahead.\n"
                 + "A dry run needs no cluster or identity, and exits with 8 if a shard is outdated or of another cluster.\n"
                 + TargetFlags.BUCKET_HELP + "\n\nExamples:"

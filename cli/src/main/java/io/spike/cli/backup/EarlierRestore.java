@@ -103,7 +103,7 @@ final class EarlierRestore {
             "a restore to " + point.to() + " keeps all of the backup's transit and cipher keys, and its revocations");
       return undoesAny ? ExitCode.CHANGES : ExitCode.OK;
     }
-    if (undoesAny && console.isInteractive() && !Confirmation.confirm(job.parsed, console, "Continue?"))
+    if (undoesAny && !Confirmation.confirm(job.parsed, console, "Continue?"))
       return ExitCode.OK;
     boolean isChanged = rollback.earlier().state().sequence() > unchanged;
     if (isChanged && truncated.cluster().sealed())

@@ -44,7 +44,7 @@ public final class PolicyApply extends ClusterVerb {
         "Create or update policies.",
         "Define one policy with --name, --spiffe-id-pattern, --path-pattern and --permissions, or several in YAML or",
         "JSON files, with the fields name, spiffeidPattern, pathPattern and permissions for each policy.",
-        "A policy can also have excludePatterns. Unchanged policies are not rewritten.",
+        "A policy can also have excludePatterns; removing one prompts for confirmation. Unchanged policies are not rewritten.",
         "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input."
             + "\n\nExamples:" + "\n  spike policy apply -f shop-db.yaml"
             + "\n  spike policy apply -f policies/ --prune --dry-run")
@@ -93,6 +93,8 @@ public final class PolicyApply extends ClusterVerb {
     if (parsed.has(SIMULATE) && simulate(client, parsed, console, desired.values(), deletions, gaps) != ExitCode.OK
         && !Confirmation.confirm(parsed, console, "Apply anyway?"))
       return ExitCode.OK;
+    if (printRemovedExclusions(console, changes) && !Confirmation.confirm(parsed, console, "Continue?"))
+      return ExitCode.OK;
     deletions.forEach(deletion -> print(console.out(), deletion));
     if (!deletions.isEmpty() && !Confirmation.confirm(parsed, console, "Delete " + deletions.size()
         + (deletions.size() == 1 ? " policy that is not in the files?" : " policies that are not in the files?")))
@@ -108,9 +110,19 @@ public final class PolicyApply extends ClusterVerb {
 
   /** Creates or updates policies for another command, and deletes none. */
   public static void write(SpikeClient client, Console console, SortedMap<String, PutPolicyRequest> desired,
-      boolean isDryRun) throws CommandException {
+      List<ObjectChange> changes, boolean isDryRun) throws CommandException {
     PolicyWarnings.check(client, List.copyOf(desired.values()), console);
-    writeOrPrint(client, console, desired.keySet(), PolicyKind.compareOwn(client, desired.values(), false), isDryRun);
+    writeOrPrint(client, console, desired.keySet(), changes, isDryRun);
+  }
+
+  /** Returns whether a policy that stays loses an exclusion, which needs a confirmation. */
+  public static boolean printRemovedExclusions(Console console, List<ObjectChange> changes) {
+    List<String> removals = changes.stream().filter(change -> change.action() != ObjectChange.Action.REMOVE)
+        .flatMap(change -> PolicyKind.removedExclusions(change).stream()
+            .map(pattern -> change.name() + ": this change removes the exclusion " + pattern))
+        .toList();
+    removals.forEach(console::notice);
+    return !removals.isEmpty();
   }
 
   private static int simulate(SpikeClient client, ParsedArguments parsed, Console console,
@@ -133,8 +145,6 @@ public final class PolicyApply extends ClusterVerb {
       } else {
         change.ifPresent(found -> PolicyKind.writeOwn(client, found));
         console.out().println("Policy '" + name + "' applied successfully");
-        change.map(PolicyKind::removedExclusions).orElse(List.of())
-            .forEach(pattern -> console.notice(name + ": the exclusion " + pattern + " was removed"));
       }
     }
   }

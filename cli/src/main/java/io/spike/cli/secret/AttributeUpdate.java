@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.AttributeRules;
+import io.spike.api.ErrorCause;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
@@ -98,6 +99,8 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
           console.notice(AttributeRules.validityWarning(written.attributes(), Instant.now()));
         return new WrittenVersion(written.version(), droppedKeys);
       } catch (SpikeException e) {
+        if (e.errorCause() == ErrorCause.MANAGED_KEYS)
+          throw e;
         if (e.outcomeUnknown())
           throw FolderOperations.writeError(e, path,
               "The write may have been applied; check with 'spike secret metadata get'.");

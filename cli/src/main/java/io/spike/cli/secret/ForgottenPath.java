@@ -11,17 +11,11 @@ import java.util.regex.Pattern;
 
 /**
  * Detects a {@code key=value} argument in place of the path, which would put the value into logs and listings. A path
- * such as {@code env=prod/db} is valid, so a script is refused only if the argument looks like a credential.
+ * such as {@code env=prod/db} is valid, so the user can confirm it.
  */
 final class ForgottenPath {
 
   private static final Pattern KEY_AND_VALUE = Pattern.compile("([^/=]+)=(.+)", Pattern.DOTALL);
-  /** Matches the end of a name, so that labels such as {@code secret_type}, {@code compass} and {@code key} pass. */
-  private static final Pattern CREDENTIAL_KEY = Pattern
-      .compile("(?:(?i:pass(?:word|wd|phrase)|pwd?|secret(?:.?id)?|token"
-          + "|credentials?|dsn|(?:^|[_.-]|db)pass|(?:[_.-]|api|access|private|secret)key(?:.?base)?)|[a-z](?:Pass|Key))\\d*$");
-  /** A URL, or a long word with digits and both cases. Host names, UUIDs and commit IDs are ordinary labels. */
-  private static final Pattern CREDENTIAL_VALUE = Pattern.compile("://|(?=\\w*\\d)(?=\\w*[a-z])(?=\\w*[A-Z])\\w{20}");
 
   private ForgottenPath() {}
 
@@ -34,12 +28,9 @@ final class ForgottenPath {
     String prefix = argument.group(1) + "=";
     if (FolderOperations.listLiveSecrets(client, prefix).contains(path))
       return;
-    String problem = "the path '" + prefix + "...' looks like key=value, and paths appear in logs and listings";
-    if (CREDENTIAL_KEY.matcher(argument.group(1)).find() || CREDENTIAL_VALUE.matcher(argument.group(2)).find())
-      throw CommandException.usage("nothing was written: " + problem
-          + ". Put the secret's path before its values, or use --yes if this is the path.");
     // A script that runs in a terminal may discard the output, and goes on after a success.
-    if (!Confirmation.warnAndConfirm(parsed, console.withOutputOnStderr(), "warning: " + problem))
+    if (!Confirmation.warnAndConfirm(parsed, console.withOutputOnStderr(), "the path '" + prefix
+        + "...' looks like key=value, and paths appear in logs and listings; a secret's path comes before its values"))
       throw new CommandException(ExitCode.CONFLICT, "Nothing was written. Use --yes to skip the prompt.");
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
@@ -50,8 +51,9 @@ public final class SecretRollback extends ClusterVerb {
           + "; 'spike secret metadata get' lists the versions.");
     OptionalLong cas = SecretArguments.cas(parsed);
     return client -> {
-      ManagedKeys.confirm(parsed, console, client, path, (_, _) -> true);
-      long current = cas.isPresent() ? cas.getAsLong() : client.readMetadata(path).currentVersion();
+      ReadMetadataResponse metadata = client.readMetadata(path);
+      new ManagedKeyGuard(parsed, console, path, (_, _) -> true).confirm(metadata);
+      long current = cas.orElse(metadata.currentVersion());
       try (TypedSecret earlier = TypedSecret.read(client, path, version)) {
         WriteSecretAnswer written = earlier.writeTo(client, path, current);
         console.out().println("OK");

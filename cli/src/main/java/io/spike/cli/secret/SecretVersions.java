@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
@@ -108,13 +109,13 @@ public final class SecretVersions extends ClusterVerb {
     RemoveVersionsRequest request = new RemoveVersionsRequest(path, SecretArguments.versions(parsed), all,
         SecretArguments.cas(parsed));
     return client -> {
-      ManagedKeys.confirm(parsed, console, client, path, (metadata, _) -> changesCurrent(request, metadata));
       boolean checksExposure = ExposureWarnings.mayCheck(client);
       long previous = checksExposure ? currentVersion(client, path) : 0;
       Optional<String> deletedValues = previous != 0 && removes(request, previous)
           ? ExposureWarnings.ofDeletedValues(client, path)
           : Optional.empty();
-      RemoveVersionsAnswer response = send(client, request);
+      RemoveVersionsAnswer response = new ManagedKeyGuard(parsed, console, path,
+          (metadata, _) -> changesCurrent(request, metadata)).write(client, each -> send(each, request));
       long current = response.currentVersion();
       console.out().println("OK");
       if (!response.warning().isEmpty())
@@ -190,6 +191,8 @@ public final class SecretVersions extends ClusterVerb {
     try {
       return client.destroy(request);
     } catch (SpikeException e) {
+      if (e.errorCause() == ErrorCause.MANAGED_KEYS)
+        throw e;
       throw OwnerAdvice.addTo(CallErrors.of(e, /* write= */ true), e, "Destroying values");
     }
   }

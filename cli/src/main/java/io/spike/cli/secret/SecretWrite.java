@@ -90,9 +90,10 @@ public final class SecretWrite extends ClusterVerb {
       if (arguments.size() > 1)
         throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
       byte[] json = JsonFile.readObject(parsed.value(JSON, ""), console);
-      return confirmFirst(parsed, console, path, ValuesJson.names(json)::contains, flags.isPresent()
-          ? writeWithAttributes(path, json, flags.get(), cas, console)
-          : writeJson(new WriteJsonRequest(path, json, isPatch, cas), console));
+      ManagedKeyGuard guard = guard(parsed, console, path, ValuesJson.names(json)::contains);
+      return confirmFirst(parsed, console, path, flags.isPresent()
+          ? writeWithAttributes(guard, json, flags.get(), cas, console)
+          : writeJson(guard, new WriteJsonRequest(path, json, isPatch, cas), console));
     }
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
         .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()), generated);
@@ -104,13 +105,14 @@ public final class SecretWrite extends ClusterVerb {
     }
     if (flags.isPresent()) {
       try (values) {
-        return confirmFirst(parsed, console, path, _ -> true,
-            writeWithAttributes(path, ValuesJson.encode(values), flags.get(), cas, console));
+        return confirmFirst(parsed, console, path, writeWithAttributes(guard(parsed, console, path, _ -> true),
+            ValuesJson.encode(values), flags.get(), cas, console));
       }
     }
-    return confirmFirst(parsed, console, path, key -> values.names().contains(key) || removed.contains(key), client -> {
+    ManagedKeyGuard guard = guard(parsed, console, path, key -> values.names().contains(key) || removed.contains(key));
+    return confirmFirst(parsed, console, path, client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, isPatch, removed, cas)) {
-        WriteSecretAnswer response = client.write(request);
+        WriteSecretAnswer response = guard.write(client, each -> each.write(request));
         console.out().println("OK");
         printWarnings(response, console);
         if (parsed.has(ENV_FILE) && response.version() > 1)
@@ -121,19 +123,21 @@ public final class SecretWrite extends ClusterVerb {
   }
 
   /** A put also changes the keys that it omits. */
-  private Call confirmFirst(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed,
-      Call write) {
+  private ManagedKeyGuard guard(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed) {
+    return new ManagedKeyGuard(parsed, console, path, (_, key) -> !isPatch || isNamed.test(key));
+  }
+
+  private Call confirmFirst(ParsedArguments parsed, Console console, String path, Call write) {
     return client -> {
       ForgottenPath.confirm(path, parsed, console, client);
-      ManagedKeys.confirm(parsed, console, client, path, (_, key) -> !isPatch || isNamed.test(key));
       return write.run(client);
     };
   }
 
-  private static Call writeJson(WriteJsonRequest request, Console console) {
+  private static Call writeJson(ManagedKeyGuard guard, WriteJsonRequest request, Console console) {
     return client -> {
       try (request) {
-        WriteSecretAnswer response = client.writeJson(request);
+        WriteSecretAnswer response = guard.write(client, each -> each.writeJson(request));
         console.out().println("OK");
         printWarnings(response, console);
       }
@@ -141,11 +145,12 @@ public final class SecretWrite extends ClusterVerb {
     };
   }
 
-  private static Call writeWithAttributes(String path, byte[] json, AttributeFlags flags, OptionalLong cas,
+  private static Call writeWithAttributes(ManagedKeyGuard guard, byte[] json, AttributeFlags flags, OptionalLong cas,
       Console console) {
     return client -> {
       try (RawJson data = RawJson.of(json)) {
-        AttributeUpdate.WrittenVersion written = new AttributeUpdate(client, path, flags, console).writeWith(data, cas);
+        AttributeUpdate.WrittenVersion written = guard.write(client,
+            each -> new AttributeUpdate(each, guard.path(), flags, console).writeWith(data, cas));
         console.out().println("OK");
         warnAboutDroppedKeys(written.version(), written.droppedKeys(), console);
       }

@@ -21,14 +21,14 @@ public final class TenantSeal extends ClusterVerb {
     return Confirmation.addTo(Command.named("seal", "<name>",
         "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
         "Its data stays stored and encrypted. Other tenants are not affected.",
-        "On a terminal, prompts for confirmation if the tenant holds its own key."));
+        "Prompts for confirmation if the tenant holds its own key."));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     return client -> {
-      if (console.isInteractive() && !isConfirmed(parsed, console, client.tenants().get(name)))
+      if (!Confirmation.isConfirmed(parsed) && !isConfirmed(parsed, console, client.tenants().get(name)))
         return ExitCode.OK;
       console.out().println("Tenant " + name + " is " + client.tenants().seal(name).state() + ".");
       return ExitCode.OK;

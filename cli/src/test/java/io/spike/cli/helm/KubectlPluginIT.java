@@ -24,7 +24,6 @@ class KubectlPluginIT {
         *BACKUP_TARGET*) echo /backups ;;
         'get pods '*) echo pod,node,,time,true,True, ;;
         get*) echo 1 ;;
-        *' --help') [ -e released ] || echo --shard ;;
         *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;
         *'sh -c '*/tmp/spike-result-*) [ ! -e results ] || { cat results; rm results; } ;;
         *'operator restore') cat > submitted; echo SPIKE is now restored ;;
@@ -98,9 +97,9 @@ class KubectlPluginIT {
   void releasedVersionGetsNoNewFlags() throws Exception {
     Files.createFile(directory.resolve("released"));
 
-    run("restore --yes --to 1.5 ~/file ~/shard", RESTORED).succeeded();
+    run("restore --yes ~/file ~/shard", RESTORED).succeeded();
 
-    assertThat(calls()).contains("backup restore --to=1.5 /tmp/spike.backup\n");
+    assertThat(calls()).contains("backup restore /tmp/spike.backup\n");
     assertThat(run("backups", "").failed()).contains("cannot read a backup target; upgrade it");
   }
 

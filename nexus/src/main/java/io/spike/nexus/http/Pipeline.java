@@ -1,6 +1,7 @@
 package io.spike.nexus.http;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
@@ -249,6 +250,7 @@ final class Pipeline {
     Call call = new Call(permissions, id.value(), api.readMode(route.operation(), httpRequest), deadline,
         counted -> throttle.acquire(counted, permissions.access()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
+    call.setUnlessManaged(httpRequest.header(Headers.UNLESS_MANAGED).equals(Optional.of("true")));
     context.setCall(call);
     RequestScope.setPermissions(permissions);
     return BlockCheckingStream.wrap(throttle.run(call, () -> route.handler().handle(call, request)), permissions);

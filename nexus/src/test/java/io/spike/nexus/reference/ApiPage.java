@@ -29,6 +29,7 @@ final class ApiPage {
       |---|---|
       | `X-Spike-Request-Id` | Identifies the request in audit records. A write that is retried with the same ID takes effect once. |
       | `X-Spike-Consistency` | For reads: `linearizable` (default), `local` or `at-least=<position>`. |
+      | `X-Spike-Unless-Managed` | For writes to a secret: with `true`, respond with 409 if a rotation rule manages any of its keys. |
       | `X-Spike-As-Of` | For reads that support it: a log position or an RFC 3339 time. |
 
       In the tables, required request fields are bold. A scoped pilot or auditor is limited to its tenant or to a scope within it. The description

@@ -26,6 +26,7 @@ public final class Call {
   private final DenialSink denials;
   private final AuditDetails audit = new AuditDetails();
   private boolean countedAgainstRateLimit;
+  private boolean isUnlessManaged;
   private Instant deadline;
   private @Nullable MountCheck mountCheck;
 
@@ -132,6 +133,15 @@ public final class Call {
 
   public Optional<MountCheck> mountCheck() {
     return Optional.ofNullable(mountCheck);
+  }
+
+  /** Makes a secret write conditional on no rotation rule managing any of the secret's keys. */
+  public void setUnlessManaged(boolean isConditional) {
+    isUnlessManaged = isConditional;
+  }
+
+  public boolean isUnlessManaged() {
+    return isUnlessManaged;
   }
 
   public AuditDetails audit() {

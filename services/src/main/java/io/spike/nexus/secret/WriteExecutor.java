@@ -1,6 +1,9 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.DeletionId;
+import io.spike.api.ErrorCause;
+import io.spike.api.ErrorCode;
+import io.spike.api.Headers;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -100,6 +103,10 @@ final class WriteExecutor {
       request.write().authorize(call, secret, store.state());
       WritePlan plan;
       try {
+        if (call.isUnlessManaged() && !secret.managedKeys(request.location().fullPath()).isEmpty()) {
+          throw Failure.of(ErrorCode.ENTITY_EXISTS, "a rotation rule manages keys of this secret; to change it anyway, "
+              + "omit " + Headers.UNLESS_MANAGED).because(ErrorCause.MANAGED_KEYS);
+        }
         plan = request.write().plan(request.context().apply(secret));
       } catch (Failure e) {
         if (caughtUp) {

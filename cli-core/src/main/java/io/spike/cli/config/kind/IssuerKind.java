@@ -3,6 +3,7 @@ package io.spike.cli.config.kind;
 import io.spike.api.AppRoleSettings;
 import io.spike.api.ErrorCause;
 import io.spike.api.Issuer;
+import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
@@ -152,6 +153,9 @@ final class IssuerKind implements ObjectKind {
       response.warnings().forEach(warning -> effects.add(new Step.Effect(Step.Impact.NOTE, warning.text())));
     if (change.isCreation())
       return effects;
+    if (response.changes() != null)
+      response.changes().stream().filter(IssuerChange::removal)
+          .forEach(removal -> effects.add(new Step.Effect(Step.Impact.REMOVAL, removal.text())));
     Issuer old = fetch(cluster, change);
     for (IssuerRole role : IssuerWrite.revokedRoles(old, response)) {
       Optional<IssuerRole> next = response.issuers().getFirst().findRole(role.name());

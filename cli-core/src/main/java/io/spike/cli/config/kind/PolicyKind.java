@@ -129,6 +129,8 @@ public final class PolicyKind implements ObjectKind {
     List<Step.Effect> findings = new ArrayList<>();
     cluster.check(change.tenant(), () -> cluster.client().lint(change.tenant(), List.of(policy)).findings()
         .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.fullText()))));
+    removedExclusions(change)
+        .forEach(pattern -> findings.add(new Step.Effect(Step.Impact.REMOVAL, "the exclusion " + pattern)));
     boolean mayWiden = change.changes(GRANTEE, PATH)
         || !change.before().texts(PERMISSIONS).containsAll(policy.permissions())
         || !removedExclusions(change).isEmpty();
