@@ -17,7 +17,7 @@ tar -C image -xzf image/*.tar.gz --strip-components 1
 export PATH=$work/image/bin:$PATH SPIKE_CONFIG=$work/config.json
 
 section 'One host'
-spike init --host 127.0.0.1 --backup "$work/backups" --trust-domain acme.test
+spike init --host 127.0.0.1 --backup "$work/backups" --trust-domain acme.test --sealer key-file
 compose 1 up -d
 expect 0 'Problems  none' spike init finish
 spike secret put shop/db password=first-password

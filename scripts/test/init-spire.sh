@@ -16,7 +16,7 @@ eventually on a sh -c "spire-server bundle show ${server[*]} > /etc/spire/bundle
 token=$(on a spire-server token generate "${server[@]}" -spiffeID spiffe://spike.ist/node/a | cut -d ' ' -f 2)
 on a systemd-run -q --unit spire-agent spire-agent run -config /etc/spire/agent.conf -joinToken "$token"
 
-expect 0 spire-entries.sh on a spike init --spire --trust-domain spike.ist --admin root --host a --backup /mnt/backups
+expect 0 spire-entries.sh on a spike init --spire --trust-domain spike.ist --admin root --host a --backup /mnt/backups --sealer key-file
 expect 1 '' on a grep -r 'PRIVATE KEY' spike-cluster
 for _ in 1 2; do on a sh spike-cluster/spire-entries.sh "${server[@]}"; done
 expect 0 Installed on a spike init install spike-cluster/hosts/a

@@ -54,10 +54,14 @@ on a spike init --dir typo --host a.example.org > /dev/null
 on a systemd-run -q --unit other --socket-property ListenStream=8200 /bin/true
 expect 5 'port 8200, which spike-nexus needs, is in use' on a spike init install typo/hosts/a.example.org
 on a systemctl stop other.socket
+expect 2 '--sealer key-file' on a spike init install typo/hosts/a.example.org
+on a test ! -e /etc/spike/keeper/sealer.key || fail 'a key file was created although nobody chose it'
 
 section 'The five commands of the manual'
 mapfile -t commands < <(sed -n '/^## One machine/,/^## Keep/s/^\$ \(sudo \)\?//p' "$root/docs/getting-started/production.md")
 [ ${#commands[@]} = 5 ] || fail "the manual has ${#commands[@]} commands"
+# This machine has no TPM.
+commands[0]+=' --sealer key-file'
 for command in "${commands[@]}"; do expect 0 '' on a env USER=kim sh -c "$command"; done
 on a spike status | grep -x 'Accepted  no-redundancy'
 expect 0 '<html' on a curl -fsS --cacert /etc/spike/ca.crt https://a.example.org:8200/ui/
@@ -97,10 +101,14 @@ boot b -e SYSTEMD_TPM2_DEVICE=swtpm:path=/run/tpm
 boot c
 write_until_stopped &
 writer=$!
-expect 0 --join-only on laptop spike init --host a.example.org=rack-1 --host b.example.org=rack-2 --host c.example.org=rack-3
+expect 0 --join-only on laptop spike init --host a.example.org=rack-1 --host b.example.org=rack-2 --host c.example.org=rack-3 --sealer auto
 copy laptop spike-cluster/hosts/b.example.org c host
 expect 1 'these files are for the host b.example.org' on c spike init install host
-install_on b c
+install_on b
+# c has no TPM. Afterwards, a and c must keep their key files under the default sealer.
+on laptop spike init --sealer key-file > /dev/null
+install_on c
+on laptop spike init --sealer auto > /dev/null
 on b test -s /etc/spike/keeper/sealer.cred || fail 'b does not use its TPM'
 expect 0 'All nodes have joined' on laptop spike init finish --join-only
 # An installation that stops before the restart must not count as done.
@@ -175,13 +183,14 @@ section 'All machines are lost'
 machines rm a
 destroy b c
 for machine in a b c; do boot $machine; done
+on laptop spike init --sealer key-file > /dev/null
 install_on a b c
 expect 5 'it had data before' on laptop spike init finish
 destroy a b c
 on laptop sh -ec 'mv spike-cluster/recovery-kit spike-cluster/ca-keys spike-cluster/shards .; rm -r spike-cluster old .config'
 boot d
 setup=mistake
-on laptop spike init --dir mistake --host d.example.org --backup /mnt/backups > /dev/null
+on laptop spike init --dir mistake --host d.example.org --backup /mnt/backups --sealer key-file > /dev/null
 install_on d
 expect 5 'has backups of an earlier cluster' on laptop spike init finish --dir mistake
 destroy d
@@ -189,7 +198,7 @@ destroy d
 section 'The kit restores them'
 boot d
 setup=spike-cluster
-expect 0 --shard on laptop spike init --restore recovery-kit --ca-keys ca-keys --host d.example.org
+expect 0 --shard on laptop spike init --restore recovery-kit --ca-keys ca-keys --host d.example.org --sealer key-file
 install_on d
 finish --shard shards/epoch-2/spike.recovery.1.txt --shard shards/epoch-2/spike.recovery.3.txt
 power_cycle d

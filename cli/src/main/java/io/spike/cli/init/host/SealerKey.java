@@ -19,6 +19,8 @@ final class SealerKey {
   /** Where systemd puts the decrypted key, in memory and for the Keeper alone. */
   private static final Path CREDENTIAL = Path.of("/run/credentials/spike-keeper.service", Sealer.KEY);
   private static final int KEY_BYTES = 32;
+  private static final String ALTERNATIVES = "Pass a key service to 'spike init --sealer', or run 'spike init --sealer "
+      + "key-file' if a stolen disk or snapshot may reveal this host's shard. Then install the new files.";
 
   private SealerKey() {}
 
@@ -45,16 +47,19 @@ final class SealerKey {
     return actual;
   }
 
-  private static void create(Sealer requested, Machine machine, Path file)
+  static void create(Sealer requested, Machine machine, Path file)
       throws IOException, InterruptedException, CommandException {
-    if (requested.equals(Sealer.TPM) && !machine.supportsTpm())
-      throw CommandException.usage("the sealer tpm needs systemd; run 'spike init' again with another --sealer.");
+    boolean needsTpm = !requested.equals(Sealer.KEY_FILE);
+    if (needsTpm && !machine.supportsTpm())
+      throw CommandException.usage("the sealer " + requested.value() + " needs a TPM, which only a host with systemd "
+          + "can use. " + ALTERNATIVES);
     byte[] random = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(random);
     byte[] key = Base64.getEncoder().encode(random);
     try {
-      if (requested.equals(Sealer.KEY_FILE) || !machine.supportsTpm()
-          || !encryptWithTpm(key, requested, tpmFile()))
+      if (needsTpm)
+        encryptWithTpm(key, tpmFile());
+      else
         PrivateFiles.write(file, key, staged -> Ownership.letRead(staged, machine.user(Server.KEEPER)));
     } finally {
       Arrays.fill(random, (byte) 0);
@@ -62,9 +67,7 @@ final class SealerKey {
     }
   }
 
-  /** Returns false only if the host has no TPM, and none is required. */
-  private static boolean encryptWithTpm(byte[] key, Sealer requested, Path file)
-      throws InterruptedException, CommandException {
+  private static void encryptWithTpm(byte[] key, Path file) throws InterruptedException, CommandException {
     String cause;
     try {
       // Without PCRs, because a firmware update would otherwise seal the cluster.
@@ -72,16 +75,14 @@ final class SealerKey {
           "--with-key=host+tpm2",
           "--tpm2-pcrs=", "-", file.toString());
       if (result.succeeded())
-        return true;
+        return;
       cause = result.output();
     } catch (IOException e) {
       cause = String.valueOf(e.getMessage());
     }
-    if (requested.equals(Sealer.AUTO) && !Files.exists(Path.of("/dev/tpmrm0")))
-      return false;
     throw new CommandException(ExitCode.UNAVAILABLE,
-        "this host's TPM cannot be used; it needs systemd 250 and the package tpm2-tools. "
-            + "To do without it, run 'spike init --sealer key-file'. The cause is:",
+        "this host has no usable TPM; one needs systemd 250 and the package tpm2-tools. " + ALTERNATIVES
+            + " The cause is:",
         cause.lines().toList());
   }
 }

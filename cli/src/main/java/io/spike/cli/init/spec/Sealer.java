@@ -3,7 +3,7 @@ package io.spike.cli.init.spec;
 /** What encrypts the Keepers' shards on disk: a key that each host creates, or a key service. */
 public record Sealer(String value) {
 
-  /** The TPM of each host that has one, and a key file on the others. */
+  /** Like {@link #TPM}, but a host that already has a key file keeps it. */
   public static final Sealer AUTO = new Sealer("auto");
   public static final Sealer TPM = new Sealer("tpm");
   public static final Sealer KEY_FILE = new Sealer("key-file");
@@ -23,8 +23,8 @@ public record Sealer(String value) {
   /** What the sealer is, and what it does not protect against. */
   public String describe() {
     return switch (value) {
-      case "auto" -> "each host's TPM, or a key file where there is none. A key file does not protect against stolen\n"
-          + "disks, and neither protects against root on the hosts. If you have a key service, pass it with --sealer.";
+      case "auto" -> "each host's TPM, which protects against stolen disks, but not against root on the hosts.\n"
+          + "For hosts without one, and for Compose, pass a key service or key-file with --sealer.";
       case "tpm" -> "a key that is bound to the TPM. It protects against stolen disks, but not against root on the\n"
           + "hosts, or the theft of whole machines.";
       case "key-file" -> "a key file. It does not protect against stolen disks, disk snapshots or root on the hosts:\n"
