@@ -1,6 +1,5 @@
 package io.spike.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -126,7 +125,7 @@ class PointInTimeRestoreIT {
           - {name: default, spiffeId: "/user/{sub}", groupsClaim: groups}
         %s
         """.formatted(audiences, Base64.getEncoder().encodeToString(providerKey.getPublic().getEncoded()), roles));
-    nexus.run("auth issuer apply --file " + issuer);
+    nexus.run("auth issuer apply --yes --file " + issuer);
   }
 
   private static void revokeAccess(RealNexus nexus) throws Exception {
@@ -155,11 +154,11 @@ class PointInTimeRestoreIT {
   @Test
   void mistakeIsUndoneWhileRevocationsAndErasuresStayInForce() throws Exception {
     String flags = "--from " + directory.resolve("target") + " --to " + point
-        + " --shard old --shard new --reapply-revocations --except " + mistake;
+        + " --shard old --shard new --except " + mistake;
     try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
       interruptUpload(nexus, flags);
       Shell.Result result = restore(nexus.shell(RESTORER), flags);
-      assertThat(result.exitCode()).as(result.err()).isZero();
+      assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.CHANGES);
       assertThat(result.err())
           .contains("resuming the upload", "root key: its rotation is undone",
               "policy moved of the system tenant: changed", "incident 1 of the system tenant: is lost")
@@ -205,42 +204,26 @@ class PointInTimeRestoreIT {
   }
 
   @Test
-  void scriptWithoutShardsIsWarnedAndGetsAccessBackButNoDestroyedValue() throws Exception {
+  void leaverStaysOutWithoutAnyOption() throws Exception {
     try (RealNexus nexus = new RealNexus(directory.resolve("plain"), Map.of(), false)) {
-      assertThat(restore(nexus.shell(RESTORER), "reversible.backup --to " + point).err()).contains(
-          "policy (name encrypted) of the system tenant: deleted", "unreadable changes up to 1.",
-          ": suspended; needs 1 of the 1");
+      restore(nexus.shell(RESTORER), "reversible.backup --shard old --to " + point);
       unseal(nexus);
 
-      assertThat(canRead(nexus, "leaver", DB)).isTrue();
-      assertThat(secretIds.keySet()).allMatch(role -> logIn(nexus, role).statusCode() == 200);
-      assertThat(tokens.keySet()).allMatch(name -> get(nexus, "auth/token/lookup-self", name) == 200);
-      assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(200);
+      assertThat(canRead(nexus, "leaver", DB)).isFalse();
       assertThat(nexus.shell().run("secret get tenants/acme/leaked").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
     }
   }
 
   @Test
-  void terminalOffersToReapply() {
-    Shell shell = fake.shell();
-    shell.directory = directory;
-    shell.terminal = true;
-    shell.input = "y\nn\n".getBytes(UTF_8);
-    Shell.Result result = shell.run("operator backup restore reversible.backup --shard old --to " + point);
-    assertThat(result.out()).contains("Reapply these revocations?", "Operation canceled");
-    assertThat(result.err()).contains("the restore reapplies");
-  }
-
-  @Test
   void refusesToReviveErasedData() {
-    assertThat(restore(fake.shell(), "irreversible.backup --to " + point).err()).contains("or use --from");
+    assertThat(restore(fake.shell(), "irreversible.backup --shard old --shard new --to " + point).err()).contains("or use --from");
     assertThat(restore(fake.shell(), "--from " + directory.resolve("target") + " --shard new --to " + point).err())
-        .contains("nothing was restored", "tenant gone: erased", "shards of root epoch 1");
+        .contains("nothing was restored", "shards of root epoch 1");
   }
 
   @Test
   void keptFileIsReplacedIfDamagedOrOfAnotherRestore(@TempDir Path temp) throws Exception {
-    String flags = "reversible.backup --shard old --reapply-revocations --to " + point + " --temp-dir " + temp;
+    String flags = "reversible.backup --shard old --to " + point + " --temp-dir " + temp;
     Path kept = failUpload(flags);
     SoftAssertions softly = new SoftAssertions();
     for (byte[] content : List.of(Arrays.copyOf(Files.readAllBytes(kept), (int) Files.size(kept) - 1),
@@ -254,7 +237,7 @@ class PointInTimeRestoreIT {
   @Test
   void rehearsalBeforeTenantKeyRotationAccountsForOverwrittenRevocations(@TempDir Path temp) throws Exception {
     Path target = Files.createDirectory(temp.resolve("target"));
-    String flags = "--from " + target + " --shard rehearsal --reapply-revocations --temp-dir " + temp;
+    String flags = "--from " + target + " --shard rehearsal --temp-dir " + temp;
     String token;
     try (RealNexus nexus = new RealNexus(temp.resolve("original"),
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_BACKUP_CONTINUOUS", "true"), true);
@@ -310,7 +293,7 @@ class PointInTimeRestoreIT {
     }
     try (RealNexus nexus = new RealNexus(temp.resolve("restored"), Map.of(), false)) {
       Shell.Result result = restore(nexus.shell(RESTORER), flags + " --rehearsal");
-      assertThat(result.exitCode()).as(result.err()).isZero();
+      assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.CHANGES);
       unseal(nexus, "rehearsal");
       softly.assertThat(result.err()).containsOnlyOnce("granted again").contains("tenant paused: suspended");
       softly.assertThat(nexus.admin.cluster().rehearsal()).as("is a rehearsal").isTrue();

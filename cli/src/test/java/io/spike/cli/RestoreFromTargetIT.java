@@ -147,15 +147,15 @@ class RestoreFromTargetIT {
 
   private String restoredPassword(String flags, String shard) throws Exception {
     try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
-      return restoredPassword(nexus, flags, shard);
+      return restoredPassword(nexus, flags, shard, ExitCode.OK);
     }
   }
 
-  private String restoredPassword(RealNexus nexus, String flags, String shard) throws IOException {
+  private String restoredPassword(RealNexus nexus, String flags, String shard, int exitCode) throws IOException {
     Shell restorer = nexus.shell(RESTORER);
     restorer.directory = directory;
     Shell.Result result = restorer.run(RESTORE + flags);
-    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(exitCode);
     restorer.input = Files.readAllBytes(original.resolve(shard));
     assertThat(restorer.run("operator restore").out()).contains("is now restored");
     return nexus.run("secret get db password").out().strip();
@@ -263,7 +263,11 @@ class RestoreFromTargetIT {
     }
 
     String position = shell.run(RESTORE + stale).err().replaceFirst("(?s).* --to (1\\.\\d+).*", "$1");
-    assertThat(restoredPassword(stale + " --to " + position, "old-shard")).isEqualTo("unshipped");
+    try (RealNexus nexus = new RealNexus(directory.resolve("restored"), Map.of(), false)) {
+      // The undone rotation of the root key needs a review.
+      assertThat(restoredPassword(nexus, stale + " --to " + position, "old-shard", ExitCode.CHANGES))
+          .isEqualTo("unshipped");
+    }
   }
 
   @Test
@@ -304,8 +308,9 @@ class RestoreFromTargetIT {
 
   @Test
   void pointCanBeAnAge() {
-    assertThat(shell.run(RESTORE + " --dry-run --to 0s").exitCode()).isZero();
-    assertRefused(" --to 1d", ExitCode.USAGE, "is before the log starts");
+    String shard = " --shard " + original.resolve("old-shard");
+    assertThat(shell.run(RESTORE + shard + " --dry-run --to 0s").exitCode()).isZero();
+    assertRefused(shard + " --to 1d", ExitCode.USAGE, "is before the log starts");
   }
 
   @Test
@@ -341,7 +346,8 @@ class RestoreFromTargetIT {
   void rehearsalToEarlierPointResumesAfterMoreIncrements() throws Exception {
     String point = shell.run("operator backup inspect " + original.resolve("behind")).out()
         .replaceFirst("(?s).*Position +(\\S+).*", "$1");
-    assertThat(passwordAfterResuming(" --rehearsal --to " + point)).isEqualTo("first");
+    assertThat(passwordAfterResuming(" --rehearsal --shard " + original.resolve("old-shard") + " --to " + point))
+        .isEqualTo("first");
   }
 
   private String passwordAfterResuming(String flags) throws Exception {
@@ -354,7 +360,7 @@ class RestoreFromTargetIT {
       try (SpikeClient client = nexus.client(RESTORER)) {
         assertThat(client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId()).isNotEmpty();
       }
-      return restoredPassword(nexus, flags, "old-shard");
+      return restoredPassword(nexus, flags, "old-shard", ExitCode.OK);
     }
   }
 }

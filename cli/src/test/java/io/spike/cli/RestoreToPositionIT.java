@@ -81,12 +81,12 @@ class RestoreToPositionIT {
   }
 
   private Shell.Result restore(String positionAndFlags) {
-    return shell.run("operator backup restore spike.backup --to " + positionAndFlags);
+    return shell.run("operator backup restore spike.backup --shard shard --to " + positionAndFlags);
   }
 
   @Test
   void shardsNameEveryChangedKey() {
-    Shell.Result result = restore(beforeKeyChanges + " --dry-run --shard shard");
+    Shell.Result result = restore(beforeKeyChanges + " --dry-run");
     assertThat(result.err().lines().filter(line -> line.matches("  (cipher|transit) key .*"))
         .map(line -> line.strip().replaceFirst(" at 1\\..*", "")))
         .as(result.err()).containsExactlyInAnyOrder("cipher key of tenant acme: loses version 2, created",
@@ -104,16 +104,26 @@ class RestoreToPositionIT {
 
   @Test
   void deletedTransitMountIsAnUndoneRevocation() {
-    assertThat(restore(beforeKeyChanges + " --dry-run --shard shard").err())
+    assertThat(restore(beforeKeyChanges + " --dry-run").err())
         .contains("transit mount sops/ of tenant acme: deleted").doesNotContain("kv/");
   }
 
   @Test
-  void scriptWithoutShardsIsWarnedAndContinues() {
+  void restoreWithoutShardsIsRefused() {
+    Shell.Result result = shell.run("operator backup restore spike.backup --yes --to " + beforeKeyChanges);
+    assertThat(uploads).hasValue(0);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains("--shard");
+  }
+
+  @Test
+  void revocationThatCannotBeReappliedFailsTheScript() {
+    assertThat(restore(beforeKeyChanges).exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(uploads).hasValue(0);
+
     Shell.Result result = restore(beforeKeyChanges + " --yes");
-    assertThat(result.err().lines()).filteredOn(line -> line.contains("transit key (name encrypted)")).hasSize(6);
-    assertThat(result.exitCode()).isZero();
-    assertThat(uploads).hasPositiveValue();
+    assertThat(result.out()).contains("is restored");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
   }
 
   @Test
@@ -128,14 +138,9 @@ class RestoreToPositionIT {
   @Test
   void otherRecordsCauseNoPrompt() {
     shell.terminal = true;
-    Shell.Result result = restore(afterKeyChanges + " --shard shard");
+    Shell.Result result = restore(afterKeyChanges);
     assertThat(result.err()).doesNotContain("transit key");
     assertThat(result.out()).contains("is restored");
-  }
-
-  @Test
-  void unreadableRecordsGetNoAllClear() {
-    assertThat(restore(afterKeyChanges + " --dry-run").exitCode()).isEqualTo(ExitCode.CHANGES);
   }
 
   @Test
@@ -151,9 +156,9 @@ class RestoreToPositionIT {
     assertThat(restore("yesterday").err()).contains("is not a log position or a time");
     assertThat(restore(beforeKeyChanges + " --except 1.9-1.8").err()).contains("ends before it starts");
     assertThat(restore(beforeKeyChanges + " --except 1.2").err()).contains("the restore keeps 1.2");
-    assertThat(restore(beforeKeyChanges + " --reapply-revocations").err()).contains("needs 1 of the 1 recovery shards");
     shell.input = RecoveryText.print(1, "x".repeat(32).getBytes(UTF_8));
-    assertThat(restore(beforeKeyChanges + " --shard=-").err()).contains("shard 1 does not belong to this backup");
+    assertThat(shell.run("operator backup restore spike.backup --shard=- --to " + beforeKeyChanges).err())
+        .contains("shard 1 does not belong to this backup");
     assertThat(restore(beforeKeyChanges + " --shard missing").err()).contains("cannot read a shard file");
     assertThat(shell.run("operator backup restore spike.backup --dry-run").err()).contains("require --to");
     assertThat(uploads).hasValue(0);

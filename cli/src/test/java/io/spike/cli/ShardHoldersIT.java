@@ -233,7 +233,7 @@ class ShardHoldersIT {
       Stream.of("alice", "bob", "carol").forEach(this::register);
       awaitRootEpoch(1);
       RestoreFromTargetIT.writeSafely(nexus, "first");
-      restore = RESTORE + " --reapply-revocations --to " + nexus.admin.cluster().position();
+      restore = RESTORE + " --to " + nexus.admin.cluster().position();
       holders("remove carol", "");
       awaitRootEpoch(2);
       RestoreFromTargetIT.writeSafely(nexus, "second");
@@ -241,7 +241,7 @@ class ShardHoldersIT {
     List<String> shards = Stream.of("alice --root-epoch 1", "bob --root-epoch 1", "alice", "bob").map(this::shard)
         .toList();
     try (RealNexus _ = start("rehearsal", "unused", false)) {
-      run(RESTORER, restore + " --rehearsal", String.join("", shards), 0);
+      run(RESTORER, restore + " --rehearsal", String.join("", shards), ExitCode.CHANGES);
       shards.subList(0, 2).forEach(this::submit);
       nexus.run("operator rotate root --yes");
       awaitStatus("a rehearsal stores no shards", "waiting for 'spike operator shards export'");
@@ -249,7 +249,7 @@ class ShardHoldersIT {
     }
     assertThat(directory.resolve("unused")).isEmptyDirectory();
     try (RealNexus _ = start("restored", "target", false)) {
-      run(RESTORER, restore, String.join("", shards), 0);
+      run(RESTORER, restore, String.join("", shards), ExitCode.CHANGES);
       shards.subList(0, 2).forEach(this::submit);
       assertThat(holders("approve --yes", "")).doesNotContain("carol");
       awaitRootEpoch(2);
@@ -285,7 +285,7 @@ class ShardHoldersIT {
         .contains("too few intact");
     assertThat(refusal("shard alice --from target", "", 0)).contains("warning", "root epoch 2");
     try (RealNexus _ = start("restored", "new-target", false)) {
-      assertThat(run(RESTORER, restore, String.join("", shards), 0).err()).contains("carol: added and removed");
+      assertThat(run(RESTORER, restore, String.join("", shards), ExitCode.CHANGES).err()).contains("carol: added and removed");
       shards.subList(0, 2).forEach(this::submit);
       holders("approve --yes", "");
       awaitRootEpoch(2);

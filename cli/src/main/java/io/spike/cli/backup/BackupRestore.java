@@ -37,7 +37,8 @@ public final class BackupRestore extends ClusterVerb {
             "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
             "original's. Afterwards, submit the backup's recovery shards with 'spike operator shards submit'.\n"
                 + "If the restore is interrupted, run it again to resume.\n"
-                + "With --to, first lists the keys and revocations that it undoes, and prompts."
+                + "With --to, applies later revocations again, and prompts before it undoes a key change. It exits with 10\n"
+                + "if a later change may have revoked access and could not be applied again."
                 + "\nWith --from, restores the latest change at a backup target; with a file too, whichever is ahead.\n"
                 + "A dry run needs no cluster or identity, and exits with 8 if a shard is outdated or of another cluster.\n"
                 + TargetFlags.BUCKET_HELP + "\n\nExamples:"
@@ -48,12 +49,11 @@ public final class BackupRestore extends ClusterVerb {
             TEMP_DIR))
         .with(
             Flag.value("POINT", "restore only up to this log position, RFC 3339 time or age, such as 1.4711 or 2h", TO))
-        .with(Flag.toggle("with --to and --shard, apply later revocations and blocks again", RestorePoint.REAPPLY))
-        .with(Flag.value("POSITION", "do not reapply the change at this position, or in a range such as 1.50-1.90",
+        .with(Flag.value("POSITION", "with --to, do not reapply the change at this position, or in a range such as 1.50-1.90",
             RestorePoint.EXCEPT).repeatable())
         .with(Flag
             .value("FILE",
-                "a recovery shard file or -, to test it; also used locally with --to, or to pass a root key rotation",
+                "a recovery shard file or -, to test it; required with --to, and to pass a root key rotation",
                 SHARD)
             .repeatable())
         .with(Flag.toggle(

@@ -110,15 +110,23 @@ final class EarlierRestore {
       writer.seal();
     rollback.latest().sealManager().seal();
     rollback.earlier().sealManager().seal();
-    if (!isChanged)
-      return BackupUpload.run(client.orElseThrow(), truncatedFile.toString(), job);
-    Files.delete(truncatedFile);
-    job.undoneNotice = Optional
-        .of("everything after " + BackupInspector.time(truncated) + " is undone, except what is listed above as "
-            + "reapplied or in force. Secret rotations are undone too, and revocations after "
-            + BackupInspector.time(source) + " are unknown");
-    return uploadPrepared(rollback.earlier().log(),
-        Crypto.sha256(truncated.hash(), (mode + " " + review.repeated()).getBytes(UTF_8)));
+    int exitCode;
+    if (isChanged) {
+      Files.delete(truncatedFile);
+      job.undoneNotice = Optional
+          .of("everything after " + BackupInspector.time(truncated) + " is undone, except what is listed above as "
+              + "reapplied or in force. Secret rotations are undone too, and revocations after "
+              + BackupInspector.time(source) + " are unknown");
+      exitCode = uploadPrepared(rollback.earlier().log(),
+          Crypto.sha256(truncated.hash(), (mode + " " + review.repeated()).getBytes(UTF_8)));
+    } else {
+      exitCode = BackupUpload.run(client.orElseThrow(), truncatedFile.toString(), job);
+    }
+    if (exitCode != ExitCode.OK || !review.needsRepair())
+      return exitCode;
+    console.notice("the data is restored, but access that was revoked later may be back; keep clients away until you "
+        + "have unsealed the cluster and repeated the changes above that were not reapplied");
+    return ExitCode.CHANGES;
   }
 
   /** New entries differ in each run, so only the same file can resume an upload. */

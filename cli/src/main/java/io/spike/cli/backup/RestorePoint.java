@@ -12,14 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** The flags of a restore to an earlier point. */
 record RestorePoint(AsOf to, List<Range> excepted) {
 
-  static final String REAPPLY = "--reapply-revocations";
   static final String EXCEPT = "--except";
 
   record Range(Position first, Position last) {}
 
   /** Null for a full restore. */
   static @Nullable RestorePoint parse(ParsedArguments parsed) throws CommandException {
-    parsed.rejectDependentsWithout(BackupRestore.TO, REAPPLY, EXCEPT);
+    parsed.rejectDependentsWithout(BackupRestore.TO, EXCEPT);
+    if (parsed.has(BackupRestore.TO) && !parsed.has(BackupRestore.SHARD))
+      throw CommandException.usage(BackupRestore.TO + " needs the recovery shards to apply later revocations again; "
+          + "pass each file with " + BackupRestore.SHARD + ".");
     List<Range> excepted = new ArrayList<>();
     for (String text : parsed.values(EXCEPT)) {
       excepted.add(range(text));

@@ -1,10 +1,8 @@
 package io.spike.cli.backup;
 
 import io.spike.api.Printable;
-import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.restore.LaterRevocations;
 import io.spike.nexus.restore.Revocation;
 import io.spike.store.UndoneKeyChanges;
@@ -20,37 +18,42 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Shows what a restore to an earlier point undoes, and repeats erasures and, with consent, revocations. Use once. */
+/** Shows what a restore to an earlier point undoes, and repeats erasures and revocations. Use once. */
 final class RollbackReview {
 
   private final Rollback rollback;
   private final LocalWriter writer;
   private final RestorePoint point;
-  private final ParsedArguments parsed;
   private final Console console;
   private final List<String> repeated = new ArrayList<>();
+  private boolean needsRepair;
 
   RollbackReview(Rollback rollback, LocalWriter writer, RestorePoint point, RestoreJob job) {
     this.rollback = rollback;
     this.writer = writer;
     this.point = point;
-    this.parsed = job.parsed;
     this.console = job.console;
   }
 
   /** Returns whether a key change or revocation stays undone, or may. */
   boolean run() throws IOException, CommandException {
-    Optional<String> missingShards = rollback.whyUnreadable(0);
-    if (missingShards.isPresent() && parsed.has(RestorePoint.REAPPLY))
-      throw CommandException.usage("nothing was restored: " + RestorePoint.REAPPLY + " " + missingShards.get()
+    Optional<String> missingShards = Rollback.whyUnreadable(rollback.earlier(), 0);
+    if (missingShards.isPresent())
+      throw CommandException.usage("nothing was restored: applying later revocations again " + missingShards.get()
           + "; pass them with " + BackupRestore.SHARD + ".");
     repeatErasures();
     boolean changesKeys = listKeyChanges();
     boolean undoesAny = reviewRevocations() || changesKeys;
-    if (undoesAny && missingShards.isPresent())
-      console.notice(
-          "for names and versions, and to reapply revocations, pass the recovery shards with " + BackupRestore.SHARD);
+    // The newer shards may be lost, which must not prevent the restore.
+    if (undoesAny)
+      rollback.whyUnreadable(0).ifPresent(why -> console
+          .notice("reading the later changes " + why + "; if you have them, pass them with " + BackupRestore.SHARD));
     return undoesAny;
+  }
+
+  /** Whether a revocation may be undone that the user has not excepted. */
+  boolean needsRepair() {
+    return needsRepair;
   }
 
   /** One clause for each erasure and revocation that stays in force. */
@@ -94,9 +97,8 @@ final class RollbackReview {
     list("these later changes are undone and cannot be reapplied; check them manually:",
         all.stream().filter(each -> each.repair() == null).map(each -> each + each.advice()).toList());
     noteCompaction();
-    list("these later revocations are undone unless they are reapplied:", repairable);
-    int reapplied = !repairable.isEmpty() && hasConsent() ? reapply(repairable) : 0;
-    return reapplied < all.size() + excepted.size();
+    needsRepair = reapply(repairable) < all.size();
+    return needsRepair || !excepted.isEmpty();
   }
 
   private void noteCompaction() {
@@ -109,30 +111,22 @@ final class RollbackReview {
           + "). They cannot be listed; what they revoked has expired or stays invalid");
   }
 
-  private boolean hasConsent() throws CommandException {
-    if (parsed.has(RestorePoint.REAPPLY)
-        || (!parsed.has(BackupRestore.DRY_RUN) && Confirmation.canPrompt(parsed, console)
-            && Confirmation.offer(console, "Reapply these revocations?")))
-      return true;
-    console.notice("warning: they are not reapplied; add " + RestorePoint.REAPPLY + ", and " + RestorePoint.EXCEPT
-        + " for those that were the mistake");
-    return false;
-  }
-
   private int reapply(List<Revocation> revocations) throws IOException {
+    List<Revocation> applied = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     for (Revocation each : revocations) {
       try {
         Objects.requireNonNull(each.repair()).apply(writer);
+        applied.add(each);
         repeated.add(each.toString());
       } catch (NotWrittenException e) {
         failures.add(each + "; " + e.getMessage());
       }
     }
-    int count = revocations.size() - failures.size();
-    console.notice("the restore reapplies " + count + " of these " + revocations.size());
+    list("these later revocations are reapplied; leave out any that were the mistake with " + RestorePoint.EXCEPT + ":",
+        applied);
     list("warning: these could not be reapplied; repeat them after the restore:", failures);
-    return count;
+    return applied.size();
   }
 
   private void list(String heading, List<?> items) {

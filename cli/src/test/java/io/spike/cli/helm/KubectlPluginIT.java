@@ -54,12 +54,12 @@ class KubectlPluginIT {
   @Test
   void restorePassesFlagsAsArgumentsAndShardsAsInput() throws Exception {
     assertThat(
-        run("restore --from-target --to 2026-01-02T03:04:05Z --reapply-revocations --except 1.5 --log-key=a+b= ~/shard",
+        run("restore --from-target --to 2026-01-02T03:04:05Z --except 1.5 --log-key=a+b= ~/shard",
             RESTORED).succeeded())
         .contains("restored to position", "now restored");
 
     assertThat(calls()).doesNotContain("secret-shard")
-        .contains("--to=2026-01-02T03:04:05Z --reapply-revocations --except=1.5 --log-key=a+b= --from=/backups");
+        .contains("--to=2026-01-02T03:04:05Z --except=1.5 --log-key=a+b= --from=/backups");
     assertThat(directory.resolve("input")).hasContent("secret-shard");
   }
 

@@ -93,6 +93,8 @@ public final class KitRestore implements AutoCloseable {
           new Console(new ByteArrayInputStream(input),
               console.out(), console.err(), environment, console.directory(), /* terminal= */ false,
               console.connector()));
+      if (exitCode == ExitCode.CHANGES && !hasFlag("--dry-run"))
+        throw new CommandException(exitCode, "the restore needs a review; see above, and run this again to unseal.");
       if (exitCode != ExitCode.OK || hasFlag("--dry-run"))
         throw new CommandException(exitCode == ExitCode.OK ? ExitCode.NOT_READY : exitCode,
             "the restore is not complete; see above.");
