@@ -286,7 +286,7 @@ class ApplyAndExportCommandsIT {
             spiffeId: spiffe://spike.ist/shop
         """;
 
-    Spike.Result applied = spike("apply --prune -f " + file("\ufeff" + yaml.replace("\n", "\r\n"))).orFail();
+    Spike.Result applied = spike("apply --prune --yes -f " + file("\ufeff" + yaml.replace("\n", "\r\n"))).orFail();
     assertThat(applied.out().replace(at, "")).isEqualTo("db/creds created\nkey created\nold/a pruned\n");
     assertThat(applied.err()).contains("lists none: " + at + "old/;", "not pruning 1 secret in spike-rotator/");
     assertThat(kept).allMatch(path -> client.readMetadata(path).currentVersion() == 1);

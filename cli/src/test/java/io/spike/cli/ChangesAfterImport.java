@@ -94,7 +94,7 @@ final class ChangesAfterImport {
     }
     history.add("narrow " + role);
     move.vault.write("auth/jobs/role/" + role, JOB_ROLE + ",'bound_claims':{'ref':'main'}}");
-    move.runInTenant("auth role update jobs " + role + " --bound-claim ref=main");
+    move.runInTenant("auth role update jobs " + role + " --bound-claim ref=main --yes");
   }
 
   private void deleteRole(String method, String role) {

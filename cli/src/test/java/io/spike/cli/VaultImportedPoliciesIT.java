@@ -177,7 +177,7 @@ class VaultImportedPoliciesIT {
       String copies = Stream.of(nexus.run("config export --system --kind Policy").out().split("---\n", -1))
           .filter(policy -> policy.contains("tenants/earlier/")).map(policy -> policy + "tenant: earlier\n")
           .collect(Collectors.joining("---\n"));
-      nexus.run("config apply -f " + Files.writeString(home.resolve("policies.yaml"), copies));
+      nexus.run("config apply --yes -f " + Files.writeString(home.resolve("policies.yaml"), copies));
       nexus.admin.deletePolicy("vault/approle/web tenants/earlier/web/*", OptionalLong.empty());
       move.policy("web", "secret/data/web/* read");
       move.runCleanly("--prune", "--yes");

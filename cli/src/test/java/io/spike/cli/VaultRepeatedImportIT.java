@@ -107,7 +107,7 @@ class VaultRepeatedImportIT {
       assertThat(move.run("--config-output", "review.yaml").out()).contains("spike config apply -f review.yaml");
       assertThat(move.spike.logInWithAppRole("web")).isEmpty();
       assertThat(rows(move.run("--verify"), "differences")).anyMatch(row -> row.startsWith("missing | Issuer 'jwt'"));
-      nexus.run("config apply -f " + home.resolve("review.yaml"));
+      nexus.run("config apply --yes -f " + home.resolve("review.yaml"));
       assertThat(nexus.run("config export --tenant verified").err()).contains("secret/config")
           .doesNotContain("--system");
       String tokens = move.vault.call("LIST", "auth/token/accessors", "");

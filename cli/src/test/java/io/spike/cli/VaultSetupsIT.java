@@ -224,7 +224,7 @@ class VaultSetupsIT {
               "kubernetes=" + Files.writeString(home.resolve("jwks.json"),
                   kubernetes.send("GET", "/openid/v1/jwks", "").body())));
           case "client secret of auth method oidc/" ->
-            move.runInTenant("auth issuer update oidc --client-secret-file "
+            move.runInTenant("auth issuer update oidc --yes --client-secret-file "
                 + Files.writeString(home.resolve("client-secret"), "hush"));
           case "transit key transit/sample" -> move.vault.write("transit/keys/sample/config", "{'exportable':true}");
           default -> throw new AssertionError(step);
