@@ -39,7 +39,3 @@ keeper:
   resources:
     requests: {cpu: 500m, memory: 256Mi}
     limits: {cpu: 500m, memory: 256Mi}
-
-# Other controllers act on labels and annotations of Secrets, so tenants may set only these.
-sync:
-  metadataKeys: [app, "app.kubernetes.io/*"]

@@ -36,6 +36,7 @@ final class CopyFormat {
   private static final String MARKER = FIELD_MANAGER + "-marker";
   private static final String OWNER = PREFIX + "owner";
   private static final String SOURCE = PREFIX + "source";
+  private static final String SOURCE_CREATED = PREFIX + "source-created";
   private static final String REVISION = PREFIX + "revision";
   private static final String KEY_COUNT = PREFIX + "key-count";
   private static final String COPIED_LABELS = PREFIX + "copied-labels";
@@ -153,6 +154,12 @@ final class CopyFormat {
     return new Revision(annotations.getOrDefault(SOURCE, ""), annotations.getOrDefault(REVISION, ""));
   }
 
+  /** Whether the copy has one of this secret's exact times, which nobody can guess. Older copies have only the version's. */
+  static boolean isCopyOf(Secret copy, SecretInfo source) {
+    return source.creationTimestamp().toString().equals(copy.getMetadata().getAnnotations().get(SOURCE_CREATED))
+        || revision(copy).hasSameVersion(Revision.of(source));
+  }
+
   /**
    * Whether nobody else has changed a copy's data. The API server transfers a key to whoever sets it, and the key count reveals removed
    * keys. This needs neither the source's values nor a hash of them.
@@ -202,6 +209,7 @@ final class CopyFormat {
     replaceCopiedEntries(annotations, source.attributes().annotations(), annotations, COPIED_ANNOTATIONS);
     labels.putAll(ownerLabels);
     annotations.put(SOURCE, source.path());
+    annotations.put(SOURCE_CREATED, source.creationTimestamp().toString());
     annotations.put(REVISION, Revision.of(source).id());
     if (!store.isEmpty()) {
       annotations.put(STORE, store);

@@ -167,6 +167,11 @@ final class Reconciler {
     private void sync() {
       List<String> paths = bindings.sourcePaths(target);
       String copiedPath = findCopiedPath(paths);
+      if (copy != null && copiedPath == null) {
+        // The namespace now has another tenant or cluster name, and is no longer entitled to this value.
+        requireServingStore(paths.getFirst());
+        delete();
+      }
       boolean copiedSourceGone = false;
       for (String path : paths) {
         Source source;
@@ -204,7 +209,7 @@ final class Reconciler {
       rejections.remove(target);
     }
 
-    /** The path that the copy came from, which is one of {@code paths}; null if there is no copy. */
+    /** The path that the copy came from, which is one of {@code paths}; null if there is no such copy. */
     private @Nullable String findCopiedPath(List<String> paths) {
       if (copy == null) {
         return null;
@@ -218,8 +223,18 @@ final class Reconciler {
         // Someone has edited the annotation.
         return lastVerified.revision.path();
       }
-      throw new SyncException(Reason.SOURCE_NOT_BOUND,
-          "the Secret's source is not bound to this namespace, so it is no longer updated; delete the Secret or restore the binding");
+      return null;
+    }
+
+    /** Throws in an outage, when no replacement could be written, and in a rehearsal. */
+    private void requireServingStore(String path) {
+      try {
+        sources.describe(path);
+      } catch (SpikeException e) {
+        if (e.kind() == SpikeException.Kind.UNAVAILABLE || e.kind() == SpikeException.Kind.NOT_READY) {
+          throw e;
+        }
+      }
     }
 
     /** False unless the store confirms it. */
@@ -241,8 +256,8 @@ final class Reconciler {
     }
 
     /**
-     * Null if the secret is not meant for this namespace. Whoever labels a namespace can name any tenant, so such a
-     * namespace gets a global secret, or learns of it from an Event, only if the secret lists it.
+     * Null if this namespace must not know of the secret. Whoever labels a namespace can name any tenant, so such a
+     * namespace learns of a global secret only if the secret lists it, or has listed it.
      */
     private @Nullable Source describe(String path) {
       if (!bindings.needsConsent(target, path)) {
@@ -250,7 +265,8 @@ final class Reconciler {
       }
       try {
         Source source = sources.describe(path);
-        return !source.isLive() || CopyFormat.listedNamespaces(source.secret()).contains(target.namespace())
+        // A real copy is evidence that the namespace once was listed. A forged one must not reveal the secret.
+        return !source.isLive() || isListedIn(source) || (copy != null && CopyFormat.isCopyOf(copy, source.secret()))
             ? source
             : null;
       } catch (SpikeException e) {
@@ -261,15 +277,19 @@ final class Reconciler {
       }
     }
 
+    private boolean isListedIn(Source source) {
+      return CopyFormat.listedNamespaces(source.secret()).contains(target.namespace());
+    }
+
     /** The local clock decides when to look, but only the store's clock can justify removing a copy. */
     private @Nullable Source findValidSource(String path, boolean isCopiedPath) {
       Source source = describe(path);
       if (source == null && isCopiedPath) {
-        throw new SyncException(Reason.SOURCE_NOT_BOUND,
+        throw new SyncException(Reason.SOURCE_MISSING,
             "no global secret of this name lists the namespace in its annotation "
                 + CopyFormat.NAMESPACES + ", so the Secret is no longer updated; list it there, or delete the Secret");
       }
-      if (source == null || !source.isLive()) {
+      if (source == null || !source.isLive() || (bindings.needsConsent(target, path) && !isListedIn(source))) {
         return null;
       }
       SecretAttributes attributes = source.secret().attributes();

@@ -10,7 +10,6 @@ final class SyncException extends RuntimeException {
     /** The source cannot be stored as a Secret. */
     INVALID_SOURCE("InvalidSource"),
     /** The copy came from a path that is no longer bound to its namespace. */
-    SOURCE_NOT_BOUND("SourceNotBound"),
     /** The store has no record of the copy's source, not even of its deletion. */
     SOURCE_MISSING("SourceMissing"),
     /** The source's newest version was deleted, and an older one has become current. */

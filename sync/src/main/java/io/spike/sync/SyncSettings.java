@@ -42,7 +42,7 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
       "1m");
   private static final ServerSetting ROLLOUT = new ServerSetting("SPIKE_SYNC_ROLLOUT", "--rollout", "false");
   private static final ServerSetting METADATA_KEYS = new ServerSetting("SPIKE_SYNC_METADATA_KEYS", "--metadata-keys",
-      "*");
+      "app,app.kubernetes.io/*");
   private static final ServerSetting RESYNC = new ServerSetting("SPIKE_SYNC_RESYNC_INTERVAL", "--resync-interval",
       "1m");
   private static final ServerSetting HEALTH = new ServerSetting("SPIKE_SYNC_HEALTH_PORT", "--health-port", null);

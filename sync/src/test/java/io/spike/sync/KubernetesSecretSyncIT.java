@@ -91,22 +91,25 @@ class KubernetesSecretSyncIT {
   void syncedSecretTracksSourceAndKeepsLabelsAddedByOthers() throws Exception {
     String path = path("acme", "web", "db");
     put(path, "{\"key\":\"hunter1\",\"port\":5432,\"blob\":\"AP8=\"}", attributes(
-        Map.of("app", "shop", "old", "x", "spike.ist/owner", "other", "app.kubernetes.io/managed-by", "Helm"),
-        Map.of("note", "a", "spike.ist/base64-keys", "blob", "spike.ist/source", "forged")));
+        Map.of("app", "shop", "app.kubernetes.io/old", "x", "owner", "helm", "spike.ist/owner", "other",
+            "app.kubernetes.io/managed-by", "Helm"),
+        Map.of("app.kubernetes.io/note", "a", "replicator.example/replicate-to", "*",
+            "spike.ist/base64-keys", "blob", "spike.ist/source", "forged")));
     Secret copy = awaitValue("web", "db", "hunter1");
     assertThat(copy.getData()).containsEntry("port", base64("5432")).containsEntry("blob", "AP8=");
     assertThat(copy.getMetadata().getLabels()).isEqualTo(
-        Map.of("app", "shop", "old", "x", "spike.ist/owner", "spike.spike-sync", "app.kubernetes.io/managed-by",
-            "spike-sync"));
-    assertThat(copy.getMetadata().getAnnotations()).containsEntry("note", "a").containsEntry("spike.ist/source", path);
+        Map.of("app", "shop", "app.kubernetes.io/old", "x", "spike.ist/owner", "spike.spike-sync",
+            "app.kubernetes.io/managed-by", "spike-sync"));
+    assertThat(copy.getMetadata().getAnnotations()).containsEntry("app.kubernetes.io/note", "a")
+        .containsEntry("spike.ist/source", path).doesNotContainKey("replicator.example/replicate-to");
 
     patch("web", "db", "{\"metadata\":{\"labels\":{\"added\":\"y\"},\"annotations\":{\"added\":\"y\"}}}");
     put(path, "{\"key\":\"hunter2\"}", attributes(Map.of("app", "cart"), Map.of()));
     copy = awaitValue("web", "db", "hunter2");
     assertThat(copy.getData()).containsOnlyKeys("key");
     assertThat(copy.getMetadata().getLabels()).containsEntry("app", "cart").containsEntry("added", "y")
-        .doesNotContainKey("old");
-    assertThat(copy.getMetadata().getAnnotations()).containsEntry("added", "y").doesNotContainKey("note");
+        .doesNotContainKey("app.kubernetes.io/old");
+    assertThat(copy.getMetadata().getAnnotations()).containsEntry("added", "y").doesNotContainKey("app.kubernetes.io/note");
 
     patch("web", "db", "{\"immutable\":true,\"stringData\":{\"key\":\"edited\"}}");
     awaitValue("web", "db", "hunter2");
@@ -150,15 +153,13 @@ class KubernetesSecretSyncIT {
   }
 
   @Test
-  void secretSyncedFromAnotherTenantIsNotOverwritten() {
-    Secret previous = create("web", "rebound", "spike.spike-sync", path("previous", "web", "rebound"));
+  void copiesOfPreviousTenantAreReplacedOrDeleted() {
+    create("web", "rebound", "spike.spike-sync", path("previous", "web", "rebound"));
+    create("web", "left-behind", "spike.spike-sync", path("previous", "web", "left-behind"));
     put(path("acme", "web", "rebound"), "hunter1");
-    awaitEvent("web", "rebound", "SourceNotBound", "no longer updated");
-    assertThat(reconcile("web", "rebound").retry()).isTrue();
-    assertThat(secret("web", "rebound").get()).isEqualTo(previous);
 
-    secret("web", "rebound").delete();
     awaitValue("web", "rebound", "hunter1");
+    awaitAbsent("web", "left-behind");
   }
 
   @Test
@@ -298,8 +299,8 @@ class KubernetesSecretSyncIT {
     List<HasMetadata> others = List.of(workload("web", "Deployment", "d", "mounted", false),
         workload("web", "Deployment", "e", "other", true));
 
-    put(path, json("hunter1"), attributes(Map.of("only", "metadata"), Map.of()));
-    await(() -> assertThat(secret("web", "mounted").get().getMetadata().getLabels()).containsKey("only"));
+    put(path, json("hunter1"), attributes(Map.of("app", "metadata"), Map.of()));
+    await(() -> assertThat(secret("web", "mounted").get().getMetadata().getLabels()).containsKey("app"));
     awaitSettled("web", "mounted", "hunter1");
     assertThat(consumers).extracting(KubernetesSecretSyncIT::generation).containsOnly(1L);
 

@@ -129,17 +129,18 @@ class SyncLifecycleIT {
       fixture.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace("intruder").withName(name)
           .withLabels(format("old").ownerLabels()).withAnnotations(Map.of("spike.ist/source", path("globex", "", name)))
           .endMetadata().build()).create();
-      awaitEvent("intruder", name, "SourceNotBound", "no global secret of this name lists the namespace");
+      awaitEvent("intruder", name, "SourceMissing", "no global secret of this name lists the namespace");
       assertThat(secret("intruder", name).require().getData()).isEmpty();
     }
 
+    put(fixture.store, path("globex", "", "listed"), "changed", Map.of("spike.ist/namespaces", "a"));
+    await(() -> assertThat(secret("shop", "listed").get()).isNull());
+
     put(fixture.store, path("acme", "shop", "db"), "acme");
     label("shop", "acme");
-    awaitEvent("shop", "db", "SourceNotBound", "not bound to this namespace");
-    awaitValue("shop", "db", "own");
+    awaitValue("shop", "db", "acme");
     fixture.deleteNamespace("shop");
     await(() -> assertThat(controller.get("/metrics")).doesNotContain("spike_sync_secrets{namespace=\"shop\"}"));
-    await(() -> assertThat(controller.metric(failing("shop", "SourceNotBound"))).isZero());
     addSelectedNamespace("shop", "acme");
     awaitValue("shop", "db", "acme");
   }
