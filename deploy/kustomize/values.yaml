@@ -6,6 +6,8 @@ image:
 # The default, selfSigned, is for evaluation only.
 identity:
   mode: files
+  # For a new release. Kustomize cannot see an installed one, which must keep its value.
+  perNamespace: true
   files:
     certManager:
       enabled: true

@@ -62,9 +62,36 @@ rotator: {path: rotator, values: rotator}
 {{- end }}
 {{- end }}
 
+{{/*
+"true" or "false". An installed release keeps its IDs, and a new one gets its own unless it creates its own CA.
+The result replaces "auto" in the values, so that the cluster is asked only once. Charts up to 0.3.0 have neither
+the value nor the annotation.
+*/}}
+{{- define "spike.perNamespace" -}}
+{{- $identity := .Values.identity }}
+{{- if not (kindIs "bool" $identity.perNamespace) }}
+  {{- $nexus := include "spike.name" (list . "nexus") }}
+  {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace $nexus }}
+  {{- $own := or (ne $identity.mode "selfSigned") (not (empty $identity.selfSigned.existingSecret)) }}
+  {{- if $installed }}
+    {{- $own = eq (dig "metadata" "annotations" "spike.ist/identity.perNamespace" "false" $installed) "true" }}
+  {{- else if $own }}
+    {{- $choice := "so set identity.perNamespace: to true for a new release, and otherwise to the value that it was installed with. Before chart 0.5.0, the default was false." }}
+    {{- /* A cluster returns a list even if it has no items. */}}
+    {{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace "") }}
+      {{- fail (print "The SPIFFE IDs of a release cannot change. Without a cluster, as under Argo CD, the chart cannot see whether this one exists, " $choice) }}
+    {{- else if or .Release.IsUpgrade (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $nexus)) }}
+      {{- fail (print "This release may have data, but no StatefulSet shows which SPIFFE IDs it had, " $choice) }}
+    {{- end }}
+  {{- end }}
+  {{- $_ := set $identity "perNamespace" $own }}
+{{- end }}
+{{- $identity.perNamespace }}
+{{- end }}
+
 {{/* What precedes /spike in the paths of this release's SPIFFE IDs. The namespace is first, so that the IDs are no tenant's workloads in another release. */}}
 {{- define "spike.idPrefix" -}}
-{{ if .Values.identity.perNamespace }}/release/{{ .Release.Namespace }}{{ end }}{{ with .Values.tenancy.tenant }}/tenant/{{ . }}{{ end }}
+{{ if eq (include "spike.perNamespace" .) "true" }}/release/{{ .Release.Namespace }}{{ end }}{{ with .Values.tenancy.tenant }}/tenant/{{ . }}{{ end }}
 {{- end }}
 
 {{- define "spike.spiffeId" -}}
@@ -98,7 +125,7 @@ spiffe://{{ $.Values.trustDomain }}{{ include "spike.idPrefix" $ }}/spike/{{ $ro
 clusterId: {{ include "spike.clusterId" . | quote }}
 trustDomain: {{ quote .Values.trustDomain }}
 identity.mode: {{ quote .Values.identity.mode }}
-identity.perNamespace: {{ .Values.identity.perNamespace | default false | quote }}
+identity.perNamespace: {{ include "spike.perNamespace" . | quote }}
 identity.selfSigned.existingSecret: {{ quote .Values.identity.selfSigned.existingSecret }}
 tenancy.mode: {{ quote .Values.tenancy.mode }}
 tenancy.tenant: {{ quote .Values.tenancy.tenant }}

@@ -61,10 +61,8 @@ env:
   SPIKE_BACKUP_CONTINUOUS: "true"
   {{- end }}
   {{- end }}
-  {{- with include "spike.auditSizeLimit" . }}
   # Nexus applies it only when it bootstraps a cluster, so an upgrade deletes no records.
-  SPIKE_NEXUS_AUDIT_SIZE_LIMIT: {{ quote . }}
-  {{- end }}
+  SPIKE_NEXUS_AUDIT_SIZE_LIMIT: {{ include "spike.auditSizeLimit" . | quote }}
   {{- if or $archive.url $archive.existingClaim }}
   SPIKE_NEXUS_AUDIT_ARCHIVE: {{ $archive.url | default "/audit-archive" | quote }}
   {{- end }}

@@ -26,7 +26,7 @@ class ChartSettingsIT {
     Path errors = directory.resolve("errors.txt");
     ProcessBuilder command = new ProcessBuilder("helm", "template", "store", "../deploy/helm/spike",
         "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod,sync.rollout=true",
-        "--set", "backup.existingClaim=backups",
+        "--set", "backup.existingClaim=backups,identity.perNamespace=true",
         "--values", "../deploy/helm/spike/profiles/kaas.yaml", "--set",
         "sync.bindings.web=acme,sync.bindings.shop=globex,sync.namespaceSelector=sync in (a)")
         .redirectError(errors.toFile());

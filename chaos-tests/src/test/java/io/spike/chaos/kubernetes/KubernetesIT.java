@@ -168,7 +168,10 @@ class KubernetesIT {
     assertThat(pods.ids(SERVERS)).hasSize(6).doesNotContainAnyElementsOf(before);
   }
 
-  /** Two single-node releases, acme and globex, that share a CA. They request little CPU, so that they do not slow the rollout. */
+  /**
+   * Two single-node releases, acme and globex, whose IDs differ only in the tenant and come from one CA.
+   * They request little CPU, so that they do not slow the rollout.
+   */
   private Shell.Script installDedicatedReleases() {
     return shell.start(
         """
@@ -180,7 +183,7 @@ class KubernetesIT {
                 --set={nexus,keeper,bootstrap,pilot,recovery}.resources.requests.cpu=10m
             }
             install acme
-            install globex --set identity.selfSigned.existingSecret=acme-ca
+            install globex --set identity.selfSigned.existingSecret=acme-ca,identity.perNamespace=false
             for workload in statefulset/{acme,globex}-nexus deployment/{acme,globex}-pilot; do
               kubectl -n spike-dedicated rollout status $workload --timeout=11m
             done

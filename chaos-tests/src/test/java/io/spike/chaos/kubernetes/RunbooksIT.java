@@ -302,10 +302,7 @@ class RunbooksIT {
     assertThat(pods.run(steps.get(2))).contains("REHEARSAL");
 
     assertThat(pods.run("kubectl spike -n spike2 secret get " + DB)).contains("password");
-    // The controller has another SPIFFE ID than production's. Even with permission, it must change nothing.
-    pods.run("kubectl spike -n spike2 policy create --name rehearsal --permissions read"
-        + " --spiffe-id-pattern '^spiffe://spike\\.ist/release/spike2/spike/sync$'"
-        + " --path-pattern '^tenants/acme/clusters/prod/.*$'");
+    // With a self-signed CA, the controller has the SPIFFE ID of production's, and so its grant. It must change nothing.
     eventually().untilAsserted(
         () -> assertThat(pods.run("kubectl -n spike2 logs deployment/spike-sync")).contains("restored as a rehearsal"));
     assertThat(pods.run(printSecrets)).isEqualTo(secrets);

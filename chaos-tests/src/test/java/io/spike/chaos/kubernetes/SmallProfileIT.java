@@ -47,7 +47,7 @@ class SmallProfileIT {
         new_key tls.key
         openssl req -x509 -CA ca.crt -CAkey ca.key -key tls.key -subj / -days 10 -out tls.crt \\
           -addext basicConstraints=critical,CA:FALSE -addext keyUsage=critical,digitalSignature \\
-          -addext extendedKeyUsage=serverAuth,clientAuth -addext "subjectAltName=critical,URI:spiffe://example.org/spike/$path"
+          -addext extendedKeyUsage=serverAuth,clientAuth -addext "subjectAltName=critical,URI:spiffe://example.org/release/spike/spike/$path"
         kubectl -n spike create secret generic "spike-$role-svid" --from-file={tls.crt,tls.key,ca.crt} --dry-run=client -o yaml |
           kubectl -n spike apply --server-side -f -
       done

@@ -42,11 +42,12 @@ class HelmChartIT {
   private static final String SYNC = "--set sync.enabled=true,sync.cluster=prod,sync.bindings.web=acme ";
   private static final String DEFAULTS = "";
   private static final String TARGET = "--set backup.existingClaim=backups ";
-  private static final String ENTERPRISE = TARGET + PROFILE + "enterprise.yaml ";
-  private static final String SMALL = TARGET + PROFILE + "small.yaml --set keeper.sealer.keySecret.name=sealer ";
-  private static final String KAAS = TARGET + PROFILE
+  private static final String PRODUCTION = TARGET + "--set identity.perNamespace=true " + PROFILE;
+  private static final String ENTERPRISE = PRODUCTION + "enterprise.yaml ";
+  private static final String SMALL = PRODUCTION + "small.yaml --set keeper.sealer.keySecret.name=sealer ";
+  private static final String KAAS = PRODUCTION
       + "kaas.yaml --set networkPolicy.extraClients[0].ipBlock.cidr=10.0.0.0/8 --set-json nexus.extraEnv=[] ";
-  private static final String SAAS = TARGET + PROFILE
+  private static final String SAAS = PRODUCTION
       + "saas.yaml --set tenancy.tenant=acme,tenancy.soleTenantNodes=true ";
   private static final String OPTIONS = SYNC
       + """
@@ -57,6 +58,7 @@ class HelmChartIT {
           --set keeper.extraVolumeMounts[0].name=sealer,keeper.extraVolumeMounts[0].mountPath=/sealer
           --set monitoring.dashboard.enabled=true,monitoring.podMonitor.enabled=true,monitoring.prometheusRule.enabled=true
           --set identity.files.certManager.enabled=true,identity.files.certManager.issuerRef.name=ca
+          --set identity.perNamespace=false
           --set identity.files.secrets.keeper=mine,nexus.replicas=4,keeper.replicas=5,keeper.threshold=4
           """;
   private static final String MINIMAL = SYNC + """
@@ -280,9 +282,9 @@ class HelmChartIT {
 
   @Test
   void identitiesPerNamespaceHaveNoRoleInOtherReleases() throws Exception {
-    Roles production = Roles.from(environment(render(CUSTOM_SAAS), "nexus"));
-    List<Manifest> rehearsal = render(
-        CUSTOM_SAAS + " --set identity.perNamespace=true,identity.spire.clusterSPIFFEIDs.ttl=4h");
+    Roles production = Roles
+        .from(environment(render(CUSTOM_SAAS + " --set identity.perNamespace=false"), "nexus"));
+    List<Manifest> rehearsal = render(CUSTOM_SAAS + " --set identity.spire.clusterSPIFFEIDs.ttl=4h");
     ROLES.forEach((name, role) -> {
       Manifest entry = named(rehearsal, "ClusterSPIFFEID", "spike.spike-" + name);
       SpiffeId id = SpiffeId.parse(entry.text("spec.spiffeIDTemplate"));
@@ -364,7 +366,8 @@ class HelmChartIT {
           .filteredOn(constraint -> constraint.text("whenUnsatisfiable").equals("DoNotSchedule"))
           .extracting(constraint -> constraint.text("topologyKey")).containsExactly("kubernetes.io/hostname");
     }
-    assertThat(Helm.offline(directory).release("template", "spike", PROFILE + "small.yaml").failed())
+    assertThat(Helm.offline(directory).release("template", "spike", PRODUCTION.replace(TARGET, "") + "small.yaml")
+        .failed())
         .contains("backup.bucket.url", "keeper.sealer");
   }
 
@@ -586,6 +589,9 @@ class HelmChartIT {
       image.repository=                                                 | docker build
       nexus.replica=5                                                   | replica
       identity.mode=vault                                               | mode
+      identity.mode=spire                                               | set identity.perNamespace
+      identity.selfSigned.existingSecret=ca                             | set identity.perNamespace
+      audit.initialSizeLimit=none                                       | initialSizeLimit
       keeper.threshold=4                                                | Lower the threshold
       tenancy.mode=dedicated                                            | tenancy.tenant is not set
       tenancy.tenant=acme                                               | only to a dedicated release
@@ -625,6 +631,7 @@ class HelmChartIT {
       }
       admitsEveryVariant(server, helm);
       upgradesKeepTheCaAndTheMembership(server, helm);
+      onlyNewReleasesGetIdsOfTheirOwn(server, helm);
       requiresSpireClassWhereAllObjectsHaveOne(server, helm);
     }
   }
@@ -635,7 +642,8 @@ class HelmChartIT {
     for (String options : VARIANTS) {
       assertThat(dryRun(helm, options).succeeded()).contains("statefulset.apps/spike-nexus");
     }
-    assertThat(dryRun(helm, "--set identity.mode=spire,identity.spire.hostPath=/run/spire").failed())
+    assertThat(dryRun(helm,
+        "--set identity.mode=spire,identity.perNamespace=true,identity.spire.hostPath=/run/spire").failed())
         .contains("would violate PodSecurity");
   }
 
@@ -686,6 +694,31 @@ class HelmChartIT {
     assertThat(get(server, "/api/v1/namespaces/live/secrets/spike-ca").text("data")).contains("tls.key").isEqualTo(ca);
   }
 
+  private static void onlyNewReleasesGetIdsOfTheirOwn(KubeApiServer server, Helm helm) throws Exception {
+    String files = "--create-namespace --set identity.mode=files";
+    helm.release("install", "staging", files).succeeded();
+    assertThat(pilotTrustRoot(server, "staging")).isEqualTo("release/staging");
+    helm.release("upgrade", "staging", files).succeeded();
+    assertThat(pilotTrustRoot(server, "staging")).isEqualTo("release/staging");
+
+    helm.release("install", "earlier", files + ",identity.perNamespace=false").succeeded();
+    helm.release("upgrade", "earlier", files).succeeded();
+    assertThat(pilotTrustRoot(server, "earlier")).isEqualTo("spike.ist");
+
+    helm.run("helm uninstall spike -n earlier").succeeded();
+    server.create("/api/v1/namespaces/earlier/persistentvolumeclaims", """
+        {"metadata": {"name": "data-spike-nexus-0"},
+         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}""");
+    assertThat(helm.release("install", "earlier", files).failed()).contains("set identity.perNamespace");
+  }
+
+  private static String pilotTrustRoot(KubeApiServer server, String namespace) throws Exception {
+    return get(server, "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/spike-nexus")
+        .all("spec.template.spec.containers.env").stream()
+        .filter(variable -> variable.text("name").equals("SPIKE_TRUST_ROOT_PILOT")).findFirst().orElseThrow()
+        .text("value");
+  }
+
   private static Manifest get(KubeApiServer server, String path) throws Exception {
     return Manifest.parse(server.send("GET", path, "").body()).getFirst();
   }
@@ -695,7 +728,7 @@ class HelmChartIT {
     assertThat(auditStorage(DEFAULTS)).isEqualTo(new AuditStorageConfig("", "1536MiB"));
     assertThat(auditStorage("--set nexus.persistence.size=50G,audit.archive.existingClaim=audit"))
         .isEqualTo(new AuditStorageConfig("/audit-archive", "7152MiB"));
-    assertThat(auditStorage("--set audit.initialSizeLimit=none").sizeLimit()).isEmpty();
+    assertThat(auditStorage("--set audit.initialSizeLimit=0").sizeLimit()).isEqualTo("0");
     assertThat(auditStorage("--set audit=null")).as("an earlier chart's values").isEqualTo(auditStorage(DEFAULTS));
   }
 

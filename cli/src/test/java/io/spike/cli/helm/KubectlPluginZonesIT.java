@@ -123,7 +123,7 @@ class KubectlPluginZonesIT {
   private void apply(String values) throws Exception {
     Files.writeString(directory.resolve("release.yaml"), helm.release("template", namespace(),
         "-f " + Helm.CHART + "/profiles/enterprise.yaml --set identity.spire.clusterSPIFFEIDs.enabled=false"
-            + ",backup.continuous=false" + values)
+            + ",backup.continuous=false,identity.perNamespace=false" + values)
         .succeeded());
     run("kubectl", "apply --server-side --validate=false -f ~/release.yaml").succeeded();
   }
@@ -218,8 +218,8 @@ class KubectlPluginZonesIT {
   }
 
   @Test
-  void rehearsalWarnsOnlyOfSharedIdentities() throws Exception {
-    assertThat(plugin("restore --rehearsal --dry-run ~/file").err()).contains("superusers of production");
+  void rehearsalWithSharedIdentitiesIsRefused() throws Exception {
+    assertThat(plugin("restore --rehearsal --dry-run ~/file").failed()).contains("superusers of production");
     apply(",identity.perNamespace=true");
     assertThat(plugin("restore --rehearsal --dry-run ~/file").err()).isEmpty();
   }
