@@ -204,6 +204,11 @@ public enum ProblemCode {
       "Add disk space, or find out what fills it.",
       "spike tenant usage"),
 
+  NO_AUDIT_LIMIT(Severity.WARNING,
+      "The audit log grows with every read. Once it has filled the disks, reads stop.",
+      "Choose a size limit, with --archive to keep older records elsewhere. A limit of 0 keeps them all on the nodes.",
+      "spike audit storage set --size-limit SIZE"),
+
   AUDIT_STORAGE(Severity.WARNING,
       "Audit records may fill the disk, be deleted early or be unreadable.",
       "Correct the size limit or the archive.",

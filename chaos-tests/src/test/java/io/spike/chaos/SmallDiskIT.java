@@ -157,7 +157,8 @@ class SmallDiskIT {
 
   @Test
   void clusterInReserveRecoversBySettingLimit() throws Exception {
-    try (ProcessCluster cluster = start(); ProcessCluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = start("--set", "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=0");
+        ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
       SpikeException refusal = readUntilRefused(spike, READS).orElseThrow();
       assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
@@ -171,7 +172,7 @@ class SmallDiskIT {
       var status = cluster.spikeAs(SUPERUSER, "status");
       assertThat(status.out()).contains("OUTAGE    disk-full", "spike audit storage set --size-limit");
       assertThat(status.status()).isEqualTo(6);
-      assertThat(spike.audit().storage().enabled()).isFalse();
+      assertThat(spike.audit().storage().sizeLimit()).isZero();
       cluster.kill("nexus-2");
       cluster.start("nexus-2");
       Map<String, Long> processes = cluster.processes();

@@ -32,7 +32,7 @@ class StatusCheckIT {
         Map.of("SPIKE_ACCEPTED_PROBLEMS", "backup-on-data-disk,sealed-after-restart,no-redundancy,disk-low",
             "SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(data.resolve("target")).toString()),
         true)) {
-      nexus.run("secret put db password=x", "status");
+      nexus.run("secret put db password=x", "audit storage set --size-limit 0 --yes", "status");
       awaitCheck(nexus, ExitCode.CHANGES, "CRITICAL  shards-not-exported: ");
 
       nexus.exportShard(data.resolve("shard"));

@@ -22,12 +22,13 @@ public final class EarlierNodes {
 
   private EarlierNodes() {}
 
-  /** The node accepts secrets without an export of the recovery shards. */
+  /** The node accepts secrets without an export of the recovery shards, and leaves its log uncompacted. */
   public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream audit, int maxFeatureLevel)
       throws IOException {
     NexusNode node = NexusNode.start(config, identity, audit, maxFeatureLevel, settings -> settings,
         InstantSource.system());
     node.liftFirstSecretGuard();
+    node.leaveAuditStorageUnchanged();
     return node;
   }
 

@@ -43,6 +43,8 @@ final class Environment {
     variables.put("SPIKE_NEXUS_TOKEN_TTL", "24h");
     // The audit stream is stored in the data directory, which must not contain secret names.
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
+    // The default share of the volume does not suit a disk that all nodes share with everything else.
+    variables.put("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "1GiB");
     // A development cluster is disposable.
     variables.put("SPIKE_ACCEPTED_PROBLEMS",
         "no-backup,backup-on-data-disk,sealed-after-restart,no-redundancy,zones-not-checked");

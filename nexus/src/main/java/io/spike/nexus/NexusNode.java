@@ -127,6 +127,11 @@ public final class NexusNode implements AutoCloseable {
     replication.firstSecretGuard.lift();
   }
 
+  /** For tests that count on the entries of an uncompacted log, which clusters of earlier releases still have. */
+  void leaveAuditStorageUnchanged() {
+    maintenance.initialStorage.close();
+  }
+
   /** The bound HTTP port, also when port 0 was configured. */
   public int port() {
     return listeners.http.port();

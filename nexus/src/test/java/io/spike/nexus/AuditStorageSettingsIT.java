@@ -2,6 +2,8 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.files.FileTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -55,11 +57,45 @@ class AuditStorageSettingsIT {
   }
 
   @Test
+  void newClusterIsLimitedByDefault() throws Exception {
+    try (TestCluster cluster = TestCluster.asInProduction(directory, 1, FeatureLevel.NEWEST)) {
+      RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
+      TestCluster.await("the limit is set", () -> cluster.leaderStore().log().storage().enabled());
+
+      assertThat(post(client, STORAGE + "?action=get", "{}").body())
+          .contains("\"sizeLimit\":" + directory.toFile().getTotalSpace() / 100 * 15 + ",");
+      assertThat(client.get("/v1/cluster").body()).doesNotContain("no-audit-limit");
+    }
+  }
+
+  @Test
+  void upgradedClusterCompactsAndReportsMissingLimit() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.DEFAULT_COMPACTION - 1)) {
+      cluster.stop(0);
+      // An earlier release leaves no marker.
+      FileTrees.delete(cluster.config(0).dataDirectory().resolve("bootstrap"));
+      cluster.setVariable("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "15%");
+      cluster.setMaxFeatureLevel(FeatureLevel.NEWEST);
+      cluster.restart(0);
+      cluster.awaitServing();
+      TestCluster.await("compaction is on", () -> cluster.leaderStore().log().storage().enabled());
+      RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
+      assertThat(post(client, STORAGE + "?action=get", "{}").body()).contains("\"sizeLimit\":0,");
+      assertThat(client.get("/v1/cluster").body()).contains("no-audit-limit");
+
+      assertThat(post(client, STORAGE, "{'sizeLimit':0}").status()).isEqualTo(200);
+
+      assertThat(client.get("/v1/cluster").body()).doesNotContain("no-audit-limit");
+    }
+  }
+
+  @Test
   void existingClusterIgnoresInitialLimit() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1)) {
       // As left by an attempt to bootstrap that another cluster ID won.
       Path markers = cluster.config(0).dataDirectory().resolve("bootstrap");
       cluster.stop(0);
+      FileTrees.delete(markers);
       Files.createFile(Files.createDirectories(markers).resolve("00".repeat(16)));
       cluster.setVariable("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "15%");
       cluster.start(0);

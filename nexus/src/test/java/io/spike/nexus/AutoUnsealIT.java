@@ -28,7 +28,7 @@ class AutoUnsealIT {
   void clusterUnsealsAfterRotationAndSealerOutage() throws Exception {
     Path key = Files.write(data.resolve("key"), Base64.getEncoder().encode(Crypto.random(32)));
     Path hiddenKey = data.resolve("hidden-key");
-    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 1, FeatureLevel.NEWEST)) {
+    try (TestCluster cluster = TestCluster.asInProduction(data, 1, FeatureLevel.NEWEST)) {
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
       String secret = "{\"path\":\"db\",\"values\":{\"v\":\"x\"}}";
       assertThat(pilot.post(SECRETS, secret).header("X-Spike-Reason")).isEqualTo("shards-not-exported");

@@ -60,7 +60,8 @@ class ProblemListIT {
   void statusAndMetricListSameProblems(@TempDir Path data) throws Exception {
     // The disk of the test machine may be nearly full.
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_KEEPER_ZONES", "a,a,b",
-        "SPIKE_ACCEPTED_PROBLEMS", "disk-low, no-redundancy"))) {
+        "SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "0",
+        "SPIKE_ACCEPTED_PROBLEMS", "disk-low, no-redundancy,shards-not-exported"))) {
       awaitUnaccepted(cluster, "shards-not-exported", "no-backup", "sealed-after-restart", "zone-indispensable");
       exportShards(cluster);
 
@@ -81,7 +82,7 @@ class ProblemListIT {
       cluster.advanceAllClocks(Duration.ofMinutes(20));
       awaitUnaccepted(cluster, "no-backup", "sealed-after-restart", "zone-indispensable", "tenants-not-checked");
 
-      for (String code : List.of("quorum-lost", "no-backups", "shards-not-exported")) {
+      for (String code : List.of("quorum-lost", "no-backups")) {
         cluster.setVariable("SPIKE_ACCEPTED_PROBLEMS", code);
         assertThatThrownBy(() -> cluster.config(0))
             .hasStackTraceContaining("contains '" + code + "'; only these problems can be accepted: ");
@@ -92,7 +93,7 @@ class ProblemListIT {
   @Test
   void clusterWithoutZonesIsNoAllClear(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3,
-        Map.of("SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart"))) {
+        Map.of("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "0", "SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart"))) {
       exportShards(cluster);
       awaitUnaccepted(cluster, "zones-not-checked");
     }

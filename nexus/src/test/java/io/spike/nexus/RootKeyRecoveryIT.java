@@ -47,7 +47,7 @@ class RootKeyRecoveryIT {
 
   @Test
   void newClusterRefusesSecretsAndKeysUntilExport() throws Exception {
-    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 3, FeatureLevel.NEWEST)) {
+    try (TestCluster cluster = TestCluster.asInProduction(data, 3, FeatureLevel.NEWEST)) {
       RawHttps admin = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
       assertThat(admin.post("/v1/tenants", "{\"name\":\"acme\"}").status()).isEqualTo(200);
       for (Map.Entry<String, String> write : FIRST_WRITES.entrySet()) {
@@ -66,7 +66,7 @@ class RootKeyRecoveryIT {
 
   @Test
   void upgradedClusterEncryptsWithoutExport() throws Exception {
-    try (TestCluster cluster = TestCluster.guardingFirstSecret(data, 1, FeatureLevel.RECOVERABLE_ROOT_KEY - 1)) {
+    try (TestCluster cluster = TestCluster.asInProduction(data, 1, FeatureLevel.RECOVERABLE_ROOT_KEY - 1)) {
       cluster.upgrade(0, false);
       cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
 

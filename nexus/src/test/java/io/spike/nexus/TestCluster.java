@@ -94,7 +94,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private int sealedNode = -1;
   /** The number of nodes in every node's member list. Each further node adds only itself. */
   private int founders;
-  private boolean guardsFirstSecret;
+  private boolean isAsInProduction;
 
   private TestCluster(Path data, int size, Duration svidLife) throws IOException {
     super(svidLife);
@@ -192,10 +192,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
-  /** Like {@link #atFeatureLevel}, but refuses its first secret as in production. All other test clusters accept it. */
-  static TestCluster guardingFirstSecret(Path data, int size, int level) throws Exception {
+  /** Like {@link #atFeatureLevel}. Unlike other test clusters, it refuses its first secret and turns compaction on. */
+  static TestCluster asInProduction(Path data, int size, int level) throws Exception {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
-    cluster.guardsFirstSecret = true;
+    cluster.isAsInProduction = true;
     return cluster.bootstrapAt(level);
   }
 
@@ -305,8 +305,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
         settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
             .withHalt((message, cause) -> halted(index, message, cause)),
         () -> Instant.now().plus(nodeClockOffset));
-    if (!guardsFirstSecret) {
+    if (!isAsInProduction) {
       node.liftFirstSecretGuard();
+      if (!extraVariables.containsKey("SPIKE_NEXUS_AUDIT_SIZE_LIMIT")) {
+        node.leaveAuditStorageUnchanged();
+      }
     }
     register(index, node);
     if (reusesConnections) {

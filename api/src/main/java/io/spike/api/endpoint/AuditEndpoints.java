@@ -110,8 +110,8 @@ public final class AuditEndpoints {
       .withAction(Routes.ACTION_GET);
 
   /**
-   * Set the audit log's size limit and archive. The first change turns compaction on permanently. Without the archive,
-   * records beyond the limit are deleted. Returns 503 if the archive is requested and fails a round trip.
+   * Set the audit log's size limit and archive. Without the archive, records beyond the limit are deleted.
+   * Returns 503 if the archive is requested and fails a round trip.
    */
   public static final Endpoint<AuditStorageRequest, AuditStorageResponse> SET_AUDIT_STORAGE = Endpoint
       .write(Routes.AUDIT_STORAGE, AuditStorageRequest.class, AuditStorageResponse.class, "storage configured");

@@ -50,6 +50,8 @@ public final class Settings {
     settings.put("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "true");
     // The checkers read every version of every register after the run.
     settings.put("SPIKE_NEXUS_MAX_SECRET_VERSIONS", "1000");
+    // They also need every audit record, unless the scenario sets a limit.
+    settings.put("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "0");
     ClusterSpec.Compaction compaction = spec.compaction();
     settings.put("SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES", String.valueOf(compaction.snapshotEntries()));
     settings.put("SPIKE_NEXUS_RAFT_KEPT_ENTRIES", String.valueOf(compaction.keptEntries()));

@@ -29,7 +29,7 @@ final class AuditStorageFaults {
 
   private AuditStorageFaults() {}
 
-  /** Turns compaction on, and kills the leader once it has begun with the existing log. */
+  /** Sets a small limit, and kills the leader once it has begun to pack the existing log. */
   static void killDuringRepacking(FaultInjection injection) throws IOException, InterruptedException {
     injection.operator().sendOrThrow(Call.post("/v1/secrets/write", Map.of("path", PATH, "values", Map.of("k", "v"))));
     read(injection);

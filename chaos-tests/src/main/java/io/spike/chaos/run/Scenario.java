@@ -40,7 +40,7 @@ enum Scenario {
   KEEPERS(KEEPER_DOWN, KEEPERS_LOST, TOTAL_OUTAGE),
   IDENTITY(LEADER_SVID_EXPIRES, FOLLOWER_SVID_EXPIRES, CA_ROTATION),
   MAINTENANCE(ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL, BACKUP, KILL_LEADER),
-  /** Runs once in this order, so that compaction starts on an existing log. */
+  /** Runs once in this order, so that the limit starts on an existing log. */
   AUDIT_STORAGE(KILL_FOLLOWER, KILL_DURING_REPACKING, ARCHIVE_HANGS, POWER_LOSS_ALL, ARCHIVE_DOWN, TENANT_KEY_ROTATION,
       KILL_DURING_EXPIRY, DISK_REPLACED),
   /** Each of these overlaps one of {@link #DURING_NETWORK_FAULTS}. */

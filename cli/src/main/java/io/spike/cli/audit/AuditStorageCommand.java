@@ -33,7 +33,7 @@ public final class AuditStorageCommand extends ClusterVerb {
   protected Command declareCommand() {
     return Format.addTo(Confirmation.addTo(Command.named("storage", "[set]",
         "Show or set the audit log's size limit and archive.",
-        "The first 'set' turns compaction on permanently. Beyond the limit, the oldest access and denial",
+        "Beyond the limit, the oldest access and denial",
         "records are archived or, without an archive, deleted. Settings that you omit stay as they are."
             + "\n\nExamples:\n  spike audit storage\n  spike audit storage set --size-limit 2GiB --archive")
         .with(Flag.value("SIZE", "packed records to keep on each node, such as 2GiB; 0 for no limit", SIZE_LIMIT))

@@ -11,6 +11,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.store.audit.StorageSettings;
 import io.spike.store.history.SegmentArchive;
 import io.spike.store.log.LogStore;
 import io.spike.store.proposal.Mutation;
@@ -53,8 +54,9 @@ public final class AuditStorage {
       requireRoundTrip();
     }
     StorageState current = reader.read(call, _ -> log.storage()).value();
+    long limit = Objects.requireNonNullElse(request.sizeLimit(), current.sizeLimit());
     Result<Long> written = writer.write(call, SYSTEM,
-        Mutation.of("", new StorageConfigured(Objects.requireNonNullElse(request.sizeLimit(), current.sizeLimit()),
+        Mutation.of("", new StorageConfigured(limit == StorageSettings.LIMIT_NOT_CHOSEN ? 0 : limit,
             Objects.requireNonNullElse(request.archive(), current.archives()))));
     Await.on(log.await(written.position().sequence()), call.deadline());
     return new Result<>(describe(), written.position());

@@ -4,11 +4,15 @@ import io.spike.api.ByteSize;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.upgrade.BootstrapLevel;
 import io.spike.store.EventStore;
+import io.spike.store.audit.StorageSettings;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -21,13 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a new cluster its configured audit size limit. Runs from construction to {@link #close()}.
+ * Gives a new cluster its configured audit size limit, and turns compaction on in any other, which deletes nothing.
+ * Runs from construction to {@link #close()}.
  *
  * <p>A cluster starts below the feature level that the limit needs, and then looks like an upgraded one, which must keep
  * every record. The node that initializes it therefore writes the new cluster's ID to a file first, and only that
@@ -38,17 +42,16 @@ public final class InitialStorageTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InitialStorageTask.class);
   private static final Duration INTERVAL = Duration.ofMillis(200);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
-  /** Time for another node to apply the limit, before this one reports that the setting had no effect. */
-  private static final Duration NOTICE_DELAY = Duration.ofMinutes(1);
+  /** An upgrade can be held for days. */
+  private static final Duration UPGRADE_INTERVAL = Duration.ofSeconds(2);
 
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
   private final Path directory;
-  private final Optional<StorageConfigured> settings;
-  private final Caller self;
+  private final StorageConfigured settings;
+  private final String self;
   private final RunningTask running;
-  private boolean noticeDue;
 
   /** @param self this node's SPIFFE ID */
   public InitialStorageTask(EventStore store, LogReader reader, LogWriter writer, NexusConfig config, String self) {
@@ -56,18 +59,16 @@ public final class InitialStorageTask implements AutoCloseable {
     this.reader = reader;
     this.writer = writer;
     this.directory = config.dataDirectory().resolve("bootstrap");
-    this.settings = config.auditStorage().initialSizeLimit(config.dataDirectory().toFile().getTotalSpace())
-        .map(limit -> new StorageConfigured(limit, !config.auditStorage().archive().isEmpty()));
-    this.self = new Caller(self, "SPIKE_NEXUS_AUDIT_SIZE_LIMIT of a new cluster", "");
+    this.settings = new StorageConfigured(
+        config.auditStorage().initialSizeLimit(config.dataDirectory().toFile().getTotalSpace()),
+        !config.auditStorage().archive().isEmpty());
+    this.self = self;
     this.running = PeriodicTask.of("initial-storage", INTERVAL, this::tick).onlyWhen(RunCondition.unsealed(store))
         .start();
   }
 
   /** Call before proposing to initialize a cluster. Each attempt has its own file, because any of them may win. */
   public void markNewCluster(byte[] clusterId) {
-    if (settings.isEmpty()) {
-      return;
-    }
     try {
       Files.createDirectories(directory);
       FileTrees.write(marker(clusterId), new byte[0]);
@@ -82,36 +83,52 @@ public final class InitialStorageTask implements AutoCloseable {
 
   private Duration tick() throws Exception {
     Cluster cluster = store.state().requireCluster();
-    if (settings.isPresent() && cluster.clusterEpoch() == 1 && Files.exists(marker(cluster.clusterId()))) {
-      if (cluster.featureLevel() < settings.get().minFeatureLevel() || cluster.isFrozen()) {
+    if (cluster.clusterEpoch() == 1 && Files.exists(marker(cluster.clusterId()))) {
+      if (cluster.featureLevel() < settings.minFeatureLevel() || cluster.isFrozen()) {
         return INTERVAL;
       }
-      configure(settings.get());
+      applyLimit();
     }
     FileTrees.delete(directory);
-    if (settings.isEmpty() || store.log().storage().enabled()) {
+    if (store.log().storage().enabled()) {
       return PeriodicTask.FOREVER;
     }
-    if (!noticeDue) {
-      noticeDue = true;
-      return NOTICE_DELAY;
+    // In a new cluster, another node is about to apply the limit.
+    boolean isNew = cluster.clusterEpoch() == 1 && BootstrapLevel.read(store) >= FeatureLevel.DEFAULT_COMPACTION;
+    if (!isNew && cluster.featureLevel() >= FeatureLevel.DEFAULT_COMPACTION && !cluster.isFrozen()) {
+      enableCompaction();
     }
-    LOG.info("this cluster keeps every audit record, because SPIKE_NEXUS_AUDIT_SIZE_LIMIT applies only at bootstrap;"
-        + " to limit it, run 'spike audit storage set --size-limit SIZE'");
-    return PeriodicTask.FOREVER;
+    return UPGRADE_INTERVAL;
   }
 
-  private void configure(StorageConfigured command) throws Exception {
-    Instant deadline = Instant.now().plus(WRITE_TIMEOUT);
-    reader.catchUp(deadline);
-    if (!store.log().storage().enabled()) {
-      writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", command)), deadline,
-          _ -> new LogWriter.Authorized(0, self));
-      LOG.info("this new cluster {}; see 'spike audit storage'", command.sizeLimit() == 0
+  private void applyLimit() throws Exception {
+    reader.catchUp(Instant.now().plus(WRITE_TIMEOUT));
+    if (!store.log().storage().isLimitChosen()) {
+      write(settings, "SPIKE_NEXUS_AUDIT_SIZE_LIMIT of a new cluster");
+      LOG.info("this new cluster {}; see 'spike audit storage'", settings.sizeLimit() == 0
           ? "packs its audit records and keeps them all"
-          : (command.archives() ? "archives" : "deletes") + " its oldest audit records beyond "
-              + ByteSize.format(command.sizeLimit()));
+          : (settings.archives() ? "archives" : "deletes") + " its oldest audit records beyond "
+              + ByteSize.format(settings.sizeLimit()));
     }
+  }
+
+  private void enableCompaction() throws Exception {
+    try {
+      write(new StorageConfigured(StorageSettings.LIMIT_NOT_CHOSEN, false), "compaction after an upgrade");
+      LOG.info("this cluster now packs its audit records, and keeps them all until you run "
+          + "'spike audit storage set --size-limit SIZE'");
+    } catch (RefusedException e) {
+      reader.catchUp(Instant.now().plus(WRITE_TIMEOUT));
+      // Another node or an operator may have been first.
+      if (!store.log().storage().enabled()) {
+        throw e;
+      }
+    }
+  }
+
+  private void write(StorageConfigured command, String reason) throws Exception {
+    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", command)), Instant.now().plus(WRITE_TIMEOUT),
+        _ -> new LogWriter.Authorized(0, new Caller(self, reason, "")));
   }
 
   @Override

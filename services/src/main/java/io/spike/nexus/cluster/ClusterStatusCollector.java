@@ -62,11 +62,11 @@ public final class ClusterStatusCollector {
   private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
   private final Set<ProblemCode> acceptedProblems;
   private final BoundedRead<StoredStatus> storeRead = new BoundedRead<>(
-      new StoredStatus(null, Optional.empty(), null, null, null));
+      new StoredStatus(null, Optional.empty(), null, null, null, false));
 
   /** The fields whose computation can read from the disk. */
   private record StoredStatus(@Nullable String growth, Optional<HistoryOrigin> origin, @Nullable UpgradeStatus upgrade,
-      @Nullable ContinuousBackupStatus continuousBackup, @Nullable HoldersResponse holders) {}
+      @Nullable ContinuousBackupStatus continuousBackup, @Nullable HoldersResponse holders, boolean lacksAuditLimit) {}
 
   /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
   public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
@@ -125,7 +125,7 @@ public final class ClusterStatusCollector {
     Optional<StoredStatus> fresh = storeRead
         .read(() -> new StoredStatus(describeGrowth(peers).orElse(null), readOrigin(),
             cluster == null ? null : upgradeStatus.apply(peers), continuousBackup.get().orElse(null),
-            holders.get().orElse(null)));
+            holders.get().orElse(null), cluster != null && lacksAuditLimit()));
     StoredStatus stored = fresh.orElseGet(storeRead::last);
     Optional<HistoryOrigin> origin = stored.origin;
     ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()),
@@ -139,6 +139,9 @@ public final class ClusterStatusCollector {
         fresh.map(StoredStatus::continuousBackup).orElse(null),
         cluster == null || !cluster.isFrozen() ? null : new Position(cluster.clusterEpoch(), cluster.frozenSequence()));
     ProblemList problems = check(status, peers, cluster);
+    if (stored.lacksAuditLimit) {
+      problems.add(ProblemCode.NO_AUDIT_LIMIT);
+    }
     if (fresh.isEmpty()) {
       problems.add(ProblemCode.STATUS_INCOMPLETE, node.name(), "its store did not respond in time");
     }
@@ -172,6 +175,15 @@ public final class ClusterStatusCollector {
     } catch (IllegalStateException _) {
       // The files are being replaced by those of another node.
       return Optional.empty();
+    }
+  }
+
+  private boolean lacksAuditLimit() {
+    try {
+      return !log.storage().isLimitChosen();
+    } catch (IllegalStateException _) {
+      // The files are being replaced by those of another node.
+      return false;
     }
   }
 

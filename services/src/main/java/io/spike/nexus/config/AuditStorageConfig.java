@@ -12,18 +12,18 @@ import java.util.Optional;
  * A node's settings for the audit log's storage.
  *
  * @param archive an absolute directory or a bucket, which is reached with the backups' settings; empty for none
- * @param sizeLimit for a new cluster: a size, or a percentage of the data volume; empty to leave compaction off
+ * @param sizeLimit for a new cluster: a size, or a percentage of the data volume
  */
 public record AuditStorageConfig(String archive, String sizeLimit) {
 
   static AuditStorageConfig read(Sources sources, BackupSettings backups) throws ConfigException {
     AuditStorageConfig config = new AuditStorageConfig(
         Objects.requireNonNullElse(sources.get(Setting.AUDIT_ARCHIVE), ""),
-        Objects.requireNonNullElse(sources.get(Setting.AUDIT_SIZE_LIMIT), ""));
+        sources.required(Setting.AUDIT_SIZE_LIMIT));
     NexusConfig.requireValidTarget(Setting.AUDIT_ARCHIVE, backups.withTarget(config.archive));
     Optional<String> error;
     try {
-      error = config.initialSizeLimit(Long.MAX_VALUE).map(AuditStorageRequest::sizeLimitError);
+      error = Optional.ofNullable(AuditStorageRequest.sizeLimitError(config.initialSizeLimit(Long.MAX_VALUE)));
     } catch (IllegalArgumentException e) {
       error = Optional.of(e.getMessage() + ", or a percentage from 1% to 99%");
     }
@@ -33,11 +33,11 @@ public record AuditStorageConfig(String archive, String sizeLimit) {
     return config;
   }
 
-  /** The limit in bytes on a volume of this size, 0 for none; empty if compaction stays off. */
-  public Optional<Long> initialSizeLimit(long volumeBytes) {
+  /** The limit in bytes on a volume of this size, 0 for none. */
+  public long initialSizeLimit(long volumeBytes) {
     if (sizeLimit.matches("[1-9][0-9]?%")) {
-      return Optional.of(volumeBytes / 100 * Integer.parseInt(sizeLimit.replace("%", "")));
+      return volumeBytes / 100 * Integer.parseInt(sizeLimit.replace("%", ""));
     }
-    return sizeLimit.isEmpty() ? Optional.empty() : Optional.of(ByteSize.parse(sizeLimit));
+    return ByteSize.parse(sizeLimit);
   }
 }

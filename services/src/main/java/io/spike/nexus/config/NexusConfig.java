@@ -224,6 +224,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     String codes = Objects.requireNonNullElse(sources.get(Setting.ACCEPTED_PROBLEMS), "");
     List<ProblemCode> accepted = new ArrayList<>();
     for (String code : codes.isEmpty() ? List.<String>of() : splitOnCommas(Setting.ACCEPTED_PROBLEMS, codes)) {
+      if (code.equals(ProblemCode.SHARDS_NOT_EXPORTED.wire())) {
+        // A setting from before an upgrade must not keep the node from starting. The status lists the problem anyway.
+        continue;
+      }
       accepted.add(ProblemCode.fromWire(code).filter(ProblemCode::isAcceptable)
           .orElseThrow(() -> new ConfigException(sources.nameOf(Setting.ACCEPTED_PROBLEMS) + " contains '" + code
               + "'; only these problems can be accepted: " + Stream.of(ProblemCode.values())

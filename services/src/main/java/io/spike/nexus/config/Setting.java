@@ -127,7 +127,7 @@ final class Setting {
   static final ServerSetting AUDIT_ARCHIVE = new ServerSetting("SPIKE_NEXUS_AUDIT_ARCHIVE", "--audit-archive", null);
   /** The audit size limit of a cluster that this node bootstraps; no effect on any other. */
   static final ServerSetting AUDIT_SIZE_LIMIT = new ServerSetting("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "--audit-size-limit",
-      null);
+      "15%");
   /** Not under SPIKE_NEXUS_, where earlier releases reject unknown variables: it must not prevent a rollback. */
   static final ServerSetting UPGRADE_HOLD = new ServerSetting("SPIKE_UPGRADE_HOLD", "--upgrade-hold", "false");
   /** The codes of problems that are deliberate. Not under SPIKE_NEXUS_, for the same reason. */

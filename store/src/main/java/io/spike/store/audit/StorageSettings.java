@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster's settings for log compaction.
  *
- * @param sizeLimit bytes of segments that a node keeps; 0 for no limit
+ * @param sizeLimit bytes of segments that a node keeps; 0 for no limit, or {@link #LIMIT_NOT_CHOSEN}
  * @param archives whether segments beyond the limit are archived instead of deleted
  */
 public record StorageSettings(boolean enabled, long sizeLimit, boolean archives) {
 
   /** The name of their head, which has the log's subject so that no audit entry can overwrite it. */
   public static final BlindedName STREAM = BlindedName.of(Crypto.sha256("spike/v1/storage".getBytes(US_ASCII)));
+  /** Keeps every record, like 0, but nobody has decided that. */
+  public static final long LIMIT_NOT_CHOSEN = Long.MAX_VALUE;
   private static final int FORMAT = 1;
 
   /** Reads the settings from the heads of the system tenant. */

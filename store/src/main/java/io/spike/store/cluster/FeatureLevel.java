@@ -113,6 +113,8 @@ public final class FeatureLevel {
   public static final int SHARD_HOLDERS = 7;
   /** A cluster that was bootstrapped with support for this level accepts secrets once its root key can be recovered. */
   public static final int RECOVERABLE_ROOT_KEY = 8;
+  /** From this level on, compaction can be turned on before anyone has chosen an audit size limit. */
+  public static final int DEFAULT_COMPACTION = 8;
 
   /** From this level on, a root key rotation can introduce a token key, or change the number of Keepers. */
   public static final int COMPROMISE_RECOVERY = 7;

@@ -1,6 +1,8 @@
 package io.spike.store.segment;
 
 import io.spike.store.audit.StorageSettings;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -33,7 +35,10 @@ public record StorageConfigured(long sizeLimit, boolean archives) implements Seg
 
   @Override
   public Decision decide(LogView log) {
-    return Decision.accept(this, log.tenant() == 0 && sizeLimit >= 0);
+    // A node that turns compaction on must not undo the choice that an operator has just made.
+    boolean replacesChoice = sizeLimit == StorageSettings.LIMIT_NOT_CHOSEN && log.tenant() == 0
+        && Cluster.of(log).featureLevel() >= FeatureLevel.DEFAULT_COMPACTION && StorageSettings.of(log::head).enabled();
+    return Decision.accept(this, log.tenant() == 0 && sizeLimit >= 0 && !replacesChoice);
   }
 
   @Override

@@ -42,7 +42,12 @@ public final class StorageState {
 
   /** The limit on {@link #localBytes}; 0 for none. */
   public long sizeLimit() {
-    return settings.sizeLimit();
+    return isLimitChosen() ? settings.sizeLimit() : 0;
+  }
+
+  /** Whether the cluster was given a size limit, or was set to keep every record. */
+  public boolean isLimitChosen() {
+    return enabled() && settings.sizeLimit() != StorageSettings.LIMIT_NOT_CHOSEN;
   }
 
   public boolean archives() {

@@ -68,7 +68,6 @@ public final class ServerSettings {
     settings.put("SPIKE_NEXUS_VAULT_PORT", listener(host, Port.TOKEN));
     settings.put(Server.NEXUS.healthVariable(), listener(host, Port.NEXUS_HEALTH));
     settings.put("SPIKE_NEXUS_CONSOLE_URL", host.url(Port.TOKEN));
-    settings.put("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "15%");
     settings.put("SPIKE_NEXUS_BACKUP_TARGET", spec.backup().target());
     settings.put("SPIKE_BACKUP_CONTINUOUS", "true");
     settings.put(BackupLocation.REGION_VARIABLE, spec.backup().region());

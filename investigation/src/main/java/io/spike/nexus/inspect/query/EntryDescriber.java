@@ -8,6 +8,7 @@ import io.spike.store.EventStore;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
+import io.spike.store.audit.StorageSettings;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.DecryptionException;
@@ -302,6 +303,7 @@ final class EntryDescriber {
   private static String summarize(SegmentEvent event) {
     return switch (event) {
       case AccessBatch e -> "access records of " + e.node();
+      case StorageConfigured e when e.sizeLimit() == StorageSettings.LIMIT_NOT_CHOSEN -> "no size limit chosen yet";
       case StorageConfigured e -> (e.sizeLimit() == 0 ? "no size limit" : "size limit of " + e.sizeLimit() + " bytes")
           + (e.archives() ? ", with an archive" : "");
       case LogCompacted e -> e.step().name().toLowerCase(Locale.ROOT).replace('_', ' ')
