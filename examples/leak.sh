@@ -97,7 +97,7 @@ python3 - << 'END'
 import json
 answer = json.load(open("answer.json"))
 found, span = answer["found"].pop(), answer["span"]
-del span["entries"][found["sequence"] - span["first"]]["answers"][found["ordinal"]]
+del span["entries"][found["sequence"] - span["first"]]["batch"]["sections"][0]["records"][0]
 json.dump(answer, open("less.json", "w"))
 json.dump({**json.load(open("answer.json")), "found": []}, open("empty.json", "w"))
 END
