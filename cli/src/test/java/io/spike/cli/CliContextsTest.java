@@ -140,7 +140,7 @@ class CliContextsTest {
   }
 
   @Test
-  void localDevClusterOverridesDefaultContextButNotExplicitOne() throws IOException {
+  void currentContextBesideDevClusterIsRefused() throws IOException {
     login(nexus, "");
     Path control = home.resolve("c.sock");
     Files.writeString(Files.createDirectory(home.resolve(".spike")).resolve("dev.json"), """
@@ -149,10 +149,17 @@ class CliContextsTest {
     try (ServerSocketChannel dev = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       dev.bind(UnixDomainSocketAddress.of(control));
 
-      assertThat(shell.run("whoami --timeout 100ms").err()).contains("dev.sock");
-      assertThat(shell.run("context use default").err()).contains("development cluster");
+      Result refused = shell.run("secret put db password=real --timeout 100ms");
+      assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(refused.err()).contains("--context default", "dev env");
+      assertThat(shell.run("context use default").exitCode()).isZero();
+      assertThat(receiver("whoami --context default")).isSameAs(nexus);
       shell.environment.put("SPIKE_CONTEXT", "default");
       assertThat(receiver("whoami")).isSameAs(nexus);
+
+      shell.environment.remove("SPIKE_CONTEXT");
+      shell.run("context use --none");
+      assertThat(shell.run("whoami --timeout 100ms").err()).contains("dev.sock");
     }
   }
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The context (named connection settings, as in kubectl) that a command uses. It is applied by turning its settings
  * into the equivalent environment variables. In order of precedence: {@code --addr}, the context named by
- * {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, a development cluster, the current
- * context.
+ * {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, the current context. Beside a
+ * running development cluster, the current context is refused, because the user could mean either.
  *
  * @param context null if no context applies
  * @param console has the resulting environment, which is not for child processes
@@ -60,9 +60,12 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       return new ActiveContext(null, console, List.of());
     ConfigFile config = ConfigFile.read(console);
     String name = config.selectedName("", console);
-    if (name.isEmpty()
-        || (console.variable(CONTEXT_VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
+    if (name.isEmpty())
       return new ActiveContext(null, console, List.of());
+    if (console.variable(CONTEXT_VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console))
+      throw CommandException.usage("both the current context '" + name + "' and a running development cluster apply "
+          + "in this directory; pass --context " + name + ", or select the development cluster with: "
+          + "eval \"$(spike dev env)\"");
     return applyAsDefaults(config.require(name).validated(), console);
   }
 
@@ -158,22 +161,17 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
 
   /** Tells the user if commands without {@code --context} would not use {@code context} here. */
   public static void warnIfUnused(Context context, Console console) throws CommandException {
-    String selected = ConfigFile.read(console).selectedName("", console);
-    ActiveContext active = context.name().equals(selected) ? of(console, "", List.of()) : null;
-    if (active != null && active.context != null && active.overriddenBy.isEmpty())
-      return;
+    boolean isSelected = context.name().equals(ConfigFile.read(console).selectedName("", console));
     List<String> variables = definedVariables(console, ADDRESSES);
     variables.addAll(definedVariables(console, CREDENTIALS));
-    if (active == null && !console.variable(CONTEXT_VARIABLE).isEmpty())
+    if (!isSelected && !console.variable(CONTEXT_VARIABLE).isEmpty())
       variables.add(CONTEXT_VARIABLE);
     String advice = "pass --context " + context.name();
     if (!variables.isEmpty()) {
       console.notice("the environment takes precedence over this context; unset " + String.join(", ", variables)
           + ", or " + advice);
-    } else if (active == null) {
+    } else if (!isSelected) {
       console.notice("to use this context, run 'spike context use " + context.name() + "' or " + advice);
-    } else {
-      console.notice("the development cluster in this directory takes precedence over this context; " + advice);
     }
   }
 }
