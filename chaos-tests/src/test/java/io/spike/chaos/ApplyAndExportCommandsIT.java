@@ -167,9 +167,9 @@ class ApplyAndExportCommandsIT {
     Path first = file("tree-drift", "'a':{'type':'raw','value':{'x':1,'y':'<'}},'b':{'type':'raw','value':'one'},"
         + "'c':{'type':'raw','value':'same'},'d':" + EXPIRED);
     spike("apply -f " + first).orFail();
-    client.put("tenants/tree-drift/clusters/prod/other", null);
     client.put("tenants/tree-drift/clusters/test/global_secrets/d", null);
     String before = String.valueOf(client.position());
+    client.put("tenants/tree-drift/clusters/prod/other", null);
     Path second = file("tree-drift", "'a':{'type':'raw','value':{'y':'\\u003c','x':1},'metadata':{'labels':{'k':'v'}}},"
         + "'b':{'type':'kubernetes','value':'two'},"
         + "'c':{'type':'raw','value':{'value':'same'},'metadata':{'lastUpdated':'2001-01-01T00:00:00'}}");
@@ -192,8 +192,8 @@ class ApplyAndExportCommandsIT {
     }
 
     Path out = directory.resolve("past.json");
-    assertThat(spike("export --tenant tree-drift --as-of " + before + " -o " + out).orFail().err())
-        .contains("not exporting 1 secret outside the hierarchy");
+    assertNothingExported(spike("export --tenant tree-drift"), 5, "1 secret", "'spike export tenants/tree-drift/'");
+    spike("export --tenant tree-drift --as-of " + before + " -o " + out).orFail();
     assertThat(Files.getPosixFilePermissions(out)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(spike("apply -f " + out).out().replace(at, "")).isEqualTo(
         "a configured\nb configured\nc unchanged\nd created\ntenants/tree-drift/clusters/test/global_secrets/d unchanged\n");
@@ -298,7 +298,7 @@ class ApplyAndExportCommandsIT {
     Spike.Result untyped = spike("apply -f " + file("folder: " + at + "\nsecrets: {key: {value: a}}"));
     assertThat(untyped.status()).isEqualTo(1);
     assertThat(untyped.err()).contains("has the type workload", "Nothing was changed");
-    assertNothingExported(spike("export --tenant tree-flat"), 4, "2 secrets outside", "'spike export " + at + "'");
+    assertNothingExported(spike("export --tenant tree-flat"), 5, "2 secrets outside", "'spike export " + at + "'");
   }
 
   @Test
@@ -308,6 +308,23 @@ class ApplyAndExportCommandsIT {
     allowReader("tree-policy");
 
     assertPartial(asReader("export tenants/tree-policy"));
+  }
+
+  @Test
+  @Tag("packaging")
+  void pruneRefusesHierarchyExportedThroughPolicies() throws IOException {
+    String at = folder("tree-hidden");
+    client.put(at + "shown", null);
+    client.put(at + "hidden", null);
+    client.putPolicy(new PutPolicyRequest("tree-hidden", "^" + READER + "$", "^" + at + "shown$", List.of("read"),
+        OptionalLong.empty()));
+    Path exported = file(asReader("export --tenant tree-hidden").orFail().out());
+
+    Spike.Result pruned = spike("apply --prune --yes -f " + exported);
+    assertThat(client.readMetadata(at + "hidden").currentVersion()).isEqualTo(1);
+    assertThat(pruned.status()).isEqualTo(1);
+    assertThat(pruned.err()).contains("partial");
+    assertThat(spike("apply -f " + exported).orFail().out()).isEqualTo(at + "shown unchanged\n");
   }
 
   @Test

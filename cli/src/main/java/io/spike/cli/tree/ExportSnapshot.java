@@ -98,18 +98,14 @@ final class ExportSnapshot {
     return secrets;
   }
 
-  private List<String> select(ExportSelection.Hierarchy hierarchy, List<String> paths) throws CommandException {
-    List<String> selected = paths.stream()
-        .filter(path -> SecretTree.locate(path).filter(hierarchy::includes).isPresent()).toList();
+  private static List<String> select(ExportSelection.Hierarchy hierarchy, List<String> paths)
+      throws CommandException {
     int outside = (int) paths.stream().filter(path -> SecretTree.locate(path).isEmpty()).count();
-    if (outside == 0)
-      return selected;
-    String command = "'spike export " + Folders.toName(hierarchy.folder()) + "'";
-    console.notice("not exporting " + FolderOperations.formatSecretCount(outside)
-        + " outside the hierarchy; to export secrets at any path, use " + command);
-    if (selected.isEmpty() && !hierarchy.isEverything())
-      throw new CommandException(ExitCode.NOT_FOUND, "No secrets in the hierarchy match; use " + command + ".");
-    return selected;
+    if (outside > 0)
+      throw new CommandException(ExitCode.CONFLICT, "This format cannot hold "
+          + FolderOperations.formatSecretCount(outside) + " outside the hierarchy; use 'spike export "
+          + Folders.toName(hierarchy.folder()) + "', which writes secrets at any path.");
+    return paths.stream().filter(path -> SecretTree.locate(path).filter(hierarchy::includes).isPresent()).toList();
   }
 
   /** Whether the caller's role shows it every selected secret. A listing does not reveal what policies hide. */

@@ -10,6 +10,9 @@ sealed interface PruneScope {
 
   List<String> folders();
 
+  /** Whether the folders may have secrets that the file's author could not see, so that nothing may be pruned. */
+  boolean partial();
+
   /** Whether the file's format can list this path, which is in one of the folders. */
   boolean canDescribe(String path);
 
@@ -23,7 +26,7 @@ sealed interface PruneScope {
    *     cluster, the folders of its namespaces instead
    * @param namespaces the folder of each namespace that the file names, even if it lists no secret there
    */
-  record Hierarchy(List<String> folders, Set<String> namespaces) implements PruneScope {
+  record Hierarchy(List<String> folders, Set<String> namespaces, boolean partial) implements PruneScope {
 
     @Override
     public boolean canDescribe(String path) {
@@ -45,11 +48,7 @@ sealed interface PruneScope {
     }
   }
 
-  /**
-   * Of a file for one folder.
-   *
-   * @param partial whether the folder may have secrets that the file's author could not see
-   */
+  /** Of a file for one folder. */
   record Folder(String folder, boolean partial) implements PruneScope {
 
     @Override

@@ -65,10 +65,10 @@ public final class TreeApply extends ClusterVerb {
     String file = parsed.value(FILE, "");
     SecretTree tree = SecretFile.read(file.equals("-") ? "standard input" : file,
         TextFile.read(file, console, SecretTree.MAX_BYTES));
-    if (parsed.has(PRUNE) && tree.pruneScope() instanceof PruneScope.Folder folder && folder.partial())
+    if (parsed.has(PRUNE) && tree.pruneScope().partial())
       throw CommandException
           .usage(PRUNE + " would delete the secrets that this file may have left out: it is marked as "
-              + "partial. Export the folder as a superuser or its pilot, or remove the mark if the file is complete.");
+              + "partial. Export it as a superuser or the pilot, or remove the mark if the file is complete.");
     return client -> {
       List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())

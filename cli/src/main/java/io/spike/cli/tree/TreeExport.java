@@ -45,7 +45,7 @@ public final class TreeExport extends ClusterVerb {
     return ReadArguments.addTo(Command.named("export", "[FOLDER]",
         "Write secrets as a JSON or YAML file that 'spike apply' reads.",
         "With FOLDER, it writes every secret in that folder by its relative path; / is all secrets.",
-        "Without, it writes the hierarchy of tenants, clusters and namespaces, and no secret outside it.",
+        "Without, it writes the hierarchy of tenants, clusters and namespaces, and fails if a secret is outside it.",
         "The output has the values in plain text, including those of expired and not yet valid secrets.",
         "It omits earlier versions, version settings and custom metadata.",
         "If a selected secret cannot be read, the command fails and writes nothing.",
@@ -142,13 +142,11 @@ public final class TreeExport extends ClusterVerb {
         throw new CommandException(ExitCode.NOT_FOUND,
             "No secrets that you may list were found; check the names, your permissions and the tenant's state."
                 + (selection instanceof ExportSelection.Folder ? " FOLDER must be a folder, not a secret." : ""));
-      boolean complete = snapshot.isComplete();
-      if (!complete)
-        console.notice(incompleteNotice(selection));
+      boolean partial = !snapshot.isComplete();
       byte[] file = switch (selection) {
-        case ExportSelection.Folder folder -> TreeWriter.writeFolder(folder.folder(), secrets, !complete, format);
+        case ExportSelection.Folder folder -> TreeWriter.writeFolder(folder.folder(), secrets, partial, format);
         case ExportSelection.Hierarchy hierarchy ->
-          TreeWriter.writeHierarchy(secrets, !hierarchy.namespace().isEmpty(), format);
+          TreeWriter.writeHierarchy(secrets, partial, !hierarchy.namespace().isEmpty(), format);
       };
       ExportSnapshot.requireWithinLimit(file.length);
       return file;
@@ -161,13 +159,5 @@ public final class TreeExport extends ClusterVerb {
     } finally {
       secrets.forEach(secret -> secret.data().close());
     }
-  }
-
-  private static String incompleteNotice(ExportSelection selection) {
-    String folder = Folders.toName(selection.folder());
-    return "the export has only the secrets that you may list, and " + folder + " may hold more; "
-        + (selection instanceof ExportSelection.Folder
-            ? "it is marked as partial, so 'spike apply --prune' refuses it"
-            : "'spike export " + folder + "' writes a file that 'spike apply --prune' cannot take for complete");
   }
 }

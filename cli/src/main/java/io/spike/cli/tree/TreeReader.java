@@ -18,6 +18,7 @@ final class TreeReader {
   private final Set<String> namespaces = new HashSet<>();
   private final List<SecretTree.Secret> secrets = new ArrayList<>();
   private boolean hasTenants;
+  private boolean isPartialFile;
   /** Of the cluster that is being read. */
   private boolean partial;
 
@@ -27,7 +28,7 @@ final class TreeReader {
 
   SecretTree read() throws CommandException {
     json.readDocument(this::readRoot);
-    return new SecretTree(new PruneScope.Hierarchy(pruneFolders, namespaces), secrets);
+    return new SecretTree(new PruneScope.Hierarchy(pruneFolders, namespaces, isPartialFile), secrets);
   }
 
   private void readRoot(Field root) {
@@ -35,6 +36,8 @@ final class TreeReader {
       if (field.name().equals("tenants")) {
         hasTenants = true;
         json.readObject(field, this::readTenant);
+      } else if (field.name().equals(SecretTree.PARTIAL)) {
+        isPartialFile = json.readBoolean(field);
       } else {
         json.reject(field, "is not a known field; expected tenants, or else folder and secrets");
       }

@@ -35,9 +35,11 @@ final class TreeWriter {
   /**
    * The hierarchical format. The caller wipes the result.
    *
-   * @param partial whether the clusters may have namespaces and global secrets that are not in {@code secrets}
+   * @param partial whether there may be secrets that the caller could not see
+   * @param partialClusters whether the clusters may have namespaces and global secrets that were not selected
    */
-  static byte[] writeHierarchy(List<SecretTree.Secret> secrets, boolean partial, Format format) {
+  static byte[] writeHierarchy(List<SecretTree.Secret> secrets, boolean partial, boolean partialClusters,
+      Format format) {
     Map<String, Map<String, Cluster>> tenants = new TreeMap<>();
     for (SecretTree.Secret secret : secrets) {
       SecretLocation location = SecretTree.locate(secret.path()).orElseThrow();
@@ -49,8 +51,9 @@ final class TreeWriter {
       folder.put(location.name(), hierarchyFields(secret, format));
     }
     Map<String, Object> document = new TreeMap<>();
-    tenants.forEach((name, clusters) -> document.put(name, Map.of("clusters", clusters(clusters, partial))));
-    return render(Map.of("tenants", document), format);
+    tenants.forEach((name, clusters) -> document.put(name, Map.of("clusters", clusters(clusters, partialClusters))));
+    Fields root = partial ? new Fields().add(SecretTree.PARTIAL, true) : new Fields();
+    return render(root.add("tenants", document), format);
   }
 
   private static byte[] render(Object document, Format format) {

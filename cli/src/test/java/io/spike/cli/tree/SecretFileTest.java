@@ -72,7 +72,7 @@ class SecretFileTest {
       assertSameSecret(read(file), odd, file);
       if (format == Format.YAML) {
         SecretTree.Secret located = secret(FOLDER + "a", attributes, json);
-        file = TreeWriter.writeHierarchy(List.of(located), false, format);
+        file = TreeWriter.writeHierarchy(List.of(located), false, false, format);
         assertSameSecret(read(file), located, file);
       }
     }
