@@ -177,6 +177,6 @@ class TenantMoveCommandsTest {
     assertThat(shell.run(export).err()).isEqualTo("spike: not exported: a; b\n");
     shell.terminal = true;
     assertThat(shell.run(export).err()).startsWith("\rspike: exporting").endsWith(" \rspike: not exported: a; b\n");
-    assertThat(shell.run("tenant import acme.tenant").err()).startsWith("\rspike: importing");
+    assertThat(shell.run("tenant import acme.tenant").err()).contains("\rspike: importing");
   }
 }

@@ -89,6 +89,30 @@ class TenantPruneIT {
     }
   }
 
+  @Test
+  void policyDeletedInSourceGetsNoNewValue(RealNexus source, @TempDir Path directory) throws Exception {
+    try (RealNexus destination = new RealNexus(directory);
+        SpikeClient pilot = source.client("spike/pilot/scope/tenants/left")) {
+      Path file = directory.resolve("export");
+      String export = "tenant export left --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String get = "secret get tenants/left/db v";
+      source.run("secret put tenants/left/db v=old");
+      pilot.putPolicy(new PutPolicyRequest("app", "^spiffe://spike\\.ist/tenant/left/app$", "^tenants/left/db$",
+          List.of("read"), OptionalLong.empty()));
+      source.run(export);
+      destination.run("tenant import " + file);
+      pilot.deletePolicy("app", OptionalLong.empty());
+      source.run("secret put tenants/left/db v=new", export);
+
+      Shell.Result held = destination.shell().run("tenant import " + file);
+      assertThat(destination.run(get).out()).contains("old");
+      assertThat(held.exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(held.out()).contains("policy app", "--prune");
+      destination.run("tenant import " + file + " --prune --yes");
+      assertThat(destination.run(get).out()).contains("new");
+    }
+  }
+
   private static boolean isReadable(RealNexus nexus, int version) {
     return nexus.shell().run("secret get " + SECRET + " --version " + version).exitCode() == ExitCode.OK;
   }

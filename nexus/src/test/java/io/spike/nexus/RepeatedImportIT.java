@@ -287,6 +287,34 @@ class RepeatedImportIT {
   }
 
   @Test
+  void cipherBlobsOfEveryKeyDecryptAfterMove() throws Exception {
+    for (MovingTenant side : List.of(from, to)) {
+      side.admin().ok("/v1/acl/policy", "{'name':'" + side.name() + "','spiffeidPattern':'^spiffe://[^/]+/tenant/"
+          + side.name() + "/app$','pathPattern':'^spike/system/cipher/exec$','permissions':['execute']}");
+    }
+    byte[] first = cipher(from, "encrypt", "first".getBytes(UTF_8)).bytes();
+    move();
+    assertThat(cipher(to, "decrypt", first).body()).isEqualTo("first");
+
+    from.admin().ok("/v1/operator/rotate", "{'key':'cipher','tenant':'" + from.name() + "'}");
+    byte[] second = cipher(from, "encrypt", "second".getBytes(UTF_8)).bytes();
+    List<byte[]> file = export();
+    assertThat(to.dryRun(file)).isEmpty();
+    assertThat(cipher(to, "decrypt", second).status()).isNotEqualTo(200);
+    assertThat(to.importFile(file)).isEmpty();
+    assertThat(cipher(to, "decrypt", first).body()).isEqualTo("first");
+    assertThat(cipher(to, "decrypt", second).body()).isEqualTo("second");
+
+    byte[] own = cipher(to, "encrypt", "own".getBytes(UTF_8)).bytes();
+    assertThat(cipher(from, "decrypt", own).status()).as("the source cannot read new blobs").isNotEqualTo(200);
+  }
+
+  private static RawHttps.Response cipher(MovingTenant side, String action, byte[] body) throws Exception {
+    return side.cluster().client(0, "spiffe://spike.ist/tenant/" + side.name() + "/app")
+        .octets("/v1/cipher/" + action, body);
+  }
+
+  @Test
   void itemsMovedByHandAreCompared() throws Exception {
     from.put("db", "v");
     move();

@@ -28,6 +28,12 @@ final class PrunePlan {
     updateUnrevoked(chunk);
   }
 
+  /** For an import without --prune. A release that cannot compare gets only a warning, or it could never import. */
+  void addIfCompared(TenantImportAnswer chunk) {
+    if (chunk.compared())
+      add(chunk);
+  }
+
   /** Keeps what the latest pass says about access that the source does not grant. */
   void updateUnrevoked(TenantImportAnswer chunk) {
     unrevokedByChunk.put(chunk.number(), chunk.compared()
@@ -49,8 +55,8 @@ final class PrunePlan {
       return true;
     unrevoked.forEach(loss -> report.skip(loss.what(), loss.why()));
     report.skip("new values and remaining changes",
-        "this cluster may grant access that the source does not; resolve that, "
-            + "confirm on a terminal without --yes, or add the values by importing without --prune");
+        "this cluster may grant access that the source does not; resolve that with --prune or by hand, "
+            + "or confirm on a terminal without --yes");
     return false;
   }
 

@@ -15,7 +15,6 @@ import io.spike.cli.output.Format;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -47,7 +46,8 @@ public final class TenantImport extends ClusterVerb {
         "Import a tenant that another cluster exported for this cluster.",
         "Version numbers and timestamps are preserved, and numbering continues from them. Existing data is not",
         "overwritten without --prune, so run the command again to resume, or with a newer export. Lists every\n"
-            + "difference that remains between the file and this cluster, and then exits with 5." + "\n\nExample:"
+            + "difference that remains between the file and this cluster, and then exits with 5. Adds nothing while\n"
+            + "a policy here may grant access that the source does not." + "\n\nExample:"
             + "\n  spike tenant import acme.tenant --log-key @source.log.key")
         .with(Flag.toggle(
             "show the source's removals and changes, and apply them to what is unchanged since its import", PRUNE))
@@ -88,12 +88,10 @@ public final class TenantImport extends ClusterVerb {
         historyFile.addPage(chunkResult.history());
       };
       UndoAdvice undo = new UndoAdvice(UndoAdvice.catchUp(client), parsed, console);
-      try (historyFile) {
-        Path file = console.directory().resolve(exportFileName);
+      try (historyFile; RereadableFile input = RereadableFile.open(console.directory().resolve(exportFileName))) {
+        Path file = input.path();
+        PrunePlan plan = new PrunePlan();
         if (prunes) {
-          if (Files.exists(file) && !Files.isRegularFile(file))
-            throw new IOException(PRUNE + " reads it more than once, so it must be a regular file");
-          PrunePlan plan = new PrunePlan();
           read(file, console, "checking", in -> client.tenants().take(in, sourceLogKey, true, plan::add));
           Map<Long, List<String>> approved = plan.confirm(parsed, console.withOutputOnStderr()).orElse(null);
           if (approved == null)
@@ -109,6 +107,12 @@ public final class TenantImport extends ClusterVerb {
           read(file, console, "importing",
               in -> client.tenants().importWithChanges(in, sourceLogKey, approved, false, onChunk));
         } else {
+          if (!dryRun) {
+            // A file has its policies after its values, so only a pass of its own finds a revocation in time.
+            read(file, console, "checking", in -> client.tenants().take(in, sourceLogKey, true, plan::addIfCompared));
+            if (!plan.confirmUnrevoked(parsed, console.withOutputOnStderr(), report))
+              return ExitCode.CONFLICT;
+          }
           read(file, console, dryRun ? "checking" : "importing",
               in -> client.tenants().take(in, sourceLogKey, dryRun, onChunk));
         }
