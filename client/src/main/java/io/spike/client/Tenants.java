@@ -219,7 +219,8 @@ public final class Tenants {
 
   /**
    * Imports a tenant from a file that another cluster's {@link #export} wrote for this cluster. Holds one chunk in
-   * memory at a time. Existing data is not changed, so the import can be repeated.
+   * memory at a time. Existing data is not changed, so the import can be repeated. Before you repeat it with a newer
+   * file, check that a dry run lists nothing as {@link TenantImportAnswer#unrevoked}: new values would reach it.
    *
    * @param file not closed by this method
    * @param logKey the source cluster's {@link SpikeClient#logKey}; empty to accept any source

@@ -295,7 +295,7 @@ class TenantMoveIT {
       last = exportChunk(to, "retained", back, last.next());
     }
     assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "mount alias kv/",
-        "tokens", "cipher keys", "rotation debt",
+        "tokens", "rotation debt",
         "system policies");
     assertThat(losses(importChunks(from, export(to, "retained", back), "", true))).containsExactly("mount alias kv/",
         "tenant-held key");

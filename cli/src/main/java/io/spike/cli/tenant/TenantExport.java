@@ -31,8 +31,8 @@ public final class TenantExport extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Command.named("export", "<name>", "Export a tenant to a file that only the destination cluster can decrypt.",
-        "The file contains all secret versions, policies, limits, labels and audit retention settings. It does",
-        "not contain cipher keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
+        "The file contains all secret versions, transit and cipher keys, policies, limits, labels and audit retention",
+        "settings. It has no tokens; the command lists what is left out. Load it with 'spike tenant import'.",
         "The tenant's administrator can also run this. Suspend the tenant first, so that no later writes are missed."
             + "\n\nExample:" + "\n  spike tenant export acme --for @destination.key -o acme.tenant")
         .with(

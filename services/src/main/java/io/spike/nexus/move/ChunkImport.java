@@ -261,7 +261,9 @@ final class ChunkImport {
       if (command instanceof PolicyCommand.WritePolicy && OperatorLockout.isClosedToOperators(view, number)) {
         throw Failure.badRequest(OperatorLockout.POLICY_WRITE_DENIED);
       }
-      return new LogWriter.Authorized(command instanceof TenantEvent.TenantChanged ? SYSTEM : number, caller,
+      boolean isSystemEntry = command instanceof TenantEvent.TenantChanged
+          || command instanceof TenantEvent.CipherKeyImported;
+      return new LogWriter.Authorized(isSystemEntry ? SYSTEM : number, caller,
           command instanceof PolicyCommand.DeletePolicy || command instanceof SecretCommand.DeleteVersions
               || command instanceof SecretCommand.DestroyVersions);
     });

@@ -63,9 +63,6 @@ final class ExportOmissions {
           + "verify the history with 'spike audit verify --removed'"));
     }
     RecordKind.ALL.forEach(kind -> losses.addAll(omissionsOf(kind, hasIssuers, hasIncidents, mounts)));
-    losses
-        .add(new Loss("cipher keys",
-            "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
     if (hasIssuers) {
       losses.add(new Loss("issuers",
           "copy them with " + CONFIG_COMMANDS));

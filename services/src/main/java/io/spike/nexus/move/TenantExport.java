@@ -12,6 +12,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.Prover;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.SecretValueAccess;
@@ -56,7 +57,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports a tenant's secrets, transit keys, policies and history (its log entries, with proofs) as of one point in time, in chunks
+ * Exports a tenant's secrets, keys, policies and history (its log entries, with proofs) as of one point in time, in chunks
  * encrypted for another cluster. Plaintext exists only in this node's memory, a little at a time. Thread-safe.
  */
 public final class TenantExport {
@@ -126,7 +127,8 @@ public final class TenantExport {
         builder.scopes,
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys,
         Optional.of(new Inventory(builder.ranges, builder.manualStates,
-            next.isEmpty() && isSuspendedSince(record, cursor.sequence), withoutHistory)))) {
+            next.isEmpty() && isSuspendedSince(record, cursor.sequence), withoutHistory)),
+        cursor.chunkNumber == 0 ? CipherKeyAccess.of(store).keys(number).copyAll() : List.of())) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
               builder.secretCount, builder.versions,

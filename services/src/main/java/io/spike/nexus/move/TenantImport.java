@@ -139,6 +139,7 @@ public final class TenantImport {
   private void importItems(ChunkImport run) throws Exception {
     new SecretsImport(run, isValidValuesJson).importAll();
     new TransitKeyImport(run).importAll();
+    new MovedCipherKeys(run).importAll();
     new PolicyImport(run).importAll();
     manualItems.compare(run);
     new DescriptionImport(run).importAll();
@@ -147,7 +148,7 @@ public final class TenantImport {
     Inventory inventory = run.chunk.inventory().orElse(null);
     if (inventory == null) {
       String unknown = "release 0.2.0 or earlier wrote the file, so these are unknown: what the source has deleted, metadata of paths "
-          + "without a version, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand";
+          + "without a version, cipher keys, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand";
       // Scripts rely on the success of a first import, which can have missed no deletion.
       if (marks(run).stream().allMatch(run.mark::equals)) {
         run.warn(unknown);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * One tenant's decrypted keys for encryption as a service (the cipher API, like Vault's transit engine): its own, by
- * epoch, and decrypt-only keys imported from a Go SPIKE deployment. Owns them and wipes them on
+ * epoch, and decrypt-only keys imported from Go SPIKE or from another cluster. Owns them and wipes them on
  * close. Thread-safe.
  *
  * <p>Never includes the root key or another tenant's key, so cipher data and store data cannot be decrypted with each
@@ -46,6 +46,16 @@ public final class CipherKeys implements AutoCloseable {
   /** Whether this key was imported. Timing does not depend on the key's bytes. */
   public boolean hasImported(byte[] key) {
     return importedKeys.stream().filter(known -> known.matches(key)).count() > 0;
+  }
+
+  /** Whether this is one of the tenant's own or imported keys. */
+  public boolean has(byte[] key) {
+    return hasImported(key) || ownKeys.values().stream().anyMatch(own -> own.matches(key));
+  }
+
+  /** Copies of all keys, in the reverse of the order in which decryption tries them. The caller wipes them. */
+  public List<byte[]> copyAll() {
+    return Stream.concat(ownKeys.values().stream(), importedKeys.stream()).map(SecretBytes::copy).toList().reversed();
   }
 
   /** AES-256-GCM without AAD under the tenant's newest own key: fresh random nonce, ciphertext, tag. */

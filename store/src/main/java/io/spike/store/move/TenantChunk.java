@@ -3,6 +3,7 @@ package io.spike.store.move;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MetadataFields;
@@ -34,26 +35,33 @@ import java.util.TreeMap;
  *     copied, empty for none
  * @param controls audit retention and key custody, in the last chunk
  * @param inventory empty in a chunk from release 0.2.0 or earlier
+ * @param cipherKeys oldest first, in the first chunk; not copied, empty in a chunk from release 0.4.0 or earlier
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,
     byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls,
-    List<MovedTransitKey> transitKeys, Optional<Inventory> inventory) implements AutoCloseable {
+    List<MovedTransitKey> transitKeys, Optional<Inventory> inventory,
+    List<byte[]> cipherKeys) implements AutoCloseable {
+
+  /** Not a valid secret, so versions that would drop the cipher keys without a report reject the chunk. */
+  private static final io.spike.store.proto.MovedSecret CIPHER_KEYS_MARK = io.spike.store.proto.MovedSecret.newBuilder()
+      .setPath("/").build();
 
   /** A chunk in the format of the first release. */
   public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {
     this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE,
-        List.of(), Optional.empty());
+        List.of(), Optional.empty(), List.of());
   }
 
   @Override
   public void close() {
     secrets.forEach(MovedSecret::wipe);
     transitKeys.forEach(moved -> moved.key().close());
+    cipherKeys.forEach(Crypto::wipe);
   }
 
   /** Protobuf, for the caller to wipe. */
@@ -82,6 +90,10 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
       // Older versions would drop the keys without a report, but they reject a chunk with an empty secret.
       out.addSecretsBuilder();
     }
+    cipherKeys.forEach(key -> out.addCipherKeys(UnsafeByteOperations.unsafeWrap(key)));
+    if (!cipherKeys.isEmpty()) {
+      out.addSecrets(CIPHER_KEYS_MARK);
+    }
     inventory.map(Inventory::toProto).ifPresent(out::setInventory);
     out.addAllSettings(settings.toProto());
     scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.toProto()));
@@ -102,7 +114,9 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
       stream.enableAliasing(true);
       var in = io.spike.store.proto.TenantPart.parseFrom(stream);
       for (var secret : in.getSecretsList()) {
-        if (in.getTransitKeysCount() == 0 || secret.getSerializedSize() > 0) {
+        boolean isMark = (in.getTransitKeysCount() > 0 && secret.getSerializedSize() == 0)
+            || (in.getCipherKeysCount() > 0 && secret.equals(CIPHER_KEYS_MARK));
+        if (!isMark) {
           secrets.add(secret(secret));
         }
       }
@@ -121,6 +135,7 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
       }
       require(scopes.values().stream().allMatch(each -> ScopeEvent.LIMITS.containsAll(each.values().keySet())));
       require(in.getFile().size() == ExportSource.FILE_ID_BYTES && in.getTime() > 0);
+      require(in.getCipherKeysList().stream().allMatch(key -> key.size() == Crypto.KEY_BYTES));
       return new TenantChunk(
           new ExportSource(in.getLogKey(), in.getCheckpoint(), new LogPosition(in.getEpoch(), in.getSequence()),
               in.getTime(), in.getTenant(), in.getFile().toByteArray()),
@@ -129,7 +144,8 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
           TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
           new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()),
           List.copyOf(transitKeys),
-          in.hasInventory() ? Optional.of(Inventory.of(in.getInventory())) : Optional.empty());
+          in.hasInventory() ? Optional.of(Inventory.of(in.getInventory())) : Optional.empty(),
+          in.getCipherKeysList().stream().map(ByteString::toByteArray).toList());
     } catch (IOException | IllegalArgumentException | DecryptionException e) {
       secrets.forEach(MovedSecret::wipe);
       transitKeys.forEach(moved -> moved.key().close());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedSecret.State;
@@ -75,12 +76,25 @@ class TenantExportFormatTest {
     try (TransitKey key = TransitKey.generate(9, 0, false)) {
       byte[] encoded = new TenantChunk(base.source(), 3, true, base.description(), new byte[0], base.secrets(),
           List.of(), base.settings(), base.scopes(), new byte[0], MovedControls.NONE,
-          List.of(new MovedTransitKey("k", key)), Optional.empty()).encode();
+          List.of(new MovedTransitKey("k", key)), Optional.empty(), List.of()).encode();
       assertThat(TenantChunk.decode(encoded).transitKeys()).singleElement()
           .matches(moved -> moved.key().hasSameContentAs(key));
       byte[] asOlderVersionsReadIt = TenantPart.parseFrom(encoded).toBuilder().clearTransitKeys().build().toByteArray();
       assertThatThrownBy(() -> TenantChunk.decode(asOlderVersionsReadIt)).isInstanceOf(DecryptionException.class);
     }
+  }
+
+  @Test
+  void cipherKeysAreNeverDroppedSilently() throws Exception {
+    TenantChunk base = part(2, 10);
+    byte[] key = Crypto.random(Crypto.KEY_BYTES);
+    byte[] encoded = new TenantChunk(base.source(), 0, true, base.description(), new byte[0], base.secrets(), List.of(),
+        base.settings(), base.scopes(), new byte[0], MovedControls.NONE, List.of(), Optional.empty(), List.of(key))
+        .encode();
+    assertThat(TenantChunk.decode(encoded).cipherKeys()).containsExactly(key);
+    assertThat(TenantChunk.decode(encoded).secrets()).hasSameSizeAs(base.secrets());
+    byte[] asOlderVersionsReadIt = TenantPart.parseFrom(encoded).toBuilder().clearCipherKeys().build().toByteArray();
+    assertThatThrownBy(() -> TenantChunk.decode(asOlderVersionsReadIt)).isInstanceOf(DecryptionException.class);
   }
 
   @Test
