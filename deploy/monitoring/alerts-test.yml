@@ -474,17 +474,17 @@ tests:
   - name: a held Secret alerts across a change of leader, but a takeover does not
     interval: 1m
     input_series:
-      - {series: 'spike_sync_failing_secrets{instance="a", namespace="web", reason="VersionDeleted"}', values: '2x5 stale'}
-      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="VersionDeleted"}', values: '_x6 2x10'}
+      - {series: 'spike_sync_failing_secrets{instance="a", namespace="web", reason="SourceOlder"}', values: '2x5 stale'}
+      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="SourceOlder"}', values: '_x6 2x10'}
       - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="NameConflict"}', values: '_x6 1 1 0x10'}
     alert_rule_test:
       - eval_time: 12m
         alertname: SpikeSyncFailing
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: web, reason: VersionDeleted}
+          - exp_labels: {severity: warning, namespace: web, reason: SourceOlder}
             exp_annotations:
               runbook_url: "docs/operations/outage.md#secret-and-access-alerts"
-              summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
+              summary: "2 Kubernetes Secrets are not being updated: SourceOlder"
               description: "See the Events in their namespace, and the sync controller's log."
   - name: the alerts of continuous backup end with their cause
     interval: 1m

@@ -95,9 +95,13 @@ after(async () => {
 test("undelete restores only the latest deletion", async () => {
   const page = await open("deleted", '{"k":"1"}', '{"k":"2"}', '{"k":"3"}');
   await button(page, "Delete version 3").click();
-  await page.getByText("Version 2 becomes current").waitFor();
+  await page.getByText("Clients then no longer find the secret").waitFor();
   await button(page, "Delete version").click();
-  await awaitRow(page, /^2 current/);
+  await awaitRow(page, /^3 deleted/);
+  await assert.rejects(stored("deleted"));
+  await call("secrets/write", { path: `${FOLDER}deleted`, values: { k: "4" } });
+  await page.reload();
+  await awaitRow(page, /^4 current/);
   await confirm(page, "Delete", "Delete secret");
   await page.getByText("This secret is deleted").waitFor();
   await assert.rejects(stored("deleted"));
@@ -105,8 +109,8 @@ test("undelete restores only the latest deletion", async () => {
   await inspect(page, "secret-undelete");
   assert.equal(await page.getByRole("alert").count(), 0);
   await button(page.getByRole("dialog"), "Undelete").click();
-  await page.getByText("Undeleted versions 2, 1").waitFor();
-  assert.equal(await stored("deleted"), '{"k":"2"}');
+  await page.getByText("Undeleted versions 4, 2, 1").waitFor();
+  assert.equal(await stored("deleted"), '{"k":"4"}');
 });
 
 test("metadata can be edited, and a folder shows the expiry", async () => {

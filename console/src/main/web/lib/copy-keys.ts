@@ -10,9 +10,6 @@ import { checkNewPath } from "./paths";
 export async function copyKeys({ from, to, destination }: Pair, keys: string[]): Promise<{ warning?: string }> {
   if (!from) throw new Error("the source does not exist");
   if (!to) checkNewPath(destination);
-  if (to?.newestDeleted) {
-    throw new Error("its newest version is deleted, so it is unclear which keys to keep; undelete or roll back first");
-  }
   // Checked first, so that a refused copy does not count as a read.
   const { may } = await loadCapabilities(destination);
   if (!may("secret put")) throw new Error("you may not write to it");

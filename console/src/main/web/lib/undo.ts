@@ -51,9 +51,8 @@ export async function undelete(steps: Step[]): Promise<number> {
   let restored = 0;
   for (const { path, undelete: versions, current } of steps) {
     try {
-      const { currentVersion } = await api.undeleteVersions({ path, versions, cas: current });
-      // An undelete ignores destroyed versions.
-      if (currentVersion >= Math.max(...versions)) restored++;
+      await api.undeleteVersions({ path, versions, cas: current });
+      restored++;
     } catch (error) {
       if (!(error instanceof ApiError && (error.status === 409 || error.status === 404))) throw error;
     }

@@ -26,7 +26,7 @@ export function RuleDialog({ details: { path }, onChanged, onClose }: SecretDial
     const millis = every ? period(every) : 0;
     const rule = {
       target,
-      keys: keys.split(",").map((key) => key.trim()),
+      keys: (keys || "password").split(",").map((key) => key.trim()),
       userKey,
       length: Number(length),
       everySeconds: millis / 1000,
@@ -57,7 +57,12 @@ export function RuleDialog({ details: { path }, onChanged, onClose }: SecretDial
         </Notice>
       )}
       <div class="filters">
-        <Input label="Keys to rotate, comma-separated" name="keys" required defaultValue="password" />
+        <Input
+          label="Keys to rotate, comma-separated"
+          name="keys"
+          required={!target}
+          placeholder={target && "password"}
+        />
         {target && <Input label="Key with the user" name="userKey" required defaultValue="username" />}
         <Input label="Length" name="length" type="number" required defaultValue="32" />
       </div>

@@ -28,7 +28,6 @@ export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps)
 
 export function DeleteVersion({ details, version, onChanged, onClose }: SecretDialogProps & { version: number }) {
   const { path, currentVersion } = details;
-  const next = details.versions.find((each) => each.state === "live" && each.version !== version)?.version;
   const run = async () => {
     const response = await api.deleteVersions({ path, versions: [version], cas: currentVersion });
     onChanged(withWarning(`Deleted version ${version}`, response));
@@ -36,14 +35,10 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
   return (
     <ActionDialog title={`Delete version ${version}?`} submit="Delete version" danger run={run} onClose={onClose}>
       <p>
-        {version === currentVersion &&
-          (next
-            ? `Version ${next} becomes current, and Vault clients get no value until a new version is written. `
-            : "The secret is left without a version that clients can read. ")}
+        {version === currentVersion && "Clients then no longer find the secret. To undo a write, roll back instead. "}
         You can undelete it for 30 days.
       </p>
       {version === currentVersion && <DeleteExposure path={path} />}
-      {version === currentVersion && next && <RollbackExposure path={path} version={next} />}
       {version === currentVersion && <ConfirmManagedKeys keys={details.managedKeys} />}
     </ActionDialog>
   );
@@ -60,6 +55,7 @@ export function UndeleteVersion(props: SecretDialogProps & { version: number }) 
 function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps & { versions: number[] }) {
   const { path, currentVersion } = details;
   const newest = Math.max(...versions);
+  const becomesCurrent = newest === details.versions[0]?.version;
   const named = `version${versions.length > 1 ? "s" : ""} ${versions.join(", ")}`;
   const run = async () => {
     const response = await api.undeleteVersions({ path, versions, cas: currentVersion });
@@ -67,9 +63,13 @@ function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps &
   };
   return (
     <ActionDialog title={`Undelete ${named}?`} submit="Undelete" run={run} onClose={onClose}>
-      <p>Version {newest > currentVersion ? `${newest} becomes` : `${currentVersion} stays`} current.</p>
+      <p>
+        {becomesCurrent || currentVersion > 0
+          ? `Version ${becomesCurrent ? `${newest} becomes` : `${currentVersion} stays`} current.`
+          : "The newest version stays deleted. To make an older one current, roll back to it afterwards."}
+      </p>
       {newest > currentVersion && <RollbackExposure path={path} version={newest} />}
-      {newest > currentVersion && <ConfirmManagedKeys keys={details.managedKeys} />}
+      {becomesCurrent && <ConfirmManagedKeys keys={details.managedKeys} />}
     </ActionDialog>
   );
 }

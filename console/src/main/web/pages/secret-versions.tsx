@@ -31,7 +31,7 @@ export function Versions(props: SecretProps & { shown: number; onSelect(version:
         {mayRead && isLive && version !== shown && (
           <RowButton label="Select" of={`version ${version}`} onClick={() => props.onSelect(version)} />
         )}
-        {mayRead && isEarlier && opener("Compare", DiffDialog)}
+        {mayRead && isEarlier && details.currentVersion > 0 && opener("Compare", DiffDialog)}
         {mayRead && isEarlier && may("secret put") && opener("Roll back", Rollback, `to version ${version}`)}
         {isLive && may("secret delete") && opener("Delete", DeleteVersion)}
         {restorable && may("secret undelete") && opener("Undelete", UndeleteVersion)}

@@ -135,7 +135,7 @@ function Actions(secret: SecretProps) {
       ],
       ["Compare and promote", CompareSecret, isLive && may("secret put") && !secret.details.path.endsWith("/")],
       ["Move", MoveDialog, isLive && may("secret get") && may("secret delete")],
-      ["Delete", DeleteSecret, isLive && may("secret delete")],
+      ["Delete", DeleteSecret, secret.details.versions.some(({ state }) => state === "live") && may("secret delete")],
       ["Undelete", UndeleteSecret, !isLive && may("secret undelete") && lastDeleted(secret.details).length > 0],
     ] as const
   ).filter(([, , isOffered]) => isOffered);

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -12,10 +13,27 @@ import java.util.regex.Pattern;
 public record DeletionId(String value) {
 
   private static final Pattern REQUEST_ID = Pattern.compile("deletion-([0-9a-f]{12})-.+");
+  /** The other four digits are a checksum of the folder, too short to reveal its name. */
+  private static final int RANDOM_DIGITS = 8;
   private static final String REASON = "deletion ";
 
   public static DeletionId random() {
     return new DeletionId(UUID.randomUUID().toString().substring(24));
+  }
+
+  /** A random ID that {@link #isOfFolder} recognizes. */
+  public static DeletionId randomForFolder(String prefix) {
+    return forFolder(random().value.substring(0, RANDOM_DIGITS), prefix);
+  }
+
+  /** Whether it came from {@link #randomForFolder} with this prefix. */
+  public boolean isOfFolder(String prefix) {
+    return value.length() > RANDOM_DIGITS && equals(forFolder(value.substring(0, RANDOM_DIGITS), prefix));
+  }
+
+  private static DeletionId forFolder(String random, String prefix) {
+    return new DeletionId(
+        random + UUID.nameUUIDFromBytes((random + prefix).getBytes(StandardCharsets.UTF_8)).toString().substring(32));
   }
 
   public static Optional<DeletionId> fromRequestId(String requestId) {

@@ -8,7 +8,8 @@ public final class Headers {
 
   /**
    * Request header: the idempotency key, so that a retry through any node takes effect once; see {@link
-   * Validation#requestId}. The node generates one if it is absent, and every response carries it.
+   * Validation#requestId}. The node generates one if it is absent, and every response carries it. On the routes that
+   * Go SPIKE has too, it also selects the native rules for versions and new paths.
    */
   public static final String REQUEST_ID = "X-Spike-Request-Id";
 

@@ -27,18 +27,16 @@ public record ListKeysResponse(List<SecretKeys> secrets, String next, boolean co
    * A secret with the top-level key names of its current version.
    *
    * @param path the full path
-   * @param deleted whether it has no live version
+   * @param deleted whether it has no current version
    * @param version the current version; 0 if the secret is deleted or its keys are hidden
    * @param keys sorted; if the request has words, only the names that contain one
    * @param keysHidden whether the caller may not see the key names
    * @param readable whether the caller may also read the values
    * @param managedKeys the keys that a rotation rule writes; empty if the keys are hidden
-   * @param newestDeleted whether a newer version is deleted, so that Vault clients get no values
    */
   @Json
   public record SecretKeys(String path, @OmitEmpty boolean deleted, long version, List<String> keys,
-      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys,
-      @OmitEmpty boolean newestDeleted) {
+      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys) {
 
     public SecretKeys {
       keys = List.copyOf(keys);

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A secret's own metadata.
  *
- * @param currentVersion the version that a get reads by default; 0 if none is live
- * @param newestVersion the version that Vault clients read, even if it is deleted
+ * @param currentVersion the version that a get reads by default; 0 if the newest one is deleted or has expired
+ * @param newestVersion the highest version, even if it is deleted
  * @param settings without the defaults of the tenant and the cluster
  * @param secret its attributes, revision and timestamps
  * @param err null on success

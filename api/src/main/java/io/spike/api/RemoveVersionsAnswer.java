@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param currentVersion the version that a get reads by default; 0 for none
  * @param err null on success
- * @param warning set if a number is above the newest version or the change affects keys that a rotation rule manages
+ * @param warning set if the change affects keys that a rotation rule manages
  */
 @Json
 public record RemoveVersionsAnswer(long currentVersion, @Nullable ErrorCode err, @OmitEmpty String warning) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * /v1/secrets/details}.
  *
  * @param path the secret's path
- * @param currentVersion the version that a get reads by default; 0 if none is live
+ * @param currentVersion the version that a get reads by default; 0 if the newest one is deleted or has expired
  * @param maxVersions how many versions are kept
  * @param createdTime when the secret was created
  * @param updatedTime when it last changed

@@ -26,24 +26,21 @@ public final class Validation {
     return checkText("path", path, Limits.MAX_PATH_BYTES);
   }
 
-  /**
-   * The further rules for the path of a secret that does not exist yet. Leading, trailing and doubled slashes are
-   * valid, because Go SPIKE's clients may use them.
-   */
+  /** The further rules for the path of a secret that does not exist yet. */
   public static @Nullable String newSecretPath(String path) {
+    return ("/" + path + "/").contains("//")
+        ? "the path of a new secret must not start or end with a slash, or contain '//'; remove the extra slash"
+        : newGoSecretPath(path);
+  }
+
+  /** Like {@link #newSecretPath}, but allows leading, trailing and doubled slashes, as Go SPIKE does. */
+  public static @Nullable String newGoSecretPath(String path) {
     for (int i = 0; i < path.length(); i++) {
       if (isBlank(path.charAt(i))
           && (i == 0 || i == path.length() - 1 || path.charAt(i - 1) == '/' || path.charAt(i + 1) == '/'))
         return "the path of a new secret must not have white space at either end or next to a slash; remove it";
     }
     return null;
-  }
-
-  /** Like {@link #newSecretPath}, for a path that follows a slash in a URL of the Vault API. */
-  public static @Nullable String newVaultSecretPath(String path) {
-    return ("/" + path).contains("//")
-        ? "the path of a new secret must not contain '//', which Vault clients cannot address; remove the extra slash"
-        : newSecretPath(path);
   }
 
   /** Includes the zero-width characters that come with text copied from a web page, a chat or the start of a file. */

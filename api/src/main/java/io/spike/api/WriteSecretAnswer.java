@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the new version number
  * @param lostKeys keys of the previous version that the new one lacks; empty if the caller may not read the secret
- * @param missingKeys keys that a patch was to remove but that did not exist; empty if the caller may not read the
+ * @param missingKeys keys that a JSON merge patch was to remove but that did not exist; empty if the caller may not read the
  *     secret
  * @param neighbours existing, visible secrets whose paths differ only in slashes; set only if this write created the
  *     secret

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param path as sent, not validated here
  * @param values the new version's values, or in a patch those to set; null for none
  * @param patch whether to keep the keys that {@code values} does not name
- * @param removedKeys the keys that a patch removes; otherwise empty
+ * @param removedKeys the keys that a patch removes; otherwise empty. A missing one is an error, if the caller may see
+ *     key names
  * @param cas the version that must be current, 0 for none; empty for no check
  */
 @Json(required = "path")

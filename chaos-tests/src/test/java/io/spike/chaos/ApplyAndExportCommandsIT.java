@@ -259,7 +259,7 @@ class ApplyAndExportCommandsIT {
     client.put(path, null);
     client.delete(path, List.of(2L));
 
-    assertThat(spike("apply -f " + exported).orFail().out()).isEqualTo(path + " configured\n");
+    assertThat(spike("apply -f " + exported).orFail().out()).isEqualTo(path + " created\n");
     try (ReadJsonResponse stored = client.readJson(path, 3)) {
       assertThat(stored.data()).asString().isEqualTo(json);
     }

@@ -87,15 +87,17 @@ class ReadmeCommandsIT {
     run("secret", "put", path, "v=1");
     run("secret", "put", path, "v=2");
     assertThat(run("secret", "delete", path)).isEqualTo("OK\n");
-    assertThat(run("secret", "get", path, "v")).isEqualTo("1\n");
+    assertThat(Spike.runIn(home, "", "secret", "get", path).status()).isEqualTo(NOT_FOUND);
+    assertThat(run("secret", "get", path, "v", "--version", "1")).isEqualTo("1\n");
     assertThat(Spike.runIn(home, "", "secret", "get", path, "--version", "2").status()).isEqualTo(NOT_FOUND);
-    assertThat(run("secret", "metadata", "get", path)).contains("Current Version : 1", "Version 2:", "Deleted:");
+    assertThat(run("secret", "metadata", "get", path)).contains("Current Version : 0", "Version 2:", "Deleted:");
     assertThat(run("secret", "undelete", path, "--versions", "2")).isEqualTo("OK\n");
     assertThat(run("secret", "get", path, "v")).isEqualTo("2\n");
     assertThat(run("secret", "metadata", "get", path)).contains("Current Version : 2").doesNotContain("Deleted:");
     assertThat(run("secret", "destroy", path, "--versions", "2")).isEqualTo("OK\n");
     assertThat(Spike.runIn(home, "", "secret", "undelete", path, "--versions", "2").status()).isEqualTo(NOT_FOUND);
-    assertThat(run("secret", "get", path, "v")).isEqualTo("1\n");
+    assertThat(Spike.runIn(home, "", "secret", "get", path).status()).isEqualTo(NOT_FOUND);
+    assertThat(run("secret", "get", path, "v", "--version", "1")).isEqualTo("1\n");
   }
 
   @Test

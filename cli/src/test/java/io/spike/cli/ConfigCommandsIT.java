@@ -51,7 +51,7 @@ class ConfigCommandsIT {
                 ---
                 - {kind: Audit, tenant: code, accessDays: 90, recording: full}
                 - {kind: NonSecretKeys, tenant: code, keys: [b, a]}
-                - {kind: Rotation, tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
+                - {kind: Rotation, keys: [password], tenant: code, name: db, window: '01:00-02:00', derivedKeys: [{key: url, template: 'x:{{password|url}}'}]}
                 """)
             .replace("\n", "\r\n");
     assertThat(run(4, "apply", files)).contains("Made 10 of 11", "tenants/code/db does not exist");
@@ -85,7 +85,7 @@ class ConfigCommandsIT {
         - {kind: Tenant, name: code}
         - {kind: Audit, tenant: code}
         - {kind: NonSecretKeys, tenant: code}
-        - {kind: Rotation, tenant: code, name: db}
+        - {kind: Rotation, keys: [password], tenant: code, name: db}
         - {kind: TransitKey, tenant: code, name: sops, derived: true}
         """;
     run(0, "apply --prune --tenant code --yes", defaults);

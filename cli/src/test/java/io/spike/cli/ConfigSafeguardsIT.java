@@ -101,12 +101,12 @@ class ConfigSafeguardsIT {
         "secret put tenants/handover/app url=x");
     config(0, "apply", rule("handover", "a"));
     String release = "secret rotation set tenants/handover/a --remove-derived ";
-    String moved = rule("handover", "b") + "- {kind: Rotation, tenant: handover, name: a}";
+    String moved = rule("handover", "b") + "- {kind: Rotation, keys: [password], tenant: handover, name: a}";
     assertThat(config(5, "plan --prune --tenant handover", rule("handover", "b"))).contains(release);
     assertThat(config(5, "plan", moved)).contains(release, "tenants/handover/app#url");
     nexus.run(release + "tenants/handover/app#url");
     config(0, "apply", moved);
-    config(0, "apply", "- {kind: Rotation, tenant: handover, name: b}\n" + rule("handover", "a"));
+    config(0, "apply", "- {kind: Rotation, keys: [password], tenant: handover, name: b}\n" + rule("handover", "a"));
   }
 
   @Test
@@ -145,7 +145,7 @@ class ConfigSafeguardsIT {
 
   @Test
   void failsIfAnOlderNodeIgnoresFieldsOfARule() throws Exception {
-    nexus.run("secret put tenants/older/a password=x", "secret rotation set tenants/older/a");
+    nexus.run("secret put tenants/older/a password=x", "secret rotation set tenants/older/a --key password");
     try (FakeNexus older = FakeNexus.started()) {
       stub(older, AuthEndpoints.WHOAMI.target(), WhoAmIAnswer.class, nexus.admin.whoAmI());
       stub(older, TenantEndpoints.LIST_TENANTS.target(), TenantAnswer.class,
@@ -157,7 +157,7 @@ class ConfigSafeguardsIT {
       stub(older, Routes.SECRETS_ROTATION, RotationResponse.class,
           new RotationResponse(rules.rotations().getFirst(), null));
       for (String files : List.of(rule("older", "a"),
-          "{kind: Rotation, tenant: older, name: a, window: '01:00-02:00'}")) {
+          "{kind: Rotation, keys: [password], tenant: older, name: a, window: '01:00-02:00'}")) {
         assertThat(run(older.shell(), ExitCode.UNAVAILABLE, "apply", files)).contains("Upgrade the cluster")
             .doesNotContain("updated");
       }
@@ -233,7 +233,7 @@ class ConfigSafeguardsIT {
   }
 
   private static String rule(String tenant, String name) {
-    return "- {kind: Rotation, tenant: %s, name: %s, derivedKeys: [{path: app, key: url, template: '{{password|url}}'}]}\n"
+    return "- {kind: Rotation, keys: [password], tenant: %s, name: %s, derivedKeys: [{path: app, key: url, template: '{{password|url}}'}]}\n"
         .formatted(tenant, name);
   }
 }

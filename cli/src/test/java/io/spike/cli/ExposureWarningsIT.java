@@ -23,8 +23,7 @@ class ExposureWarningsIT {
   void deletingExposedValuesWarns(String name, String command, RealNexus nexus) {
     String folder = "tenants/warned/" + name;
     String put = "secret put " + folder + "/db --generate k";
-    // The exposed version is neither the oldest nor the newest.
-    nexus.run(put, put, put, "secret delete " + folder + "/db", "secret put " + folder + "/unread --generate k");
+    nexus.run(put, put, "secret put " + folder + "/unread --generate k");
     nexus.expose(name, folder + "/db");
 
     assertThat(nexus.run("secret " + command.formatted(folder)).err()).containsOnlyOnce(EXPOSED)
@@ -38,10 +37,8 @@ class ExposureWarningsIT {
     nexus.expose("restored", path);
     nexus.run("secret put " + path + " --generate k");
 
-    for (String command : List.of("delete %s", "rollback %s -v 1")) {
-      assertThat(nexus.run("secret " + command.formatted(path)).err()).contains("the restored values " + EXPOSED)
-          .doesNotContain("the deleted values");
-    }
+    assertThat(nexus.run("secret rollback " + path + " -v 1").err()).contains("the restored values " + EXPOSED)
+        .doesNotContain("the deleted values");
     assertThat(nexus.run("secret delete " + path + " -v 1").err()).doesNotContain("exposed");
     assertThat(nexus.run("secret delete " + path + " --all", "secret undelete " + path).err()).contains(EXPOSED);
   }

@@ -55,16 +55,18 @@ class FakeNexusContractIT {
     expect("secret put a host=h user=u k=v");
     expect("""
         secret put a k=v | 0 | version 2 drops these keys of the previous version: host, user
-        secret put a/ k=v | 0 | another secret has a path that differs
+        secret put a/ k=v | 1 | remove the extra slash
         secret get /a | 4 | did you mean 'a'?
-        secret patch a --remove pasword | 0 | keys to remove were not found: pasword
+        secret patch a --remove pasword | 4 | the key to remove does not exist
+        secret patch a --remove k j=v
         secret put a k=v --cas 9 | 5 | Check-and-set failed: the current version is 3
         secret delete a --cas 9 | 5 | the current version is 3
         secret undelete a -v 1 --cas 9 | 5 | the current version is 3
         secret destroy a --all --cas 9 | 5 | the current version is 3
-        secret delete a | 0 | the current version is now 2
-        secret copy a b --dry-run | 0 | the newest version of a is deleted, so version 2 is used
+        secret delete a | 0 | the secret now has no current version
+        secret copy a b --dry-run | 4 | a has no current version
         secret rollback a -v 3 | 4 | Version 3 of a does not exist or is not readable
+        secret rollback a -v 2
         secret get --paths a c | 4 | Resource not found: c
         secret metadata put b --cas-required true
         secret copy a b | 5 | b (metadata only)

@@ -21,12 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManagedKeysIT {
   private static final String WARNING = "a rotation rule manages";
 
-  /** Creates {@code db} with a rule, whose third version is deleted, and {@code other}. Returns their folder. */
+  /** Creates {@code db} with a rule and two versions, and {@code other}. Returns their folder. */
   private static String createSecrets(RealNexus nexus) {
     String at = "tenants/managed-" + UUID.randomUUID() + "/";
     nexus.run("secret put " + at + "other password=other", "secret put " + at + "db password=one",
-        "secret put " + at + "db password=two", "secret put " + at + "db password=three",
-        "secret delete " + at + "db", "secret rotation set " + at + "db --key password");
+        "secret put " + at + "db password=two", "secret rotation set " + at + "db --key password");
     return at;
   }
 
@@ -40,7 +39,7 @@ class ManagedKeysIT {
   @ParameterizedTest
   @ValueSource(strings = {"secret put @db password=x", "secret put @db password=x --label a=b",
       "secret patch @db --generate password", "secret patch @db --remove password", "secret rollback @db -v 1",
-      "secret delete @db", "secret undelete @db -v 3", "secret destroy @db --all", "secret delete -r @",
+      "secret delete @db", "secret destroy @db --all", "secret delete -r @",
       "secret copy @other @db --overwrite", "secret move @other @db --overwrite", "apply --prune -f FILE"})
   void changeNeedsConfirmation(String template, RealNexus nexus, @TempDir Path directory) throws IOException {
     String at = createSecrets(nexus);

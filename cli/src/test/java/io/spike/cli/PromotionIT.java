@@ -72,13 +72,12 @@ class PromotionIT {
   }
 
   @Test
-  void deletedNewestVersionIsNeitherEqualNorOverwritten() {
+  void secretWithDeletedNewestVersionIsMissing() {
     put("a/web", "{'k':'1','flag':'on'}");
     put("b/web", "{'k':'1','flag':'on'}");
     put("b/web", "{'k':'2'}");
     admin("secret delete @/b/web", ExitCode.OK);
-    assertThat(admin("secret diff -r @/a @/b", ExitCode.INCOMPLETE)).contains("newest version of @/b/web is deleted");
-    assertThat(admin("secret copy @/a/web @/b/web --key flag", ExitCode.CONFLICT)).contains("undelete", "rollback");
+    assertThat(admin("secret diff -r @/a @/b", ExitCode.CHANGES)).contains("missing");
     admin("secret rollback @/b/web --version 1", ExitCode.OK);
     admin("secret copy @/a/web @/b/web --key flag", ExitCode.OK);
   }

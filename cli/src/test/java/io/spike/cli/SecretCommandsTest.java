@@ -318,8 +318,8 @@ class SecretCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'secret\n', secret", "secret, secret", "'secret\n\n', 'secret\n\n'", "'secret\r\n', secret", "'', ''",
-      "'\n', ''", "'two\nlines\n', 'two\nlines\n'", "'two\r\nlines\r\n', 'two\r\nlines\r\n'",
+  @CsvSource({"'secret\n', secret", "secret, secret", "'secret\n\n', 'secret\n\n'", "'secret\r\n', secret",
+      "'two\nlines\n', 'two\nlines\n'", "'two\r\nlines\r\n', 'two\r\nlines\r\n'",
       "'two\nlines', 'two\nlines'"})
   void trailingNewlineIsStrippedOnlyFromSingleLine(String input, String value) {
     nexus.respond(WRITE, 200, WRITTEN);
@@ -330,7 +330,7 @@ class SecretCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"secret\n", "secret\r\n", "\n", "", "secret", "two\nlines\n",
+  @ValueSource(strings = {"secret\n", "secret\r\n", "\n", "secret", "two\nlines\n",
       "-----BEGIN KEY-----\nab==\n-----END KEY-----\n"})
   void rawValueRoundTripsExactly(String value, @TempDir Path directory) throws IOException {
     String json = value.replace("\n", "\\n").replace("\r", "\\r");
@@ -399,8 +399,6 @@ class SecretCommandsTest {
     assertThat(shell.run("secret put a k=canary").err()).isEmpty();
     shell.terminal = true;
     assertThat(shell.run("secret put a k=canary").err()).contains("command line").doesNotContain("canary");
-    assertThat(shell.run("secret put a k=-").err()).isEqualTo(
-        "spike: standard input was empty, so 'k' is empty; use --literal to store a dash\n");
     shell.input = "canary".getBytes(UTF_8);
     assertThat(shell.run("secret put a k=-").err()).isEmpty();
   }
@@ -412,7 +410,8 @@ class SecretCommandsTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("SPIKE_NO_ARGV_SECRETS=true forbids").doesNotContain("canary").hasLineCount(1);
     nexus.respond(WRITE, 200, WRITTEN);
-    assertThat(shell.run("secret put a k=-").exitCode()).isEqualTo(ExitCode.OK);
+    shell.input = "canary".getBytes(UTF_8);
+    assertThat(shell.run("secret put a k=- empty=").exitCode()).isEqualTo(ExitCode.OK);
   }
 
   @ParameterizedTest
@@ -452,13 +451,6 @@ class SecretCommandsTest {
             """));
   }
 
-  @Test
-  void patchReportsMissingKeys() {
-    nexus.respond(WRITE, 200, "{'version':3,'lostKeys':[],'missingKeys':['pasword'],'neighbours':[]}");
-    assertThat(shell.run("secret patch a --remove pasword")).isEqualTo(new Result(ExitCode.OK, "OK\n",
-        "spike: keys to remove were not found: pasword\n"));
-  }
-
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       secret put a k=v --cas 6            | /v1/secrets/write    | {'path':'a','values':{'k':'v'},'cas':6}
@@ -478,8 +470,7 @@ class SecretCommandsTest {
   @Test
   void deleteReportsNewCurrentVersion() {
     nexus.respond(DELETE, 200, "{'currentVersion':1}").respond(DESTROY, 200, "{'currentVersion':0}");
-    assertThat(shell.run("secret delete a").err()).startsWith("spike: the current version is now 1\n")
-        .contains("Vault clients get 404 if");
+    assertThat(shell.run("secret delete a -v 2").err()).isEqualTo("spike: the current version is now 1\n");
     assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
   }
 

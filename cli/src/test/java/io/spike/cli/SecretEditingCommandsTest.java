@@ -158,14 +158,6 @@ class SecretEditingCommandsTest {
   }
 
   @Test
-  void copyWarnsIfNewestVersionIsDeleted() {
-    nexus.respond(READ_METADATA + " {'path':'a/x'}", 200, "{'currentVersion':3,'newestVersion':4}");
-
-    assertThat(shell.run("secret copy -r a b --dry-run").err())
-        .contains("the newest version of a/x is deleted, so version 3 is used").doesNotContain("a/y");
-  }
-
-  @Test
   void moveKeepsSourceIfDestinationChangesConcurrently() {
     secret("b/x", 1, "{'n':1.10}", "{}");
     nexus.onRequest(request -> {
@@ -355,7 +347,8 @@ class SecretEditingCommandsTest {
     nexus.respond(Routes.SECRETS_NAMES, 200,
         "{'names':[{'path':'a/expired','deleted':true},{'path':'a/gone','deleted':true}],'next':''}")
         .respond(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")
-        .respond(Routes.SECRETS_DETAILS + " {'path':'a/gone'}", 200, "{'versions':[{'version':1,'state':'deleted'}]}");
+        .respond(Routes.SECRETS_DETAILS + " {'path':'a/gone'}", 200, "{'versions':[{'version':1,'state':'deleted'}]}")
+        .respond(Routes.SECRETS_UNDO_PLAN, 200, "{'steps':[],'checked':2,'next':''}");
 
     assertThat(shell.run("secret delete -r a --yes").out()).isEqualTo("deleted a/expired\n");
   }

@@ -1,11 +1,22 @@
 package io.spike.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.PutPolicyRequest;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeException;
+import io.spike.store.cluster.FeatureLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,20 +53,153 @@ class SecretMistakesIT {
     String path = "mistyped/" + command;
     nexus.run("secret put " + path + " a=1", "secret put " + path + " a=2", "secret delete " + path + " -v 1");
     String change = "secret " + command + " " + path + " -v ";
+    String before = nexus.admin.details(path).versions().toString();
 
-    assertThat(nexus.run(change + "1,3,9").err()).contains("versions 3, 9 do not exist");
-    assertThat(nexus.run("secret destroy " + path + " -v 9").err()).contains("version 9 does not exist");
-    assertThat(nexus.run("secret destroy " + path + " -v 1,2").err()).doesNotContain("not exist");
+    assertThat(fail(nexus, ExitCode.NOT_FOUND, change + "1,2,3,9")).contains("versions 3, 9");
+    assertThat(nexus.admin.details(path).versions()).hasToString(before);
+    assertThatThrownBy(() -> nexus.admin.destroy(path, List.of(9L))).hasMessageContaining("version 9");
+    nexus.run("secret destroy " + path + " -v 1", "secret destroy " + path + " -v 1", "secret delete " + path + " -v 1");
+    nexus.callVault("POST", "secret/" + command + "/" + path, "{'versions':[9]}");
   }
 
   @Test
-  void retryStillReportsSkippedVersion(RealNexus nexus) {
-    nexus.run("secret put mistyped/retried a=1");
-    String destroy = "secret destroy mistyped/retried -v 2 --request-id " + UUID.randomUUID();
+  void undeleteOfDestroyedVersionRestoresNothing(RealNexus nexus) {
+    nexus.run("secret put mistyped/gone a=1", "secret put mistyped/gone a=2", "secret delete mistyped/gone --all",
+        "secret destroy mistyped/gone -v 2");
 
-    assertThat(nexus.run(destroy, "secret put mistyped/retried a=2", destroy).err())
-        .contains("version 2 does not exist");
-    assertThat(nexus.run("secret get mistyped/retried a").out()).startsWith("2");
+    assertThat(fail(nexus, ExitCode.NOT_FOUND, "secret undelete mistyped/gone -v 1,2")).contains("version 2");
+    fail(nexus, ExitCode.NOT_FOUND, "secret get mistyped/gone -v 1");
+  }
+
+  @Test
+  void removingMisspelledKeyChangesNothing(RealNexus nexus) {
+    nexus.run("secret put mistyped/key user=a password=b");
+    String remove = "secret patch mistyped/key --remove password --request-id " + UUID.randomUUID();
+
+    fail(nexus, ExitCode.NOT_FOUND, "secret patch mistyped/key user=c --remove pasword");
+    assertThat(nexus.admin.readMetadata("mistyped/key").currentVersion()).isOne();
+    nexus.run(remove, remove);
+
+    // The refusal would reveal key names to a caller who may only write.
+    nexus.admin.putPolicy(new PutPolicyRequest("blind-writer", "^spiffe://spike\\.ist/blind-writer$",
+        "^mistyped/key$", List.of("write"), OptionalLong.empty()));
+    assertThat(nexus.shell("blind-writer").run("secret patch mistyped/key --remove pasword").exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n"})
+  void emptyInputKeepsPassword(String input, RealNexus nexus, @TempDir Path directory) throws IOException {
+    String path = "empty/" + input.length();
+    nexus.run("secret put " + path + " password=kept");
+    Path file = Files.writeString(directory.resolve("password"), input);
+    for (String value : List.of("-", "@" + file)) {
+      Shell shell = nexus.shell();
+      shell.input = input.getBytes(UTF_8);
+      assertThat(shell.run("secret patch " + path + " password=" + value).exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+    assertThat(nexus.run("secret get " + path + " password").out()).startsWith("kept");
+    nexus.run("secret patch " + path + " password=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slash/db/", "/slash/db", "slash//db"})
+  void newPathWithEmptySegmentIsRefused(String path, RealNexus nexus) {
+    assertThat(fail(nexus, ExitCode.USAGE, "secret put " + path + " a=b")).contains("extra slash");
+    assertThatThrownBy(() -> nexus.admin.put(path, null)).hasMessageContaining("extra slash");
+    fail(nexus, ExitCode.NOT_FOUND, "secret get " + path);
+  }
+
+  @Test
+  void bindingStaysWhileEarlierValuesRemain(RealNexus nexus) {
+    String bind = " --type workload --spiffe-id spiffe://spike.ist/";
+    nexus.run("secret put bound/key k=1" + bind + "shop");
+    assertThat(fail(nexus, ExitCode.USAGE, "secret put bound/key k=2" + bind + "blog")).contains("secret destroy");
+
+    // Version 1 is dropped, but its value is still stored.
+    nexus.run("secret metadata put bound/key --max-versions 1", "secret put bound/key k=2");
+    fail(nexus, ExitCode.USAGE, "secret metadata put bound/key" + bind + "blog");
+    fail(nexus, ExitCode.USAGE, "secret metadata put bound/key --type raw");
+    assertThat(nexus.admin.readMetadata("bound/key").secret().attributes().spiffeId()).endsWith("/shop");
+
+    nexus.run("secret destroy bound/key -v 1", "secret metadata put bound/key" + bind + "blog");
+    nexus.run("secret destroy bound/key --all", "secret put bound/key k=3" + bind + "shop");
+  }
+
+  @Test
+  void rotationRuleNeedsTargetOrKey(RealNexus nexus, @TempDir Path directory) throws IOException {
+    nexus.run("secret put unnamed/db username=app password=real");
+    Path file = Files.writeString(directory.resolve("rule.yaml"), "{kind: Rotation, name: unnamed/db}");
+
+    assertThat(fail(nexus, ExitCode.USAGE, "secret rotation set unnamed/db --every 30d")).contains("--target", "--key");
+    assertThat(fail(nexus, ExitCode.USAGE, "config apply -f " + file)).contains("target", "keys");
+    assertThat(nexus.admin.details("unnamed/db").rotation()).isNull();
+
+    nexus.run("secret rotation set unnamed/db --target db", "secret rotation set unnamed/db --every 30d");
+    fail(nexus, ExitCode.USAGE, "secret rotation set unnamed/db --target=");
+    nexus.run("secret rotation set unnamed/db --target= --key password", "secret rotation set unnamed/db --every 7d");
+    Files.writeString(file, nexus.run("config export --kind Rotation").out());
+    nexus.run("config plan -f " + file, "secret rotation delete unnamed/db");
+  }
+
+  @Test
+  void undeleteRestoresAllOfRepeatedDeletion(RealNexus nexus) {
+    nexus.run("secret put resumed/old k=v", "secret delete -r resumed --yes");
+    nexus.run("secret put resumed/a k=v", "secret put resumed/b k=v", "secret put resumed/c k=v");
+    Shell interrupted = nexus.shell("resumed-deleter");
+    nexus.admin.putPolicy(new PutPolicyRequest("resumed-read", "^spiffe://spike\\.ist/resumed-deleter$",
+        "^resumed/.*$", List.of("read", "list"), OptionalLong.empty()));
+    nexus.admin.putPolicy(new PutPolicyRequest("resumed-write", "^spiffe://spike\\.ist/resumed-deleter$",
+        "^resumed/a$", List.of("write"), OptionalLong.empty()));
+    Shell.Result first = interrupted.run("secret delete -r resumed --yes");
+    assertThat(first.out()).contains("deleted resumed/a").doesNotContain("resumed/b");
+
+    nexus.run("secret delete -r resumed --yes", "secret undelete -r resumed --yes");
+
+    assertThat(nexus.run("secret list resumed/").out()).contains("resumed/a", "resumed/b", "resumed/c")
+        .doesNotContain("resumed/old");
+  }
+
+  @Test
+  void tenantRestoreDoesNotPublishRetiredVersion(RealNexus nexus) {
+    String path = "tenants/retiring/db";
+    nexus.run("tenant create retiring", "secret put " + path + " k=leaked", "secret put " + path + " k=new",
+        "secret delete " + path);
+    nexus.admin.readMetadata(path);
+    String deletedAt = String.valueOf(nexus.admin.position());
+
+    nexus.run("secret put " + path + " k=later", "tenant restore retiring --as-of " + deletedAt + " --yes");
+
+    fail(nexus, ExitCode.NOT_FOUND, "secret get " + path);
+    nexus.run("secret get " + path + " -v 1");
+  }
+
+  @Test
+  void upgradeCheckListsDeletedNewestVersions(@TempDir Path directory) throws Exception {
+    try (RealNexus nexus = RealNexus.atFeatureLevel(directory, FeatureLevel.NO_VERSION_FALLBACK - 1)) {
+      nexus.run("tenant create open", "tenant create private");
+      for (String path : List.of("undone", "zz", "tenants/open/undone", "tenants/private/hidden", "later")) {
+        nexus.run("secret put " + path + " k=1", "secret put " + path + " k=2");
+        if (!path.equals("later"))
+          nexus.run("secret delete " + path);
+      }
+      nexus.run("tenant update private --closed true");
+      nexus.upgradeWithHold();
+
+      assertThat(nexus.shell().run("operator upgrade check").out()).contains("deleted-newest-version", "rollback undone -v 1",
+          "rollback zz -v 1", "rollback tenants/open/undone -v 1", "its pilot").doesNotContain("hidden", "later");
+
+      nexus.run("secret rollback undone -v 1", "secret delete zz --all", "operator upgrade finalize --force --yes",
+          "secret delete later");
+      assertThat(nexus.shell().run("operator upgrade check").out()).contains("rollback tenants/open/undone")
+          .doesNotContain("rollback undone", "zz", "later");
+    }
+  }
+
+  /** Returns the error output. */
+  private static String fail(RealNexus nexus, int exitCode, String command) {
+    Shell.Result result = nexus.shell().run(command);
+    assertThat(result.exitCode()).as("%s: %s", command, result).isEqualTo(exitCode);
+    return result.err();
   }
 
   @Test
@@ -86,15 +230,33 @@ class SecretMistakesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"delete", "destroy"})
-  void removingNewestVersionReportsWhatVaultClientsGet(String verb, RealNexus nexus) {
-    String path = "undo/" + verb;
-    String rollback = "secret rollback " + path + " -v 1";
-    nexus.run("secret put " + path + " k=good", "secret put " + path + " k=typo");
+  void removedNewestVersionIsNotFound(String verb, RealNexus nexus) {
+    String path = "retired-" + verb + "/db";
+    nexus.run("secret put " + path + " k=leaked", "secret put " + path + " k=new");
+    assertThat(nexus.run("secret " + verb + " " + path + " -v 2").err()).contains("no current version");
+    nexus.admin.readMetadata(path);
+    String deletedAt = String.valueOf(nexus.admin.position());
 
-    assertThat(nexus.run("secret " + verb + " " + path + " -v 2").err()).contains("Vault clients get 404", rollback);
+    for (String command : List.of("secret get %s", "secret get %s --as-of " + deletedAt, "secret patch %s a=b",
+        "secret copy %s retired-copy/db", "secret copy %s retired-copy/db --key k")) {
+      fail(nexus, ExitCode.NOT_FOUND, command.formatted(path));
+    }
+    assertThatThrownBy(() -> nexus.admin.get(path)).isInstanceOfSatisfying(SpikeException.class,
+        e -> assertThat(e.kind()).isEqualTo(SpikeException.Kind.NOT_FOUND));
+    assertThat(nexus.shell().run("export retired-" + verb + "/").out()).doesNotContain("leaked");
     assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").statusCode()).isEqualTo(404);
-    nexus.run(rollback);
-    assertThat(nexus.sendVault("GET", "secret/data/" + path, "", "").body()).contains("good");
-    assertThat(nexus.run("secret " + verb + " " + path + " -v 1").err()).doesNotContain("404");
+    // Go SPIKE's clients send none of our headers.
+    assertThat(nexus.sendVault("POST", "store/secrets?action=get", "{'path':'" + path + "'}", "").body())
+        .contains("leaked");
+
+    // Neither goes on to the older version.
+    nexus.run("secret delete " + path);
+    fail(nexus, ExitCode.NOT_FOUND, "secret destroy " + path + " -v 0");
+    nexus.run("secret delete -r retired-" + verb + " --yes");
+    fail(nexus, ExitCode.NOT_FOUND, "secret get " + path + " -v 1");
+    nexus.run("secret undelete -r retired-" + verb + " --yes");
+    fail(nexus, ExitCode.NOT_FOUND, "secret get " + path);
+    assertThat(nexus.run("secret rollback " + path + " -v 1", "secret get " + path).out()).contains("leaked");
+    assertThat(nexus.run("secret delete " + path, "secret undelete " + path).err()).contains("is now 3");
   }
 }

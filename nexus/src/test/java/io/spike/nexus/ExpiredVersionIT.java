@@ -59,7 +59,7 @@ class ExpiredVersionIT {
           "{\"path\":\"ended/patched\",\"patch\":true,\"values\":{\"new\":\"2\"}" + cas + "}");
       assertThat(patched.status()).isEqualTo(404);
       assertThat(patched.header("X-Spike-Message"))
-          .isEqualTo("the secret has no version to patch; write the secret first");
+          .isEqualTo("the secret has no current version to patch; write or undelete it first");
     }
   }
 
@@ -111,7 +111,7 @@ class ExpiredVersionIT {
   @Test
   void deleteDoesNotReportExpiredVersionAsCurrent() throws Exception {
     writeExpired("ended/current");
-    assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\",\"versions\":[2]}").body())
-        .isEqualTo("{\"currentVersion\":0,\"warning\":\"version 2 does not exist and was skipped\"}");
+    assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\"}").body())
+        .isEqualTo("{\"currentVersion\":0}");
   }
 }

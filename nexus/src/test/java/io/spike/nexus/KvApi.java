@@ -53,7 +53,7 @@ final class KvApi implements Api {
         new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::fullPath,
             (call, path) -> get(secrets, call, path)),
         "PUT", new Route<>(Operation.SECRET_PUT, KvApi::putRequest, PutRequest::full, (call, put) -> {
-          Result<Long> version = secrets.put(call, put.path, put.json);
+          Result<Long> version = secrets.put(call, put.path, VersionSelection.CURRENT, put.json);
           return new HttpResponse(200, JSON, ("{\"version\":" + version.value() + "}").getBytes(UTF_8),
               version.position());
         }).validatedBy(put -> SecretPaths.validationError(put.full())),
@@ -79,7 +79,7 @@ final class KvApi implements Api {
   }
 
   private static HttpResponse get(SecretService secrets, Call call, TenantPath path) throws Exception {
-    Result<SecretValue> found = secrets.get(call, path, 0);
+    Result<SecretValue> found = secrets.get(call, path, VersionSelection.CURRENT, 0);
     try (SecretValue value = found.value()) {
       return new HttpResponse(200, JSON, Arrays.copyOf(value.json(), value.json().length), found.position());
     }

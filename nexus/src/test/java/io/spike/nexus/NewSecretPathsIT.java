@@ -86,18 +86,19 @@ class NewSecretPathsIT {
   }
 
   @Test
-  void leadingOrTrailingSlashIsAcceptedWithWarning() throws Exception {
-    assertThat(post(PUT, "/slashed/go", ",'values':{}").status()).isEqualTo(200);
-    for (String path : List.of("/slashed/a", "slashed/a/")) {
-      assertThat(post(WRITE, path, ",'values':{}").body()).contains("Vault clients cannot");
+  void emptySegmentIsAcceptedOnlyFromGoClients() throws Exception {
+    for (String path : List.of("/slashed/a", "slashed/a/", "slashed//a")) {
+      assertThat(post(WRITE, path, ",'values':{}").status()).isEqualTo(400);
+      assertThat(post("/v1/secrets/metadata/write", path, ",'maxVersions':8").status()).isEqualTo(400);
+      assertThat(post("/v1/secrets/typed/write", path, ",'attributes':{'type':'raw'}").status()).isEqualTo(400);
+      assertThat(post(PUT, path, ",'values':{}").status()).isEqualTo(200);
     }
-    assertThat(post(WRITE, "slashed/inner space", ",'values':{}").body()).contains("\"version\":1")
-        .doesNotContain("warning");
+    assertThat(post(WRITE, "slashed/inner space", ",'values':{}").body()).contains("\"version\":1");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"doubled//x", "tenants/doubled//x", "doubled/https://example.org"})
-  void doubleSlashIsKeptOnSpikeAndNativeApis(String path) throws Exception {
+  void doubleSlashOfGoClientIsKept(String path) throws Exception {
     assertThat(nativeWrites(path)).extracting(Response::status).containsOnly(200);
     assertThat(post(PUT + "?action=get", path, "").body()).contains("\"k\":\"4\"");
     assertThat(post(PUT + "?action=get", path.replace("//", "/"), "").status()).isEqualTo(404);

@@ -74,13 +74,13 @@ class ReadModesIT {
 
     assertData(asOf(one, GET, path), one, "one");
     assertData(asOf(two, GET, path), two, "two");
-    assertData(asOf(deleted, GET, path), deleted, "one");
+    assertThat(asOf(deleted, GET, path).status()).isEqualTo(404);
     assertThat(asOf(one, GET, "{\"path\":\"tenants/time/a\",\"version\":2}").status()).isEqualTo(404);
     assertThat(asOf(before, GET, path).header("X-Spike-Message")).isEqualTo("there is no such tenant");
     assertThat(asOf(one, LIST, "{}").body()).contains("tenants/time/a");
     assertThat(asOf(before, LIST, "{}").body()).contains("past/other").doesNotContain("tenants/time/a");
     assertThat(asOf(two, METADATA, path).body()).contains("\"currentVersion\":2").contains("\"deletedTime\":null}}");
-    assertThat(asOf(deleted, METADATA, path).body()).contains("\"currentVersion\":1");
+    assertThat(asOf(deleted, METADATA, path).status()).isEqualTo(404);
   }
 
   @Test

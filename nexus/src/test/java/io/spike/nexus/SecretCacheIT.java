@@ -179,8 +179,8 @@ class SecretCacheIT {
         SpikeClient app = onFollower(cluster, id);
         SecretCache cache = app.openCache(LASTING)) {
       allow(admin, "cache-removal", id, "removal/.*");
-      put(admin, "0", "removal/rolled-back");
-      String[] paths = {"removal/deleted", "removal/destroyed", "removal/rolled-back", "removal/bound",
+      put(admin, "0", "removal/replaced");
+      String[] paths = {"removal/deleted", "removal/destroyed", "removal/replaced", "removal/bound",
           "removal/expiring"};
       put(admin, "1", paths);
       post(cluster, TestCluster.SUPERUSER, Routes.SECRETS_TYPED_WRITE, attributes("removal/expiring",
@@ -188,12 +188,12 @@ class SecretCacheIT {
       load(cluster, id, cache, paths);
       admin.delete("removal/deleted", List.of());
       admin.destroy("removal/destroyed", List.of());
-      admin.delete("removal/rolled-back", List.of());
+      admin.delete("removal/replaced", List.of());
       post(cluster, TestCluster.SUPERUSER, Routes.SECRETS_TYPED_WRITE, attributes("removal/bound",
           new SecretAttributes(SecretType.WORKLOAD, id + "/other", Map.of(), Map.of(), null, null)));
       awaitResult(cache, "removal/deleted", "NOT_FOUND");
       awaitResult(cache, "removal/destroyed", "NOT_FOUND");
-      awaitResult(cache, "removal/rolled-back", "0");
+      awaitResult(cache, "removal/replaced", "NOT_FOUND");
       awaitResult(cache, "removal/bound", "DENIED");
       awaitResult(cache, "removal/expiring", "DENIED");
     }

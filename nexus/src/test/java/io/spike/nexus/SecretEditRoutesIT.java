@@ -68,8 +68,8 @@ class SecretEditRoutesIT {
   @Test
   void patchChangesOnlyNamedKeys() throws Exception {
     ok(WRITE, "{'path':'patch/a','values':{'a':'1','b':'2','c':'3'}}");
-    assertThat(ok(WRITE, "{'path':'patch/a','patch':true,'values':{'b':'two','d':'4'},'removedKeys':['c','none']}"))
-        .isEqualTo("{'version':2,'lostKeys':[],'missingKeys':['none'],'neighbours':[]}");
+    assertThat(ok(WRITE, "{'path':'patch/a','patch':true,'values':{'b':'two','d':'4'},'removedKeys':['c']}"))
+        .isEqualTo("{'version':2,'lostKeys':[],'neighbours':[]}");
     assertThat(ok(GET, "{'path':'patch/a'}")).isEqualTo("{'data':{'a':'1','b':'two','d':'4'}}");
     refused(WRITE, "{'path':'patch/none','patch':true,'values':{'b':'1'}}", 404, "there is no such secret");
     refused(WRITE, "{'path':'patch/a','values':{},'removedKeys':['a']}", 400, "removedKeys is only valid in a patch");
@@ -164,8 +164,9 @@ class SecretEditRoutesIT {
         .isEqualTo("{'version':1,'lostKeys':[],'neighbours':[]}");
     assertThat(ok(WRITE, "{'path':'lost/a','values':{'b':'3'}}"))
         .isEqualTo("{'version':2,'lostKeys':['a'],'neighbours':[]}");
-    assertThat(ok(WRITE, "{'path':'/lost/a/','values':{}}"))
-        .startsWith("{'version':1,'lostKeys':[],'neighbours':['lost/a']");
+    ok("/v1/store/secrets", "{'path':'/lost/b','values':{}}");
+    assertThat(ok(WRITE, "{'path':'lost/b','values':{}}"))
+        .startsWith("{'version':1,'lostKeys':[],'neighbours':['/lost/b']");
     Response response = pilot.post(GET, "{\"path\":\"lost/a/\"}");
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.header("X-Spike-Neighbour")).isEqualTo("lost%2Fa");
@@ -295,14 +296,14 @@ class SecretEditRoutesIT {
   void deletedSecretIsUnlistedAndDescribedAsRestorable() throws Exception {
     ok(WRITE, "{'path':'gone/a','values':{'k':'1'}}");
     ok(WRITE, "{'path':'gone/a','values':{'k':'2','j':'3'}}");
-    assertThat(ok(DELETE, "{'path':'gone/a'}")).isEqualTo("{'currentVersion':1}");
+    assertThat(ok(DELETE, "{'path':'gone/a'}")).isEqualTo("{'currentVersion':0}");
     assertThat(ok(DELETE, "{'path':'gone/a','all':true}")).isEqualTo("{'currentVersion':0}");
     assertThat(ok(NAMES, "{'prefix':'gone/'}")).isEqualTo("{'names':[],'next':''}");
     assertThat(ok(NAMES, "{'prefix':'gone/','withDeleted':true}"))
         .isEqualTo("{'names':[{'path':'gone/a','deleted':true}],'next':''}");
     assertThat(ok(DETAILS, "{'path':'gone/a'}")).contains("'currentVersion':0", "'version':2,'state':'deleted'",
         "'restorable':true", "'writtenBy':'" + TestCluster.SUPERUSER + "'", "'keys':['j','k']");
-    assertThat(ok(UNDELETE, "{'path':'gone/a','versions':[1]}")).isEqualTo("{'currentVersion':1}");
+    assertThat(ok(UNDELETE, "{'path':'gone/a','versions':[1]}")).isEqualTo("{'currentVersion':0}");
     assertThat(ok(DESTROY, "{'path':'gone/a','all':true}")).isEqualTo("{'currentVersion':0}");
     assertThat(ok(DETAILS, "{'path':'gone/a'}")).contains("'state':'destroyed'").doesNotContain("'restorable':true");
     assertThat(ok(NAMES, "{'prefix':'gone/','withDeleted':true}")).isEqualTo("{'names':[],'next':''}");
@@ -317,6 +318,6 @@ class SecretEditRoutesIT {
       assertThat(response.status()).isEqualTo(409);
       assertThat(response.header("X-Spike-Current-Version")).isEqualTo("2");
     }
-    assertThat(ok(DELETE, "{'path':'cas/d','cas':2}")).isEqualTo("{'currentVersion':1}");
+    assertThat(ok(DELETE, "{'path':'cas/d','cas':2}")).isEqualTo("{'currentVersion':0}");
   }
 }

@@ -127,21 +127,21 @@ class TypedSecretsIT {
   }
 
   @Test
-  void changedBindingWarnsAboutEarlierVersionsUntilTheyAreDestroyed() throws Exception {
+  void bindingChangesOnlyAfterEarlierVersionsAreDestroyed() throws Exception {
     String boundToCart = "{'type':'workload','spiffeId':'" + workload("cart") + "'}";
     create("db", RAW);
-    assertThat(create("db", boundToShop).body()).doesNotContain("warning");
-    assertThat(create("db", boundToShop).body()).doesNotContain("warning");
+    create("db", boundToShop);
+    create("db", boundToShop);
     ok(vault(admin, "POST", "destroy", "{'versions':[1]}"));
     ok(vault(admin, "POST", "delete", "{'versions':[2]}"));
 
-    for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(ok(write(admin, path, boundToCart, ",'data':" + VALUE, "X-Spike-Request-Id: " + tenant)).body())
-          .contains("also applies to 2 earlier versions", "spike secret destroy");
-    }
+    assertThat(write(admin, path, boundToCart, "").status()).as("a deleted version remains").isEqualTo(400);
     ok(vault(admin, "POST", "destroy", "{'versions':[2,3]}"));
-    assertThat(ok(write(admin, path, boundToShop, "")).body()).doesNotContain("warning");
-    assertThat(create("db", RAW).body()).contains("also applies to 1 earlier version,");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      ok(write(admin, path, boundToCart, ",'data':" + VALUE, "X-Spike-Request-Id: " + tenant));
+    }
+    ok(write(admin, path, boundToShop, ""));
+    assertThat(write(admin, path, RAW, ",'data':" + VALUE).status()).isEqualTo(400);
   }
 
   @Test
@@ -205,7 +205,9 @@ class TypedSecretsIT {
   @Test
   void tenantRestoreReportsConflictIfWorkloadBindingChanged() throws Exception {
     String before = create("db", boundToShop).header(POSITION);
-    ok(write(admin, path, "{'type':'workload','spiffeId':'" + workload("other") + "'}", ",'data':{'value':'new'}"));
+    String boundToOther = "{'type':'workload','spiffeId':'" + workload("other") + "'}";
+    ok(write(admin, path, boundToOther, ""));
+    ok(write(admin, path, boundToOther, ",'data':{'value':'new'}"));
 
     assertThat(call(admin, TenantEndpoints.TENANT_RESTORE, "{'path':'" + folder + "','to':'" + before + "'}").changes())
         .extracting(TenantRestoreAnswer.Change::becomes).containsExactly(TenantRestoreAnswer.Becomes.CONFLICT);
@@ -348,8 +350,8 @@ class TypedSecretsIT {
     String old = info().revision();
     ok(vault(admin, "POST", "metadata", "{'cas_required':true}"));
     assertThat(write(admin, path, RAW, ",'revision':'" + old + "'").status()).isEqualTo(409);
-    assertThat(write(admin, path, RAW, ",'data':" + VALUE).status()).isEqualTo(400);
-    ok(write(admin, path, RAW, ",'revision':'" + info().revision() + "','data':" + VALUE));
+    assertThat(write(admin, path, boundToShop, ",'data':" + VALUE).status()).isEqualTo(400);
+    ok(write(admin, path, boundToShop, ",'revision':'" + info().revision() + "','data':" + VALUE));
     assertThat(info().version()).isEqualTo(2);
   }
 

@@ -47,11 +47,16 @@ public final class PointInTimeView {
   }
 
   /**
-   * The version as a read would have returned it (0 means current); empty if there was none. Cheaper than loading the
+   * The live version with this number (0 means the highest live one); empty if there was none. Cheaper than loading the
    * whole state.
    */
   public Optional<Secret.Version> version(int tenant, String path, long number) {
     return secretAsOfView(tenant, path).flatMap(past -> past.liveVersion(number));
+  }
+
+  /** The highest version; empty if it was deleted. */
+  public Optional<Secret.Version> newestVersion(int tenant, String path) {
+    return secretAsOfView(tenant, path).flatMap(PastSecret::liveNewestVersion);
   }
 
   private Optional<PastSecret> secretAsOfView(int tenant, String path) {

@@ -24,7 +24,7 @@ final class ProblemReporter {
   private static final Logger LOG = LoggerFactory.getLogger(ProblemReporter.class);
   /** Outages have no Events, because they affect all Secrets at once. */
   private static final Set<Reason> REASONS_WITH_EVENT = EnumSet.of(Reason.NAME_CONFLICT, Reason.INVALID_SOURCE,
-      Reason.SOURCE_MISSING, Reason.VERSION_DELETED, Reason.SOURCE_OLDER, Reason.OTHER_INSTALLATION);
+      Reason.SOURCE_MISSING, Reason.SOURCE_OLDER, Reason.OTHER_INSTALLATION);
 
   private record Problem(Reason reason, String message) {}
 

@@ -312,12 +312,6 @@ final class Reconciler {
     private void requireNoStepBack(Source source) {
       String path = source.secret().path();
       Revision copied = copy == null ? null : CopyFormat.revision(copy);
-      if (source.isRetired() && (copied == null || !copied.hasSameVersion(source.revision()))) {
-        throw new SyncException(Reason.VERSION_DELETED, "version " + source.newestVersion() + " of " + path
-            + " was deleted, and the Secret is not " + (copied == null ? "created from" : "set back to") + " version "
-            + source.secret().version()
-            + "; write a new version, or run 'spike secret rollback' or 'spike secret delete --all'");
-      }
       if (copied != null && copied.hasNewerVersion(source.revision())) {
         throw new SyncException(Reason.SOURCE_OLDER, "the Secret has a later version of " + path
             + " than SPIKE, as after a restore, so it is kept; write a new version, or delete the Secret to get the older one");

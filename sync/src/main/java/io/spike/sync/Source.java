@@ -11,14 +11,10 @@ import io.spike.api.SecretType;
  */
 record Source(SecretInfo secret, long newestVersion, String store) {
 
-  /** False if the secret has no live version or has another type. */
+  /** False if the secret's newest version is not live, or it has another type. */
   boolean isLive() {
-    return secret.version() > 0 && secret.attributes().type() == SecretType.KUBERNETES;
-  }
-
-  /** Whether the current version had been replaced, and is current again only because its successors were deleted. */
-  boolean isRetired() {
-    return secret.version() < newestVersion;
+    return secret.version() > 0 && secret.version() >= newestVersion
+        && secret.attributes().type() == SecretType.KUBERNETES;
   }
 
   Revision revision() {

@@ -12,8 +12,6 @@ final class SyncException extends RuntimeException {
     /** The copy came from a path that is no longer bound to its namespace. */
     /** The store has no record of the copy's source, not even of its deletion. */
     SOURCE_MISSING("SourceMissing"),
-    /** The source's newest version was deleted, and an older one has become current. */
-    VERSION_DELETED("VersionDeleted"),
     /** The copy has a later version than the store, as after a restore from a backup. */
     SOURCE_OLDER("SourceOlder"),
     /** The store was restored, and the controller of another copy of it may be running. */

@@ -158,23 +158,17 @@ class SyncLifecycleIT {
     put(fixture.store, path, "current");
     awaitValue("web", "rotated", "current");
 
-    assertThat(cli("secret", "delete", path)).contains("spike secret rollback " + path + " -v 1", path + " --all");
-    awaitEvent("web", "rotated", "VersionDeleted", "is not set back to version 1");
-    assertThat(controller.metric(failing("web", "VersionDeleted"))).isOne();
+    cli("secret", "delete", path);
+    await(() -> assertThat(secret("web", "rotated").get()).isNull());
+    cli("secret", "rollback", path, "-v", "1");
+    awaitValue("web", "rotated", "retired");
+
+    cli("secret", "metadata", "put", path, "--annotation", "spike.ist/secret-type=kubernetes.io/tls");
+    await(() -> assertThat(controller.metric(failing("web", "InvalidSource"))).isPositive());
     // Only while a Secret is failing does the controller have all of its metrics.
     await(() -> SYNC.assertExportedIn(controller.get("/metrics")));
     assertThat(Spike.root().resolve("deploy/monitoring/alerts.yml")).content().contains("(spike_sync_failing_secrets{");
-    assertThat(reconcile(reconciler(fixture.store, "old"), "rotated").retry()).as("a new leader").isTrue();
-    awaitValue("web", "rotated", "current");
-
-    secret("web", "rotated").delete();
-    awaitEvent("web", "rotated", "VersionDeleted", "is not created from version 1");
-    assertThat(secret("web", "rotated").get()).isNull();
-
-    cli("secret", "rollback", path, "-v", "1");
-    awaitValue("web", "rotated", "retired");
-    await(() -> assertThat(controller.metric(failing("web", "VersionDeleted"))).isZero());
-    assertThat(cli("secret", "delete", path, "--all")).doesNotContain("rollback");
+    cli("secret", "delete", path);
     await(() -> assertThat(secret("web", "rotated").get()).isNull());
   }
 

@@ -91,7 +91,7 @@ class RunbooksIT {
           --spiffeid-pattern '^spiffe://[^/]+/spike/rotator$' --path-pattern '^tenants/acme/.*$'
         spike tenant create acme
         spike secret put tenants/acme/session password=first
-        spike secret rotation set tenants/acme/session --every 30d
+        spike secret rotation set tenants/acme/session --key password --every 30d
         spike secret rotate tenants/acme/session
         """);
 

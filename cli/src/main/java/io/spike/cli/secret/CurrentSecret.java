@@ -27,7 +27,7 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
   private static final ReadMetadataResponse ABSENT = new ReadMetadataResponse(0, 0, SecretSettings.NONE,
       new SecretInfo("", 0, SecretInfo.ABSENT, SecretAttributes.NONE, Instant.EPOCH, Instant.EPOCH, null), null);
 
-  /** Reads it even outside its validity period, if the caller may. Empty if no version is live. An error names the path. */
+  /** Reads it even outside its validity period, if the caller may. Empty if it has no current version. An error names the path. */
   public static Optional<CurrentSecret> read(SpikeClient client, String path) throws CommandException {
     try {
       ReadTypedResponse response = client.call(SecretEndpoints.READ_TYPED, new ReadTypedRequest(path, true));

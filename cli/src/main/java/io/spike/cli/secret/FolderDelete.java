@@ -24,8 +24,11 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
 
   @Override
   public int run(SpikeClient client) throws CommandException {
-    List<ListNamesAnswer.Name> names = FolderOperations.listSecrets(client, prefix,
-        path -> hasReadableVersion(client, path));
+    Set<String> deleted = new HashSet<>();
+    List<ListNamesAnswer.Name> names = FolderOperations.listSecrets(client, prefix, path -> {
+      deleted.add(path);
+      return hasReadableVersion(client, path);
+    });
     List<String> paths = FolderOperations.withoutRotatorSecrets(prefix,
         names.stream().map(ListNamesAnswer.Name::path).toList(), "deleting", console);
     Set<String> warned = new HashSet<>();
@@ -45,7 +48,9 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     if (!Confirmation.confirm(parsed, console,
         "Delete all versions of " + FolderOperations.formatSecretCount(paths.size()) + " under " + prefix + "?"))
       return ExitCode.OK;
-    DeletionId deletion = DeletionId.random();
+    DeletionId deletion = deleted.isEmpty()
+        ? DeletionId.randomForFolder(prefix)
+        : FolderDeletionIds.choose(client, prefix, paths);
     // Printed first, because someone who notices the mistake interrupts the command.
     if (!paths.isEmpty())
       UndoAdvice.print(parsed, console,
@@ -70,7 +75,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     return ExitCode.OK;
   }
 
-  /** If the newest version has expired, older ones can still be read by their number. */
+  /** If the newest version is deleted or has expired, older ones can still be read by their number. */
   private boolean hasReadableVersion(SpikeClient client, String path) {
     try {
       return client.details(path).versions().stream().anyMatch(version -> version.state() == SecretDetails.State.LIVE);

@@ -39,11 +39,6 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
       throws CommandException {
     ReadMetadataResponse metadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, metadata.secret());
-    if (metadata.currentVersion() != 0 && metadata.newestVersion() > metadata.currentVersion())
-      throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: the newest version of " + destination
-          + " is deleted, so it is unclear which keys to keep. First run 'spike secret undelete --versions "
-          + metadata.newestVersion()
-          + "' or 'spike secret rollback --version " + metadata.currentVersion() + "' on it.");
     try (CurrentSecret from = CurrentSecret.read(client, source)
         .orElseThrow(() -> SecretCopyPlan.noVersionError(source))) {
       Map<String, RawJson> available = from.data().members();

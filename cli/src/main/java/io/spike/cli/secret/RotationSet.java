@@ -42,15 +42,15 @@ public final class RotationSet extends ClusterVerb {
   protected Command declareCommand() {
     return Command
         .named("set", "<path>", "Add or change a secret's rotation rule.",
-            "'spike rotator' carries it out. Without --target, it only generates new values. Flags that you omit keep",
-            "the values of an existing rule.",
+            "'spike rotator' carries it out. Without --target, it only stores random text and revokes nothing, and",
+            "--key is required. Flags that you omit keep the values of an existing rule.",
             "\nExamples:\n  spike secret rotation set app/session --key signing-key --every 7d",
             "  spike secret rotation set tenants/acme/db --target shop-db --every 30d --window 'Sat 02:00-04:00'",
             "  spike secret rotation set tenants/acme/db --derive 'url=postgres://{{username|url}}:{{password|url}}@db/shop'")
         .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)",
             EVERY))
         .with(Flag.value("NAME", "a database or program from the controller's configuration", TARGET).allowingEmpty())
-        .with(Flag.value("KEY", "a key that gets a new value (default: password); repeatable", KEY).repeatable())
+        .with(Flag.value("KEY", "a key that gets a new value (default with --target: password); repeatable", KEY).repeatable())
         .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
         .with(Flag.value("N", "characters in a new value (default: 32)", LENGTH))
         .with(Flag.value("DURATION",
@@ -81,6 +81,10 @@ public final class RotationSet extends ClusterVerb {
       SecretDetails details = client.details(path);
       Rotation old = details.rotation();
       RotationRule rule = withFlags(old == null ? RotationRules.DEFAULTS : old.rule(), parsed, added);
+      if (rule.target().isEmpty() && !parsed.has(KEY) && (old == null || !old.rule().target().isEmpty()))
+        throw CommandException.usage("a rule without a target stores random text that no database or provider knows; "
+            + "name the system that must accept the new values with " + TARGET + ", or the keys to generate with " + KEY
+            + ".");
       List<String> keys = details.versions().stream().filter(each -> each.number() == details.currentVersion())
           .flatMap(each -> each.keys().stream()).toList();
       for (String key : rule.keys()) {
@@ -92,10 +96,6 @@ public final class RotationSet extends ClusterVerb {
           .orElseThrow().rule();
       RotationRules.requireStored(rule, stored);
       console.out().println("OK");
-      if (rule.target().isEmpty()
-          && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
-        console.notice(
-            "this rule only stores random text and revokes nothing; a key from a provider or database needs " + TARGET);
       if (old != null && !old.rule().target().isEmpty() && !old.rule().target().equals(rule.target()))
         console.notice("warning: nothing was revoked at target " + old.rule().target()
             + "; if it has accepted this secret's credentials, revoke them there by hand");

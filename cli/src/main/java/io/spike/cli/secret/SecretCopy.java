@@ -153,11 +153,6 @@ public final class SecretCopy extends ClusterVerb {
                   ? ""
                   : " To copy some keys and keep the others, use " + KeyCopy.KEY + "."),
           conflicts);
-    plans.stream()
-        .filter(plan -> plan.sourceMetadata().newestVersion() > plan.sourceMetadata().currentVersion())
-        .forEach(plan -> console.notice("the newest version of " + plan.source() + " is deleted, so version "
-            + plan.sourceMetadata().currentVersion()
-            + " is used; Vault clients will be able to read it at the destination"));
     if (plans.stream().anyMatch(SecretCopyPlan::omitsNonSecretKeys))
       console.notice(
           "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");

@@ -93,7 +93,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       throw CommandException.usage(destination + " is bound to " + old.spiffeId() + ", and replacing it with " + source
           + " would let others read its earlier versions; "
           + (isSourceWorkloadSecret() ? "" : "use --no-metadata to keep the binding, or ")
-          + "change the binding first with 'spike secret metadata put'.");
+          + "destroy those versions and change the binding first with 'spike secret metadata put'.");
     String invalid = AttributeRules.check(destination, resultingAttributes());
     if (invalid != null)
       throw CommandException.usage(
@@ -211,7 +211,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     }
   }
 
-  /** Deletes all versions, so that readers do not fall back to an older one. */
+  /** Deletes all versions, so that Go SPIKE's clients do not fall back to an older one. */
   void deleteSource(SpikeClient client) throws CommandException {
     try {
       client

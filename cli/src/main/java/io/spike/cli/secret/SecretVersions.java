@@ -4,9 +4,6 @@ import io.spike.api.ErrorCause;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.SecretLocation;
-import io.spike.api.SecretType;
-import io.spike.api.ShellWord;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
@@ -57,8 +54,8 @@ public final class SecretVersions extends ClusterVerb {
   protected Command declareCommand() {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
-          "Without -v, deletes the current version. SPIKE's clients then get the previous one, Vault clients get 404,\n"
-              + "and synced Kubernetes Secrets keep their values. To undo a write for all of them, use 'spike secret rollback'.\n"
+          "Without -v, deletes the current version. Reads then no longer find the secret, and synced Kubernetes Secrets\n"
+              + "are deleted. Only Go SPIKE's clients get the previous version. To undo a write, use 'spike secret rollback'.\n"
               + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
           .with(
@@ -66,7 +63,7 @@ public final class SecretVersions extends ClusterVerb {
           .with(Flag.toggle("with -r, list the secrets and delete nothing", FolderOperations.DRY_RUN));
       case UNDELETE -> FolderUndelete.addTo(Command.named("undelete", "<path>",
           "Restore deleted versions of a secret, or a deleted folder.",
-          "Without -v, restores the newest deleted version if the secret has no live version.",
+          "Without -v, restores the newest deleted version if the secret has no current version.",
           "With -r, what was deleted earlier stays deleted, and secrets that were written since are kept.",
           "Lists what it skips or what needs a pilot, and then exits with 5. It is safe to run again.",
           "\nExamples:\n  spike secret undelete app/db -v 2\n  spike secret undelete -r app"));
@@ -77,7 +74,7 @@ public final class SecretVersions extends ClusterVerb {
 
     return SecretArguments
         .addCas(SecretArguments.addVersions(Confirmation.addTo(command)).with(Flag.toggle(switch (change) {
-          case DELETE -> "delete all versions, so that reads no longer find the secret";
+          case DELETE -> "delete all versions, so that none can be read by its number";
           case UNDELETE -> "undelete all restorable versions";
           case DESTROY -> "destroy all versions and remove the secret from listings";
         }, ALL)));
@@ -126,30 +123,8 @@ public final class SecretVersions extends ClusterVerb {
       console.notice(current == 0
           ? "the secret now has no current version"
           : "the current version is now " + current);
-      if (current != 0)
-        warnAboutOtherReaders(client, path, current, console);
       return ExitCode.OK;
     };
-  }
-
-  /** Only SPIKE's own clients fall back to an older version. */
-  private static void warnAboutOtherReaders(SpikeClient client, String path, long current, Console console) {
-    boolean isSynced = SecretLocation.parse(path).isPresent();
-    String condition = "because";
-    try {
-      ReadMetadataResponse metadata = client.readMetadata(path);
-      if (metadata.currentVersion() >= metadata.newestVersion())
-        return;
-      isSynced &= metadata.secret().attributes().type() == SecretType.KUBERNETES;
-    } catch (SpikeException _) {
-      // The change has succeeded, and its author need not have the read permission. The path suggests the type.
-      condition = "if";
-    }
-    console.notice("Vault clients get 404 " + condition + " the newest version is deleted. To give all readers version "
-        + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v " + current + "'.");
-    if (isSynced)
-      console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
-          + "version. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
   }
 
   private static long currentVersion(SpikeClient client, String path) {
@@ -165,8 +140,7 @@ public final class SecretVersions extends ClusterVerb {
     long current = metadata.currentVersion();
     if (change != Change.UNDELETE)
       return current != 0 && removes(request, current);
-    return current == 0 || (request.all() && metadata.newestVersion() > current)
-        || request.versions().stream().anyMatch(version -> version > current);
+    return current == 0;
   }
 
   private boolean removes(RemoveVersionsRequest request, long current) {
@@ -182,7 +156,7 @@ public final class SecretVersions extends ClusterVerb {
           || request.versions().stream().anyMatch(v -> v != 0))
         throw e;
       throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only a secret "
-          + "that has no live version; 'spike secret metadata get' lists the versions. For a folder, use -r.");
+          + "that has no current version; 'spike secret metadata get' lists the versions. For a folder, use -r.");
     }
   }
 

@@ -114,11 +114,8 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
     // Delete last, so that a moved secret is never missing under both names.
     for (UndoStep step : steps.stream().sorted(Comparator.comparing(each -> !each.delete().isEmpty())).toList()) {
       try {
-        if (apply(step, deletion))
-          done++;
-        else
-          console.notice(step.path() + ": version " + step.undelete().getLast()
-              + " was not restored, because it was destroyed or deleted again after the preview");
+        apply(step, deletion);
+        done++;
       } catch (SpikeException e) {
         // A rejection of one secret must not keep every run from reaching the others.
         if (e.outcomeUnknown() || !Set.of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND,
@@ -132,15 +129,10 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
     return done;
   }
 
-  /** Returns false if the version to restore is gone: an undelete ignores destroyed versions. */
-  private boolean apply(UndoStep step, DeletionId deletion) {
+  private void apply(UndoStep step, DeletionId deletion) {
     long current = step.current();
     if (!step.undelete().isEmpty()) {
-      var request = new RemoveVersionsRequest(step.path(), step.undelete(), false, OptionalLong.of(current));
-      // If more requests follow, a newer version decides what is current.
-      if (client.undelete(request).currentVersion() < step.undelete().getLast() && step.write() == 0
-          && step.delete().isEmpty())
-        return false;
+      client.undelete(new RemoveVersionsRequest(step.path(), step.undelete(), false, OptionalLong.of(current)));
       // The response's version could already be another client's write.
       current = Math.max(current, step.undelete().getLast());
     }
@@ -152,6 +144,5 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
     if (!step.delete().isEmpty())
       FolderOperations.forDelete(client, deletion)
           .delete(new RemoveVersionsRequest(step.path(), step.delete(), false, OptionalLong.of(current)));
-    return true;
   }
 }

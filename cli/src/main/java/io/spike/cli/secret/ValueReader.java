@@ -81,13 +81,13 @@ final class ValueReader {
         throw CommandException
             .usage("the key '" + key + "' is given more than once with different values; give it once.");
     }
+    byte[] read = stdinKey == null ? null : explicit.get(stdinKey);
+    if (stdinKey != null && read != null)
+      requireNonEmpty(stdinKey, "standard input", read);
     values.putAll(explicit);
     values.putAll(generated);
     if (hasValueOnCommandLine)
       warnAboutCommandLineValues();
-    byte[] read = stdinKey == null ? null : values.get(stdinKey);
-    if (read != null && read.length == 0)
-      console.notice("standard input was empty, so '" + stdinKey + "' is empty; use --literal to store a dash");
     return SecretValues.owning(values);
   }
 
@@ -108,9 +108,11 @@ final class ValueReader {
     if (!literal && text.equals("-"))
       return readStdinValue(key);
     if (!literal && text.startsWith(BASE64))
-      return readFileAsBase64(key, text.substring(BASE64.length()));
+      return requireNonEmpty(key, "the file", readFileAsBase64(key, text.substring(BASE64.length())));
     if (!literal && text.startsWith("@"))
-      return readTextFile(key, text.substring(1));
+      return requireNonEmpty(key, "the file", readTextFile(key, text.substring(1)));
+    if (text.isEmpty())
+      return new byte[0];
     hasValueOnCommandLine = true;
     if (console.isVariableTrue("SPIKE_NO_ARGV_SECRETS")) {
       throw CommandException.usage("the value of '" + key
@@ -118,6 +120,14 @@ final class ValueReader {
           + "=@FILE.");
     }
     return Utf8.encode(text);
+  }
+
+  /** Empty input usually comes from a command that failed, and would replace a working password. */
+  private static byte[] requireNonEmpty(String key, String source, byte[] value) throws CommandException {
+    if (value.length == 0)
+      throw CommandException.usage(source + " for the key '" + key + "' is empty, so nothing was written; to store an "
+          + "empty value, use " + key + "= instead.");
+    return value;
   }
 
   private void claimStdin(String key) throws CommandException {

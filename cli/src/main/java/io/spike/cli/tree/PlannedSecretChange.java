@@ -62,7 +62,7 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
           ? List.of()
           : ManagedKeys.of(CurrentSecret.metadata(client, path));
       SecretTree.Secret kept = keepRotatedKeys(managedKeys, current, desired, console);
-      List<String> changedFields = differences(client, current, kept);
+      List<String> changedFields = differences(current, kept);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
           current.info(), kept, changedFields,
           managedKeys.stream().filter(key -> hasKey(kept.data(), key) && !hasKey(current.data(), key)).toList());
@@ -107,14 +107,13 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
         path + " was changed by another client while this command was running, and was left as it is.");
   }
 
-  private static List<String> differences(SpikeClient client, CurrentSecret current, SecretTree.Secret desired)
-      throws CommandException {
+  private static List<String> differences(CurrentSecret current, SecretTree.Secret desired) {
     SecretAttributes from = current.info().attributes();
     SecretAttributes to = desired.attributes();
     List<String> changedFields = new ArrayList<>();
     if (from.type() != to.type())
       changedFields.add("type");
-    if (!current.data().isEquivalent(desired.data()) || isNewestDeleted(client, desired.path()))
+    if (!current.data().isEquivalent(desired.data()))
       changedFields.add(VALUE);
     if (!from.labels().equals(to.labels()))
       changedFields.add("metadata.labels");
@@ -129,12 +128,6 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     return changedFields;
   }
 
-  /** Vault clients read only the newest version, and do not fall back to an older one. */
-  private static boolean isNewestDeleted(SpikeClient client, String path) throws CommandException {
-    ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
-    return metadata.newestVersion() != metadata.currentVersion();
-  }
-
   boolean isDrift() {
     return action != Action.UNCHANGED;
   }
@@ -143,7 +136,7 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
   PlannedSecretChange apply(SpikeClient client, Console console) throws CommandException {
     try {
       if (desired == null) {
-        // All versions, so that readers do not fall back to an older one.
+        // All versions, so that Go SPIKE's clients do not fall back to an older one.
         warn(console, client
             .delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.of(current.version()))).warning());
       } else if (isDrift()) {

@@ -134,7 +134,7 @@ final class SecretImporter {
     VaultFields targetMetadata = target.metadata(path);
     VaultMetadataDiff difference = VaultMetadataDiff.of(mount, metadata.members(), targetMetadata.members());
     // Only an imported version can create a secret whose path is not valid for new ones.
-    boolean versionsFirst = Validation.newVaultSecretPath(path) != null;
+    boolean versionsFirst = Validation.newSecretPath(path) != null;
     if (!versionsFirst)
       importMetadata(path, difference);
     NavigableMap<Long, VersionState> there = VersionState.ofAll(metadata);

@@ -53,7 +53,7 @@ record SecretRemedies(ScanContext scan) {
 
   private Set<String> keysOfCurrentVersion(String path, SecretState secret) {
     return scan.values().mayRead(path)
-        ? secret.version(VersionSelection.CURRENT, 0)
+        ? secret.version(VersionSelection.FALLBACK, 0)
             .flatMap(version -> scan.values().sensitiveKeys(version.stored().sequence())).orElse(Set.of())
         : Set.of();
   }
@@ -75,7 +75,7 @@ record SecretRemedies(ScanContext scan) {
       return List.of(rotate);
     }
     // A rule needs a current version.
-    return List.of(secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::isRestorable)
+    return List.of(secret.version(VersionSelection.NEWEST, 0).filter(SecretState.Version::isRestorable).isPresent()
         ? "spike secret undelete " + ShellWord.of(path)
         : "spike secret put " + ShellWord.of(path) + rule(path).map(RotationRule::credentialKeys).orElse(List.of())
             .stream().map(key -> " " + ShellWord.of(key) + "=@FILE").collect(Collectors.joining()),

@@ -181,7 +181,7 @@ final class SecretStatus {
         ? "; it is synced to Kubernetes, whose readers are unknown"
         : "";
     return Status.of(State.EXPOSED, path, detail + (keys.isEmpty() ? "" : "; exposed: " + String.join(", ", keys))
-        + (version == secret.currentVersionNumber() ? "" : "; its credential is not revoked") + synced,
+        + (version == secret.fallbackVersionNumber() ? "" : "; its credential is not revoked") + synced,
         remedies.commandsFor(path, keys))
         .withVersion(version, keys);
   }
@@ -197,7 +197,7 @@ final class SecretStatus {
         ? ""
         : "; a rotation revokes only its own users, so run 'spike rotator check' to see whether an original database user"
             + " can still log in";
-    return Status.of(State.REPLACED, path, detail + (secret.currentVersionNumber() == 0
+    return Status.of(State.REPLACED, path, detail + (secret.fallbackVersionNumber() == 0
         ? "; now deleted"
         : "; now changed") + "; revoke the old value at its provider" + advice, List.of());
   }

@@ -67,7 +67,7 @@ record Targets(EventStore store, Call call, ReadView view) {
         || path.contains("{{")) {
       throw Failure.badRequest("a path cannot be a pattern; a folder such as shop/ includes everything below it");
     }
-    String error = Validation.newSecretPath(path);
+    String error = Validation.newGoSecretPath(path);
     if (error != null) {
       throw Failure.badRequest(error);
     }

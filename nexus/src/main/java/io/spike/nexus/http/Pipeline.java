@@ -251,6 +251,7 @@ final class Pipeline {
         counted -> throttle.acquire(counted, permissions.access()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     call.setUnlessManaged(httpRequest.header(Headers.UNLESS_MANAGED).equals(Optional.of("true")));
+    call.setHasClientRequestId(httpRequest.header(Headers.REQUEST_ID).isPresent());
     context.setCall(call);
     RequestScope.setPermissions(permissions);
     return BlockCheckingStream.wrap(throttle.run(call, () -> route.handler().handle(call, request)), permissions);

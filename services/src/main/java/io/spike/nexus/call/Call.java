@@ -27,6 +27,7 @@ public final class Call {
   private final AuditDetails audit = new AuditDetails();
   private boolean countedAgainstRateLimit;
   private boolean isUnlessManaged;
+  private boolean hasClientRequestId;
   private Instant deadline;
   private @Nullable MountCheck mountCheck;
 
@@ -92,6 +93,15 @@ public final class Call {
   /** The idempotency key. */
   public String requestId() {
     return requestId;
+  }
+
+  /** Whether the client sent the request ID. */
+  public boolean hasClientRequestId() {
+    return hasClientRequestId;
+  }
+
+  public void setHasClientRequestId(boolean isSent) {
+    hasClientRequestId = isSent;
   }
 
   public ReadMode mode() {

@@ -52,11 +52,18 @@ public final class ReadView {
     return past == null ? store.secrets().find(tenant, path) : past.secret(tenant, path);
   }
 
-  /** The readable version with this number (0 for current); empty also if the secret did not exist. */
-  public Optional<Secret.Version> version(int tenant, String path, long number) {
-    return past == null
-        ? store.secrets().find(tenant, path).flatMap(secret -> secret.live(number))
-        : past.version(tenant, path, number);
+  /**
+   * The live version with this number; empty also if the secret did not exist.
+   *
+   * @param number 0 for the newest version
+   * @param fallsBack whether 0 means an older version if the newest is deleted
+   */
+  public Optional<Secret.Version> version(int tenant, String path, long number, boolean fallsBack) {
+    boolean isNewest = number == 0 && !fallsBack;
+    if (past != null) {
+      return isNewest ? past.newestVersion(tenant, path) : past.version(tenant, path, number);
+    }
+    return store.secrets().find(tenant, path).flatMap(secret -> secret.live(isNewest ? secret.highest() : number));
   }
 
   /** The full paths of all secrets that begin with {@code prefix}, in order. */

@@ -165,13 +165,14 @@ public final class TenantRestore {
     Optional<Change> restoreSecret(String requestedPath, String fullPath) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
-      SecretState earlier = state.hasReadableNewest()
-          ? targetMetadata.secretWithoutVersions(tenant, path)
-          : targetMetadata.secret(tenant, path);
+      SecretState earlier = targetMetadata.secret(tenant, path);
       RestorePlanner.Difference difference = new RestorePlanner(store, metadata, requestedPath, warnings::add)
-          .plan(tenant, fullPath, state, target, earlier, true).orElse(null);
+          .plan(tenant, fullPath, state, target, earlier, earlier.hasReadableNewest()).orElse(null);
       if (difference == null) {
         return Optional.empty();
+      }
+      if (difference.target().isPresent() && !earlier.hasReadableNewest() && difference.becomes() != Becomes.CONFLICT) {
+        return deleteNewerVersions(fullPath, state, difference);
       }
       if (!difference.isRestorable()) {
         return Optional.of(new Change(fullPath, number(difference.current()), number(difference.target()),
@@ -184,12 +185,28 @@ public final class TenantRestore {
       return change;
     }
 
+    /** The newest version was deleted then, so writing the older one would publish values that readers did not get. */
+    private Optional<Change> deleteNewerVersions(String fullPath, SecretState state,
+        RestorePlanner.Difference difference) throws Exception {
+      Secret stored = Objects.requireNonNull(state.stored());
+      long older = number(difference.target());
+      if (stored.live(older).isEmpty()) {
+        warnings.add(fullPath + ": its newest version was deleted at that time, so version " + older
+            + ", which only Go SPIKE's clients got, is not restored");
+      }
+      if (stored.current() <= older) {
+        return Optional.empty();
+      }
+      return Optional.of(apply(fullPath, stored, difference.current(), Optional.empty(),
+          delete(TenantPath.parse(fullPath).path(), stored, older)));
+    }
+
     private Change replace(String fullPath, SecretState state, Optional<Secret.Version> currentVersion,
         Optional<Secret.Version> targetVersion) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       Secret stored = Objects.requireNonNull(state.stored());
       if (targetVersion.isEmpty()) {
-        return apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored));
+        return apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored, 0));
       }
       Optional<byte[]> value = SecretValueAccess.of(store).value(targetVersion.get());
       try {
@@ -202,9 +219,10 @@ public final class TenantRestore {
       }
     }
 
-    /** Deletes all live versions; otherwise readers would get the previous one. */
-    private Mutation delete(String path, Secret stored) {
-      List<Long> live = stored.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
+    /** Deletes all live versions above {@code floor}. */
+    private Mutation delete(String path, Secret stored, long floor) {
+      List<Long> live = stored.versions().stream().filter(Secret.Version::live).map(Secret.Version::number)
+          .filter(number -> number > floor).toList();
       return Mutation.withReason(reason, path,
           new SecretCommand.IfCurrent(stored.current(), new SecretCommand.DeleteVersions(live)));
     }

@@ -41,7 +41,7 @@ final class ChangeFinder {
     for (int i = 0; at > from && i <= MAX_ENTRIES_AFTER_DELETION; i++) {
       Entry entry = read(at);
       if (entry.event() instanceof SecretEvent.SecretDeleted(List<Long> versions)
-          && versions.contains(metadata.secretAt(tenant, path, at - 1).currentVersionNumber())) {
+          && versions.contains(metadata.secretAt(tenant, path, at - 1).fallbackVersionNumber())) {
         return Optional.of(new Found(entry, later));
       }
       if (later == null && entry.event() instanceof SecretEvent.VersionAdded) {

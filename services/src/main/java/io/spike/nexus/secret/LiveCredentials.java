@@ -55,7 +55,7 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
   /** Whether text that was written at this time can contain a credential that has not been revoked or replaced. */
   public boolean mayBeKnownAt(long time) {
     if (!hasTarget()) {
-      return secret.currentVersion()
+      return secret.fallbackVersion()
           .filter(current -> current.number() != stored.publishedVersion() || current.stored().created() <= time)
           .isPresent();
     }

@@ -34,8 +34,7 @@ public record ManagedKeyWarnings(EventStore store, MetadataReader metadata, KeyN
     boolean canCompare = ValueAccess.mayRead(call, before, store.state())
         && before.attributes().isValid(planned.instant());
     Set<String> changed = new TreeSet<>();
-    for (VersionSelection selection : EnumSet.of(VersionSelection.CURRENT,
-        request.context().apply(planned).selection())) {
+    for (VersionSelection selection : EnumSet.of(VersionSelection.CURRENT, VersionSelection.FALLBACK)) {
       Optional<Secret.Version> from = readable(before.withTime(after.time()), selection);
       Optional<Secret.Version> to = readable(after, selection);
       if (!from.map(Secret.Version::number).equals(to.map(Secret.Version::number))) {

@@ -1,6 +1,8 @@
 package io.spike.nexus.secret;
 
 import static io.spike.nexus.secret.VersionSelection.CURRENT;
+import static io.spike.nexus.secret.VersionSelection.FALLBACK;
+import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
 import io.spike.api.Reason;
 import io.spike.nexus.access.Credential;
@@ -60,8 +62,8 @@ final class MixedVersionWrites {
     boolean isTyped = request.write() instanceof TypedWrite;
     // Rewriting unchanged metadata is the only way to require that it is still the same. A typed write's values must get its
     // attributes, and an undelete can renew an expired version by changing only the metadata.
-    boolean replacesExpired = plan.dependsOnVersions() && context.selection() == CURRENT
-        && secret.currentVersionNumber() != secret.selectedVersionNumber(CURRENT);
+    boolean replacesExpired = plan.dependsOnVersions() && context.selection() != NEWEST
+        && secret.fallbackVersionNumber() != secret.selectedVersionNumber(FALLBACK);
     if ((isTyped || replacesExpired) && !writesMetadata(mutations)) {
       mutations.add(context.newMetadata(secret.metadata()));
     }
@@ -70,7 +72,7 @@ final class MixedVersionWrites {
       writer.awaitFeatureLevel(FeatureLevel.SECRET_ATTRIBUTES, request.call().deadline());
     }
     if (isBelowFeatureLevel(FeatureLevel.EXPECTED_VERSIONS)
-        && (writesMetadata(mutations) || (plan.dependsOnVersions() && context.selection() != CURRENT))) {
+        && (writesMetadata(mutations) || (plan.dependsOnVersions() && context.selection() == NEWEST))) {
       throw Failure.notReady(Reason.LAGGING, "some nodes run a version that does not support secret metadata or write "
           + "preconditions; finish the upgrade");
     }
@@ -96,8 +98,8 @@ final class MixedVersionWrites {
 
   private static SecretCommand withVersionCondition(SecretCommand command, VersionSelection selection,
       SecretState secret) {
-    long current = secret.selectedVersionNumber(CURRENT);
-    if (selection == CURRENT) {
+    long current = secret.selectedVersionNumber(FALLBACK);
+    if (selection != NEWEST) {
       return command instanceof SecretCommand.WriteSecret write
           ? new SecretCommand.WriteSecret(OptionalLong.of(current), write.maxVersions())
           : new SecretCommand.IfCurrent(current, command);

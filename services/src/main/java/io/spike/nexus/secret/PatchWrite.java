@@ -2,9 +2,12 @@ package io.spike.nexus.secret;
 
 import io.spike.nexus.call.Failure;
 import io.spike.store.crypto.Crypto;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Writes a new version of a secret by patching the one that the {@link VersionSelection} selects. Changes nothing if
@@ -12,9 +15,11 @@ import java.util.OptionalLong;
  *
  * @param argumentsDigest the {@link RequestDigest} of what {@code patch} was built from
  * @param cas as for {@link PutWrite}
+ * @param maySeeKeyNames whether the caller may learn that a key is missing
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record PatchWrite(ValuesPatch patch, byte[] argumentsDigest, OptionalLong cas) implements SecretWrite {
+record PatchWrite(ValuesPatch patch, byte[] argumentsDigest, OptionalLong cas,
+    Predicate<SecretState> maySeeKeyNames) implements SecretWrite {
 
   @Override
   public void addToDigest(RequestDigest digest) {
@@ -36,6 +41,9 @@ record PatchWrite(ValuesPatch patch, byte[] argumentsDigest, OptionalLong cas) i
     }
     byte[] json;
     try (SecretValue base = selected.get()) {
+      if (!patch.requiredKeys().isEmpty() && maySeeKeyNames.test(secret)) {
+        requireKeys(context.keys().extract(base.json()));
+      }
       json = patch.apply(base.json());
     }
     try {
@@ -45,5 +53,17 @@ record PatchWrite(ValuesPatch patch, byte[] argumentsDigest, OptionalLong cas) i
       throw e;
     }
     return new WritePlan(List.of(context.newVersion(json)), true, json);
+  }
+
+  /** Does not quote the key, because errors are logged and key names are secret. */
+  private void requireKeys(Collection<String> existing) throws Failure {
+    List<String> required = patch.requiredKeys();
+    Set<String> keys = Set.copyOf(existing);
+    for (int i = 0; i < required.size(); i++) {
+      if (!keys.contains(required.get(i))) {
+        throw Failure.notFound((required.size() == 1 ? "the key" : "key " + (i + 1) + " of those")
+            + " to remove does not exist, so nothing was changed; 'spike secret metadata get' lists the keys");
+      }
+    }
   }
 }

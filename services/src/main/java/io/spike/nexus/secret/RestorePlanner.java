@@ -26,7 +26,7 @@ public final class RestorePlanner {
   private final Consumer<String> warnings;
 
   /**
-   * What readers get now, and what they got then; an empty version means that they get none.
+   * The highest live version now and then, which is empty if there is none or it has expired.
    *
    * @param reason why the secret cannot be restored; otherwise empty
    */
@@ -48,18 +48,18 @@ public final class RestorePlanner {
   /**
    * Empty if there is nothing to restore.
    *
-   * @param earlier the secret at {@code past}, which needs its versions only if the newest one is now unreadable
+   * @param earlier the secret at {@code past}
    * @param comparesValues whether the caller may learn that both versions have the same values
    */
   public Optional<Difference> plan(int tenant, String fullPath, SecretState state, PointInTimeView past,
       SecretState earlier, boolean comparesValues) {
     String path = TenantPath.parse(fullPath).path();
-    Optional<Secret.Version> current = state.currentVersion().map(SecretState.Version::stored);
+    Optional<Secret.Version> current = state.fallbackVersion().map(SecretState.Version::stored);
     Optional<Secret.Version> target = past.version(tenant, path, 0)
         .filter(version -> earlier.describe(version).isReadable());
-    // Vault clients do not fall back to the target when a newer version is deleted.
-    boolean isHiddenFromVault = earlier.hasReadableNewest() && !state.hasReadableNewest();
-    if (!isHiddenFromVault && current.map(Secret.Version::number).equals(target.map(Secret.Version::number))) {
+    // Only Go SPIKE's clients fall back to the target when a newer version is deleted.
+    boolean isHidden = earlier.hasReadableNewest() && !state.hasReadableNewest();
+    if (!isHidden && current.map(Secret.Version::number).equals(target.map(Secret.Version::number))) {
       return Optional.empty();
     }
     if (PendingPaths.isEnclosedBy(requestedPath, fullPath)) {
@@ -78,7 +78,7 @@ public final class RestorePlanner {
         return Optional.of(new Difference(current, target, Becomes.LOST,
             removalReason(Objects.requireNonNull(state.stored()), target.get(), past)));
       }
-      if (comparesValues && !isHiddenFromVault && hasValue(current, value)) {
+      if (comparesValues && !isHidden && hasValue(current, value)) {
         return Optional.empty();
       }
     }

@@ -30,7 +30,7 @@ public record RotationGuard(MetadataReader metadata) {
 
   /** Whether this path inside a tenant holds the pending value of a rotation in progress. */
   public boolean isPendingInUse(int tenant, String path, SecretState secret) {
-    return findRunningRotation(tenant, path).isPresent() && secret.currentVersionNumber() != 0;
+    return findRunningRotation(tenant, path).isPresent() && secret.fallbackVersionNumber() != 0;
   }
 
   /** Empty unless the path is that of a pending value. */

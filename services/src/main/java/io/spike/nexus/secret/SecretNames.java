@@ -287,7 +287,7 @@ public final class SecretNames {
       return isVaultListing
           ? secret.selectedVersionNumber(VersionSelection.NEWEST) != 0
           : secret.currentVersionNumber() != 0 || (query.withDeleted
-              && secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::isRestorable));
+              && secret.versions(VersionSelection.CURRENT).stream().anyMatch(version -> !version.isDestroyed()));
     }
 
     private void add(String path, SecretState secret) {

@@ -2,7 +2,6 @@ package io.spike.nexus.secret;
 
 import io.spike.api.Validation;
 import io.spike.store.tenant.TenantPath;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates secret paths: their general syntax, then the form of paths under {@code tenants/}. */
@@ -23,13 +22,5 @@ public final class SecretPaths {
       return "a path that starts with 'tenants' must have the form tenants/<name>/<path>, where <name> "
           + "matches [a-z0-9][a-z0-9-]{0,62}";
     }
-  }
-
-  /** The warning for a new secret whose path has an empty segment. */
-  public static Optional<String> slashWarning(TenantPath path) {
-    return ("/" + path.path() + "/").contains("//")
-        ? Optional.of("the path " + (path.fullPath().contains("//") ? "contains '//'" : "starts or ends with a slash")
-            + ", so Vault clients cannot read this secret; use 'spike secret move' to rename it")
-        : Optional.empty();
   }
 }

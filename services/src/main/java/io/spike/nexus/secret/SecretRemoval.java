@@ -39,6 +39,7 @@ record SecretRemoval() implements SecretWrite {
       mutations.add(context.newMetadata(MetadataFields.removed(stored == null ? 0 : stored.highest())
           .withDerivedFrom(secret.metadata().derivedFrom())));
     }
-    return new WritePlan(mutations, false);
+    // A version that is written meanwhile must not outlive the binding.
+    return new WritePlan(mutations, !secret.attributes().spiffeId().isEmpty());
   }
 }

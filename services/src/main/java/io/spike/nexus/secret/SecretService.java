@@ -1,13 +1,13 @@
 package io.spike.nexus.secret;
 
 import static io.spike.nexus.secret.VersionSelection.CURRENT;
+import static io.spike.nexus.secret.VersionSelection.FALLBACK;
 import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
 import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.ListKeysResponse;
 import io.spike.api.PendingPaths;
-import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.nexus.access.Operation;
@@ -121,8 +121,7 @@ public final class SecretService {
   /**
    * A secret after a change.
    *
-   * @param warning empty unless the change affects keys that a rotation rule manages, exposes earlier versions, or
-   *     names versions above the newest
+   * @param warning empty unless the change affects keys that a rotation rule manages
    */
   public record Changed<T>(T state, String warning) {}
 
@@ -147,9 +146,10 @@ public final class SecretService {
 
   // ---- reads
 
-  /** The values of a readable version, 0 meaning the current one. The caller closes them. */
-  public Result<SecretValue> get(Call call, TenantPath path, long version) throws Exception {
-    Result<VersionWithMetadata> found = read(call, path, CURRENT, version);
+  /** The values of a readable version, 0 meaning the selected one. The caller closes them. */
+  public Result<SecretValue> get(Call call, TenantPath path, VersionSelection selection, long version)
+      throws Exception {
+    Result<VersionWithMetadata> found = read(call, path, selection, version);
     SecretValue value = found.value().value();
     if (value == null) {
       throw VERSION_NOT_FOUND;
@@ -203,8 +203,8 @@ public final class SecretService {
     int tenant = view.tenantNumber(path.tenant()).orElseThrow(Tenants::notFound);
     MetadataReader.Snapshot snapshot = metadata.snapshotFor(call, view);
     // Finding one live version in the past is much cheaper than rebuilding all of them.
-    Secret.Version stored = (selection == CURRENT
-        ? view.version(tenant, path.path(), number)
+    Secret.Version stored = (selection != NEWEST
+        ? view.version(tenant, path.path(), number, selection == FALLBACK)
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
         .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast()
             || store.secrets().find(tenant, path.path()).isPresent()
@@ -282,8 +282,8 @@ public final class SecretService {
   // ---- writes
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
-  public Result<Long> put(Call call, TenantPath path, byte[] json) throws Exception {
-    CommittedWrite committed = execute(creatingRequest(call, path, CURRENT, new PutWrite(json, OptionalLong.empty())));
+  public Result<Long> put(Call call, TenantPath path, VersionSelection selection, byte[] json) throws Exception {
+    CommittedWrite committed = execute(creatingRequest(call, path, selection, new PutWrite(json, OptionalLong.empty())));
     return new Result<>(writtenVersion(committed).number(), committed.position());
   }
 
@@ -310,14 +310,15 @@ public final class SecretService {
   public Result<VersionWithMetadata> patch(Call call, TenantPath path, VersionSelection selection, ValuesPatch patch,
       RequestDigest argumentsDigest, OptionalLong cas) throws Exception {
     int tenant = existingTenant(call, path).orElseThrow(Tenants::notFound);
-    Request request = request(call, tenant, path, selection, new PatchWrite(patch, argumentsDigest.finish(), cas));
+    Request request = request(call, tenant, path, selection, new PatchWrite(patch, argumentsDigest.finish(), cas,
+        secret -> ValueAccess.maySeeKeyNames(call, path.fullPath(), secret, store.state())));
     CommittedWrite committed = writeVersion(request, selection, cas);
     if (committed.accepted() != null) {
       return writeResult(request, committed, null);
     }
     SecretState.Version unreadable = committed.stateBefore().version(selection, 0)
         .filter(version -> selection.describesUnreadableVersions() && !version.isReadable())
-        .orElseThrow(() -> Failure.notFound("the secret has no version to patch; write the secret first"));
+        .orElseThrow(() -> Failure.notFound("the secret has no current version to patch; write or undelete it first"));
     return new Result<>(new VersionWithMetadata(committed.stateBefore().metadata(), unreadable, null),
         committed.position());
   }
@@ -333,11 +334,7 @@ public final class SecretService {
       return new Result<>(new Changed<>(committed.stateBefore(), ""), position);
     }
     SecretState after = metadata.secretAt(request.tenant(), request.path(), position.sequence());
-    // A retry is examined on the state that its first attempt left.
-    SecretAttributes before = metadata.asOf(store.history().asOf(accepted.sequence() - 1), null)
-        .secretWithoutVersions(request.tenant(), request.path()).attributes();
-    String warning = joinWarnings(BindingWarning.of(before, after), managedKeyWarnings.ofWrite(request, committed));
-    return new Result<>(new Changed<>(after, warning), position);
+    return new Result<>(new Changed<>(after, managedKeyWarnings.ofWrite(request, committed)), position);
   }
 
   /** The controller sets a pending password at its target once it has written or read it. A revocation cannot wait. */
@@ -431,7 +428,7 @@ public final class SecretService {
     // Read as of the entry before, because a secret that keeps one version has already dropped it.
     return !mayReadNow(call, secret)
         ? null
-        : store.history().asOf(written.stored().sequence() - 1).version(tenant, path.path(), 0)
+        : store.history().asOf(written.stored().sequence() - 1).newestVersion(tenant, path.path())
             .filter(version -> secret.describe(version).isReadable())
             .flatMap(version -> SecretValue.read(store, version)).orElse(null);
   }
@@ -446,18 +443,9 @@ public final class SecretService {
     }
     Request request = request(call, tenant.orElseThrow(Tenants::notFound), path, selection, change);
     Result<String> committed = commitAndWarn(request);
-    // A retry is examined on the state that its first attempt left. Vault's API skips such versions silently.
-    String unknown = selection == CURRENT && change.versions().stream().anyMatch(number -> number > 0)
-        ? change.describeUnknownVersions(
-            metadata.secretAt(request.tenant(), request.path(), committed.position().sequence()))
-        : "";
     return committed.map(
         warning -> new Changed<>(metadata.latest().secret(request.tenant(), path.path()).currentVersionNumber(),
-            joinWarnings(unknown, warning)));
-  }
-
-  private static String joinWarnings(String... warnings) {
-    return Stream.of(warnings).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+            warning));
   }
 
   /** Destroys all versions and deletes the metadata. Version numbers are not reused. Returns a warning, or "". */
@@ -502,10 +490,17 @@ public final class SecretService {
     call.permissions().requireAuthorized(path);
     String pathError = selection.newPathError(path.fullPath());
     if (pathError != null && existingTenant(call, path)
-        .filter(tenant -> metadata.latest().secret(tenant, path.path()).exists(NEWEST)).isEmpty()) {
+        .filter(tenant -> isKnownPath(tenant, path.path())).isEmpty()) {
       throw Failure.badRequest(pathError);
     }
     return request(call, tenants.getOrCreate(call, path.tenant()), path, selection, write);
+  }
+
+  /** The pending value of a rotation has the path of its secret, whatever that is. */
+  private boolean isKnownPath(int tenant, String path) {
+    return metadata.latest().secret(tenant, path).exists(NEWEST) || (path.startsWith(PendingPaths.FOLDER) && metadata
+        .latest().secretWithoutVersions(tenant, path.substring(PendingPaths.FOLDER.length())).metadata().rotation()
+        .isPresent());
   }
 
   /** The number of the path's tenant, after this node has caught up. */

@@ -200,20 +200,32 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     return stored == null ? 0 : selection.selectedVersionNumber(stored, metadata.removed());
   }
 
-  /** The version that a read without a number returns; 0 if there is none. Expiry does not fall back to an older version. */
+  /** The version that a read without a number returns; 0 if the newest one is deleted or has expired. */
   public long currentVersionNumber() {
     return currentVersion().map(Version::number).orElse(0L);
   }
 
   /** Whether the secret itself lets {@code caller} read a current version now; roles and policies must allow that too. */
   public boolean isReadableBy(Principal caller) {
-    return currentVersion().isPresent() && attributes().isValid(instant())
-        && WorkloadBinding.allows(caller, attributes());
+    return currentVersion().isPresent() && allowsReadsBy(caller);
   }
 
-  /** Whether Vault clients, which read only the newest version, get values. */
+  /** Whether the validity period and the binding let {@code caller} read live versions now. */
+  public boolean allowsReadsBy(Principal caller) {
+    return attributes().isValid(instant()) && WorkloadBinding.allows(caller, attributes());
+  }
+
   public boolean hasReadableNewest() {
-    return version(VersionSelection.NEWEST, 0).filter(Version::isReadable).isPresent();
+    return currentVersion().isPresent();
+  }
+
+  /** The version that Go SPIKE's clients get, which is an older one if the newest is deleted; 0 if there is none. */
+  public long fallbackVersionNumber() {
+    return fallbackVersion().map(Version::number).orElse(0L);
+  }
+
+  Optional<Version> fallbackVersion() {
+    return version(VersionSelection.FALLBACK, 0).filter(Version::isReadable);
   }
 
   Optional<Version> currentVersion() {

@@ -45,7 +45,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
         : "";
     Action action = decide(tenant, path, secret, store.history().asOf(sequence - 1), change);
     return new UndoStep(path, timeOf(change.first()), finder.actorOf(change.first()), new Position(epoch, sequence - 1),
-        deletion, action.status, secret.currentVersionNumber(), action.undelete, action.write, action.delete,
+        deletion, action.status, secret.fallbackVersionNumber(), action.undelete, action.write, action.delete,
         action.message);
   }
 
@@ -54,8 +54,8 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
     SecretState earlier = metadata.secretAt(tenant, TenantPath.parse(path).path(), past.sequence())
         .withTime(change.first().header().logTime());
     // A comparison would confirm a guess to a caller who cannot read both versions.
-    boolean mayCompare = mayRead(path, secret) && mayReach(tenant, path, secret, earlier.currentVersionNumber());
-    // Vault clients read only the newest version, so equal values are not enough if that is or was deleted.
+    boolean mayCompare = mayRead(path, secret) && mayReach(tenant, path, secret, earlier.fallbackVersionNumber());
+    // Equal values are not enough if the newest version is or was deleted.
     boolean isComparable = secret.hasReadableNewest() && earlier.hasReadableNewest();
     RestorePlanner.Difference difference = planner
         .plan(tenant, path, secret, past, earlier, mayCompare && isComparable).orElse(null);
@@ -66,7 +66,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
       return new Action(Status.IMPOSSIBLE, difference.reason());
     }
     Entry later = change.later();
-    if (request.deletions() && later == null && secret.currentVersionNumber() > earlier.currentVersionNumber()) {
+    if (request.deletions() && later == null && secret.fallbackVersionNumber() > earlier.fallbackVersionNumber()) {
       // An undelete must never delete.
       return new Action(Status.CHANGED_AGAIN, "a newer version was undeleted");
     }
@@ -79,7 +79,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
   }
 
   private static Action restore(SecretState secret, SecretState earlier, String warning) {
-    long target = earlier.currentVersionNumber();
+    long target = earlier.fallbackVersionNumber();
     Secret stored = Objects.requireNonNull(secret.stored());
     List<Long> newer = stored.versions().stream().filter(Secret.Version::live).map(Secret.Version::number)
         .filter(number -> number > target).toList();
@@ -102,7 +102,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
         : secret.versions(VersionSelection.CURRENT).stream()
             .filter(version -> version.stored().isSoftDeleted() && !isPastExpiry(secret, version))
             .map(SecretState.Version::number).filter(readable::contains).toList();
-    // If the newest version was deleted, a write would give Vault clients values that they did not get then.
+    // If the newest version was deleted, a write would give readers values that they did not get then.
     return earlier.hasReadableNewest()
         ? new Action(Status.READY, undelete, stored.highest() == target ? 0 : target, List.of(), warning)
         : new Action(Status.READY, undelete, 0, newer, warning);
@@ -127,7 +127,7 @@ record UndoStepPlanner(EventStore store, MetadataReader metadata, ManagedKeyWarn
   private boolean mayReach(int tenant, String path, SecretState secret, long number) {
     return secret.version(VersionSelection.CURRENT, number)
         .map(version -> version.isReadable() || allows(Operation.SECRET_UNDELETE, path))
-        .orElseGet(() -> secret.currentVersion()
+        .orElseGet(() -> secret.fallbackVersion()
             .flatMap(
                 current -> metadata.secretAt(tenant, TenantPath.parse(path).path(), current.stored().sequence() - 1)
                     .version(VersionSelection.CURRENT, number))

@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import java.util.List;
 import java.util.Set;
 
 /** Derives a secret's new values from its existing ones. Called again after a concurrent write. */
@@ -14,9 +15,24 @@ public interface ValuesPatch {
     return true;
   }
 
+  /** The keys to remove whose absence is an error. */
+  default List<String> requiredKeys() {
+    return List.of();
+  }
+
   /** A patch that sets or removes only these top-level keys. */
   static ValuesPatch of(Set<String> keys, ValuesPatch patch) {
+    return of(keys, List.of(), patch);
+  }
+
+  /** Like {@link #of(Set, ValuesPatch)}, with {@link #requiredKeys}. */
+  static ValuesPatch of(Set<String> keys, List<String> required, ValuesPatch patch) {
     return new ValuesPatch() {
+      @Override
+      public List<String> requiredKeys() {
+        return required;
+      }
+
       @Override
       public byte[] apply(byte[] json) throws Exception {
         return patch.apply(json);

@@ -8,8 +8,11 @@ import io.spike.store.secret.SecretCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Deletes, undeletes or destroys versions of a secret.
@@ -19,6 +22,8 @@ import java.util.TreeMap;
  * @param cas the version that must be current, 0 for none; empty for any
  */
 public record VersionChange(Action action, List<Long> versions, boolean all, OptionalLong cas) implements SecretWrite {
+
+  private static final int MAX_REPORTED = 10;
 
   /** What happens to the versions. */
   public enum Action {
@@ -48,6 +53,12 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
       throw context.notFoundFailure().get();
     }
     context.requireCasMatch(cas);
+    if (selection.requiresNamedVersions() && !all) {
+      requireVersions(secret);
+    }
+    // Two concurrent requests for the current version must not remove two versions.
+    boolean dependsOnVersions = cas.isPresent()
+        || (selection == VersionSelection.CURRENT && action != Action.UNDELETE && meansSelectedVersion());
     List<Long> numbers = all ? allVersions(context) : versions;
     return new WritePlan(switch (action) {
       case DELETE ->
@@ -56,25 +67,34 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
       case DESTROY -> selection.versionsToDestroy(secret, numbers).map(SecretCommand.DestroyVersions::new)
           .map(context::command).stream().toList();
       case UNDELETE -> selection.versionsToRenew(secret, numbers).map(renewed -> renew(context, renewed))
-          .orElseGet(() -> List.of(context.command(new SecretCommand.UndeleteVersions(numbers))));
-    }, cas.isPresent());
+          .orElseGet(() -> List
+              .of(context.command(new SecretCommand.UndeleteVersions(selection.versionsToUndelete(secret, numbers)))));
+    }, dependsOnVersions);
   }
 
-  /**
-   * Names the numbers above the secret's highest version; empty if there are none. They are no error, but a mistyped
-   * number leaves the intended version as it was.
-   */
-  String describeUnknownVersions(SecretState secret) {
-    Secret stored = secret.stored();
-    long highest = stored == null ? 0 : stored.highest();
-    List<String> unknown = versions.stream().filter(number -> number > highest).distinct().map(String::valueOf)
-        .toList();
-    if (all || unknown.isEmpty()) {
-      return "";
+  /** A mistyped number would leave the intended version as it was. One that is already in the requested state is fine. */
+  private void requireVersions(SecretState secret) throws Failure {
+    if (action == Action.DESTROY && meansSelectedVersion()
+        && secret.selectedVersionNumber(VersionSelection.CURRENT) == 0) {
+      throw Failure.notFound("the secret has no current version, so nothing was changed; name the versions to destroy");
     }
-    return unknown.size() == 1
-        ? "version " + unknown.getFirst() + " does not exist and was skipped"
-        : "versions " + String.join(", ", unknown) + " do not exist and were skipped";
+    List<Secret.Version> kept = Objects.requireNonNull(secret.stored()).versions();
+    Set<Long> known = kept.stream().filter(version -> action != Action.UNDELETE || version.hasValue())
+        .map(Secret.Version::number).collect(Collectors.toSet());
+    // Versions beyond the secret's limit are unreadable already, and their values can still be destroyed.
+    long droppedBelow = action == Action.UNDELETE ? 1 : kept.getFirst().number();
+    List<String> missing = versions.stream()
+        .filter(number -> !known.contains(number) && (number < 0 || number >= droppedBelow)).distinct()
+        .limit(MAX_REPORTED).map(String::valueOf).toList();
+    if (!missing.isEmpty()) {
+      throw Failure.notFound((action == Action.UNDELETE ? "the secret has no values for" : "the secret does not have")
+          + (missing.size() == 1 ? " version " : " versions ") + String.join(", ", missing)
+          + ", so nothing was changed; 'spike secret metadata get' lists the versions");
+    }
+  }
+
+  private boolean meansSelectedVersion() {
+    return !all && (versions.isEmpty() || versions.contains(0L));
   }
 
   /** Deleting a version again would change its deletion time, and merge separate deletions into one. */

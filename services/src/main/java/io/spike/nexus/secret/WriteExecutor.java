@@ -121,6 +121,7 @@ final class WriteExecutor {
           return new CommittedWrite(secret, null, store.state().position());
         }
         guard.check(request, secret, plan);
+        new BindingGuard(store).check(request.write(), request.context().apply(secret));
         Outcome.Accepted accepted = submit(request, requestId, secret, plan);
         if (accepted.duplicate() && !caughtUp) {
           // The log recognizes a retry before it checks the precondition, so the caller's access may have ended.

@@ -99,6 +99,7 @@ public final class UpgradeChecks {
       rules.checkIssuer(issuer, issuers.warnings(issuer));
       rules.checkBlocks(issuer, issuers.sourcesOfPendingBlocks(issuer));
     }
-    return policies.size();
+    // A secret costs far less to check than a policy.
+    return policies.size() + new DeletedNewestVersions(store, view, tenant, name, findings::add).check() / 50;
   }
 }

@@ -75,7 +75,7 @@ class SecretWriteTest {
   }
 
   private static PatchWrite patch(OptionalLong cas) {
-    return new PatchWrite(byte[]::clone, new byte[0], cas);
+    return new PatchWrite(byte[]::clone, new byte[0], cas, _ -> true);
   }
 
   private static VersionChange change(Action action, Long... versions) {

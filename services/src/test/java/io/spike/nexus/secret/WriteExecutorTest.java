@@ -177,7 +177,7 @@ class WriteExecutorTest {
   }
 
   private long put(TenantPath path) throws Exception {
-    return secrets.put(call(path), path, json("other")).value();
+    return secrets.put(call(path), path, VersionSelection.CURRENT, json("other")).value();
   }
 
   private void updateMetadata(MetadataUpdate update) throws Exception {
@@ -192,7 +192,7 @@ class WriteExecutorTest {
   /** Each runs on a secret whose version 1 is deleted and whose version 2 is current. */
   private Map<String, Write> writes() {
     Map<String, Write> writes = new LinkedHashMap<>();
-    writes.put("put", (call, path, variant) -> secrets.put(call, path, json(variant)));
+    writes.put("put", (call, path, variant) -> secrets.put(call, path, VersionSelection.CURRENT, json(variant)));
     writes.put("cas", (call, path, variant) -> secrets.write(call, path, CURRENT, json(variant), OptionalLong.of(2)));
     writes.put("kv-cas", (call, path, variant) -> secrets.write(call, path, NEWEST, json(variant), OptionalLong.of(2)));
     writes.put("patch", (call, path, variant) -> secrets.patch(call, path, CURRENT,
@@ -247,9 +247,9 @@ class WriteExecutorTest {
       assertThatThrownBy(() -> secrets.write(call(PATH), PATH, selection, json("late"), OptionalLong.of(seen)))
           .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.currentVersion()).hasValue(seen + 1));
 
-      beforeNextApply = () -> secrets.put(call(PATH), PATH, json("newer"));
+      beforeNextApply = () -> secrets.put(call(PATH), PATH, VersionSelection.CURRENT, json("newer"));
       secrets.patch(call(PATH), PATH, selection, byte[]::clone, new RequestDigest(), ANY);
-      try (SecretValue value = secrets.get(call(PATH), PATH, seen + 3).value()) {
+      try (SecretValue value = secrets.get(call(PATH), PATH, VersionSelection.CURRENT, seen + 3).value()) {
         assertThat(value.json()).isEqualTo(json("newer"));
       }
     }
@@ -293,7 +293,7 @@ class WriteExecutorTest {
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
     onNextContact(() -> tokens.revoke(call(PATH), token));
-    assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late"))).isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
   }
@@ -309,7 +309,7 @@ class WriteExecutorTest {
       raiseLevelTo(FeatureLevel.TOKEN_CUTOFFS);
       revocations.revoke(call(PATH), SUPERUSER);
     });
-    assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late"))).isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
   }
@@ -320,10 +320,10 @@ class WriteExecutorTest {
     raiseLevelTo(level);
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();
-    secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, json("first"));
+    secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, VersionSelection.CURRENT, json("first"));
     Call retry = call(tokens.credential(token).orElseThrow(), PATH, "put");
     beforeNextQuorumRound = () -> tokens.revoke(call(PATH), token);
-    assertThatThrownBy(() -> secrets.put(retry, PATH, json("first"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(retry, PATH, VersionSelection.CURRENT, json("first"))).isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
   }
 

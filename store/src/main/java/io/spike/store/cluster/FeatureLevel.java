@@ -122,6 +122,9 @@ public final class FeatureLevel {
   /** From this level on, an incident stores references to credentials, and decisions on them. */
   public static final int INCIDENT_CREDENTIALS = 7;
 
+  /** At this level, no node falls back to an older version of a secret. Earlier deletions may have relied on that. */
+  public static final int NO_VERSION_FALLBACK = 8;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

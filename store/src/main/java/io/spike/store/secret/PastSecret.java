@@ -108,6 +108,11 @@ public final class PastSecret {
     return version(resolvedNumber).filter(Version::live);
   }
 
+  /** The highest version; empty if it was deleted. */
+  public Optional<Version> liveNewestVersion() {
+    return liveVersion(numbers.last());
+  }
+
   public Secret state() {
     if (laterChangedVersions.isEmpty() && nextSequence == head.lastSequence()) {
       return head;

@@ -36,7 +36,7 @@ final class RotationKind implements ObjectKind {
     ObjectType derivedKey = ObjectType.EMPTY.optional(FieldType.TEXT, "path").required(FieldType.TEXT, "key",
         "template");
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, "target")
-        .withDefault(FieldType.TEXT_LIST, "keys", defaults.keys())
+        .optional(FieldType.TEXT_LIST, "keys")
         .withDefault(FieldType.TEXT, "userKey", defaults.userKey())
         .withDefault(FieldType.COUNT, "length", defaults.length()).optional(FieldType.COUNT, "everySeconds")
         .withDefault(FieldType.COUNT, "maxWaitSeconds", defaults.maxWaitSeconds()).optional(FieldType.TEXT, "window")
@@ -48,11 +48,15 @@ final class RotationKind implements ObjectKind {
     if (tenantOf(desired).isEmpty() && !DerivedKey.tenantRoot(desired.text("name")).isEmpty())
       throw CommandException.usage("name is the path within the tenant; write the tenant in the field 'tenant'.");
     String error = Validation.secretPath(desired.text("name"));
+    if (error == null && desired.text("target").isEmpty() && desired.texts("keys").isEmpty())
+      error = "a rule without a target stores random text that no database or provider knows; set target, or name the "
+          + "keys to generate in keys";
+    Values complete = desired.texts("keys").isEmpty() ? desired.with("keys", RotationRules.DEFAULTS.keys()) : desired;
     if (error == null)
-      error = rule(desired).validationError();
+      error = rule(complete).validationError();
     if (error != null)
       throw CommandException.usage(error + ".");
-    return desired;
+    return complete;
   }
 
   /** A request without a window would keep the stored one. */

@@ -92,7 +92,7 @@ public final class RotationHolderReport {
       Secret stored = derived.stored();
       if (stored != null) {
         byPath.put(new TenantPath(source.tenant(), path).fullPath(),
-            version -> version != derived.currentVersionNumber()
+            version -> version != derived.fallbackVersionNumber()
                 && VersionEntries.of(stored, Set.of(version), rules.store().log()::requireEntry).values().stream()
                     .anyMatch(
                         entry -> credentials.wasPreviousCurrentAt(stored.version(version).map(Secret.Version::created)

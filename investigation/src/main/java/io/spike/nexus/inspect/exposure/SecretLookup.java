@@ -86,8 +86,9 @@ final class SecretLookup {
   /** Whether the secret itself allows reading a version, 0 for the current one; roles and policies must allow it too. */
   boolean isReadableBy(Principal caller, String path, long version) {
     TenantPath at = TenantPath.parse(path);
-    return tenantOf(at).map(tenant -> metadata.secret(tenant, at.path())).filter(secret -> secret.isReadableBy(caller))
-        .flatMap(secret -> secret.version(VersionSelection.CURRENT, version)).filter(SecretState.Version::isReadable)
+    return tenantOf(at).map(tenant -> metadata.secret(tenant, at.path()))
+        .filter(secret -> secret.fallbackVersionNumber() != 0 && secret.allowsReadsBy(caller))
+        .flatMap(secret -> secret.version(VersionSelection.FALLBACK, version)).filter(SecretState.Version::isReadable)
         .isPresent();
   }
 

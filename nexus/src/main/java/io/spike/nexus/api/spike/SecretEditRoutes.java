@@ -105,7 +105,7 @@ public final class SecretEditRoutes {
     if (values != null) {
       keys.addAll(values.names());
     }
-    return ValuesPatch.of(keys, json -> applyPatch(json, request));
+    return ValuesPatch.of(keys, request.removedKeys(), json -> applyPatch(json, request));
   }
 
   private static RequestDigest requestDigest(WriteSecretRequest patch) {
@@ -157,7 +157,7 @@ public final class SecretEditRoutes {
       return "the secret has the type raw, so it is not copied to Kubernetes; to copy it, run 'spike secret metadata put' "
           + "with --type kubernetes";
     }
-    return SecretPaths.slashWarning(path).orElse("");
+    return "";
   }
 
   /** Wipes {@code json}. */

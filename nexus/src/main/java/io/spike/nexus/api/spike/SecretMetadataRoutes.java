@@ -146,7 +146,6 @@ public final class SecretMetadataRoutes {
     List<String> warnings = new ArrayList<>();
     if (secret.currentVersionNumber() == 0) {
       warnings.add("the secret has no current version; the metadata applies once it is written");
-      SecretPaths.slashWarning(TenantPath.parse(request.path())).ifPresent(warnings::add);
     }
     MetadataRules.credentialWarning(request.customMetadata().keySet()).ifPresent(warnings::add);
     if (request.casRequired() != null && secret.casRequired() != secretMetadata.isCasRequired()) {

@@ -77,7 +77,7 @@ public final class SecretRoutes {
       Action action) {
     return rawRoute(endpoint,
         (call, request) -> Responses.emptySuccess(secrets.changeVersions(call, TenantPath.parse(request.path()),
-            VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()))
+            VersionSelection.forSharedRoute(call), VersionChange.of(action, request.versions())).position()))
         .authorizedOn(SecretVersionsRequest::path).validatedBy(SecretRoutes::validationError);
   }
 
@@ -96,18 +96,21 @@ public final class SecretRoutes {
   }
 
   private HttpResponse put(Call call, PutRequest request) throws Exception {
-    return Responses.emptySuccess(secrets.put(call, TenantPath.parse(request.path()), request.value()).position());
+    return Responses.emptySuccess(secrets
+        .put(call, TenantPath.parse(request.path()), VersionSelection.forSharedRoute(call), request.value()).position());
   }
 
   private HttpResponse get(Call call, GetSecretRequest request) throws Exception {
-    Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()), request.version());
+    Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()),
+        VersionSelection.forSharedRoute(call), request.version());
     try (SecretValue value = found.value()) {
       return Responses.json(SecretCodecs.encodeGetAnswer(value.json()), found.position());
     }
   }
 
   private HttpResponse readJson(Call call, GetSecretRequest request) throws Exception {
-    Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()), request.version());
+    Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+        request.version());
     try (SecretValue value = found.value()) {
       byte[] data = RawJson.of(value.json()).isNull() ? null : value.json();
       return Responses.json(
@@ -127,7 +130,8 @@ public final class SecretRoutes {
     Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
         0);
     SecretState secret = found.value().secret();
-    if (secret.version(VersionSelection.CURRENT, request.version()).filter(SecretState.Version::isReadable).isEmpty()) {
+    VersionSelection selection = VersionSelection.forSharedRoute(call);
+    if (secret.version(selection, request.version()).filter(SecretState.Version::isReadable).isEmpty()) {
       throw SecretService.VERSION_NOT_FOUND;
     }
     SortedMap<Long, SecretVersion> versions = new TreeMap<>();
@@ -137,7 +141,9 @@ public final class SecretRoutes {
       versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
           version.isReadable() ? null : Clocks.instant(deleted)));
     }
-    SecretMetadata metadata = new SecretMetadata(secret.currentVersionNumber(), secret.oldestVersionNumber(),
+    long current = secret.version(selection, 0).filter(SecretState.Version::isReadable)
+        .map(SecretState.Version::number).orElse(0L);
+    SecretMetadata metadata = new SecretMetadata(current, secret.oldestVersionNumber(),
         Clocks.instant(secret.createdTime()),
         Clocks.instant(secret.updatedTime()), found.value().maxVersions());
     return new Result<>(new SecretMetadataAnswer(versions, metadata, null),

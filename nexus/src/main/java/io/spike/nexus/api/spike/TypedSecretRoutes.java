@@ -20,7 +20,6 @@ import io.spike.nexus.secret.LabelSelector;
 import io.spike.nexus.secret.SecretFilter;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
-import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.TypedWrite;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.policy.ReservedPaths;
@@ -85,20 +84,13 @@ public final class TypedSecretRoutes {
           new TypedWrite(Objects.requireNonNull(request.attributes()), json, request.revision(),
               request.creationTimestamp(), request.lastUpdated()))
           .map(changed -> new WriteTypedResponse(changed.state().info(request.path()), null,
-              Stream.of(warning(call, request.path(), changed.state(), json), changed.warning())
+              Stream.of(secrets.kubernetesWarning(call, changed.state(), json), changed.warning())
                   .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "))));
     } finally {
       if (json != null) {
         Crypto.wipe(json);
       }
     }
-  }
-
-  private String warning(Call call, String path, SecretState secret, byte @Nullable [] json) {
-    String warning = secrets.kubernetesWarning(call, secret, json);
-    return warning.isEmpty() && json != null && secret.currentVersionNumber() == 1
-        ? SecretPaths.slashWarning(TenantPath.parse(path)).orElse("")
-        : warning;
   }
 
   private Result<SearchSecretsResponse> search(Call call, SearchSecretsRequest request) throws Exception {

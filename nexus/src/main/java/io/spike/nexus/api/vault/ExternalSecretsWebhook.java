@@ -13,6 +13,7 @@ import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretValue;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.net.URLDecoder;
@@ -90,7 +91,8 @@ final class ExternalSecretsWebhook {
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
     boolean unwrap = request.queryText("unwrap").isEmpty() || VaultKvApi.booleanQuery(request.http(), "unwrap");
-    Result<SecretValue> found = secrets.get(call, request.secretPath(), request.queryNumber("version"));
+    Result<SecretValue> found = secrets.get(call, request.secretPath(), VersionSelection.CURRENT,
+        request.queryNumber("version"));
     try (SecretValue value = found.value()) {
       byte[] strings = ValuesJson.strings(value.json());
       try {
