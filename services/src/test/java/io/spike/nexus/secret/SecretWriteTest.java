@@ -97,7 +97,8 @@ class SecretWriteTest {
   void casUsesLatestLiveVersionOnNativeApiAndLatestOnVaultApi() throws Exception {
     versions("lld");
     assertThat(commands(CURRENT, put(2))).containsExactly(WRITE);
-    assertConflict(CURRENT, put(3), 2);
+    assertThat(commands(CURRENT, put(0))).containsExactly(WRITE);
+    assertConflict(CURRENT, put(3), 0);
     assertThat(commands(NEWEST, put(3))).containsExactly(WRITE);
     assertConflict(NEWEST, put(2), 3);
   }
@@ -127,8 +128,8 @@ class SecretWriteTest {
   }
 
   @Test
-  void patchBuildsOnLatestLiveVersionAndZeroesPlaintextAfterward() throws Exception {
-    versions("lld");
+  void patchBuildsOnCurrentVersionAndZeroesPlaintextAfterward() throws Exception {
+    versions("ll");
     byte[] derived;
     try (WritePlan plan = plan(CURRENT, patch(ANY))) {
       derived = plan.mutations().getFirst().content();
@@ -142,6 +143,7 @@ class SecretWriteTest {
   void patchNeedsReadableVersion() throws Exception {
     assertThatThrownBy(() -> plan(CURRENT, patch(ANY))).isSameAs(NO_SECRET);
     versions("ld");
+    assertThat(commands(CURRENT, patch(ANY))).isEmpty();
     assertThat(commands(NEWEST, patch(ANY))).isEmpty();
     assertConflict(NEWEST, patch(OptionalLong.of(1)), 2);
   }
@@ -162,7 +164,7 @@ class SecretWriteTest {
     assertThat(commands(NEWEST, change(Action.DESTROY, 1L, 2L, 4L)))
         .containsExactly(new SecretCommand.DestroyVersions(List.of(2L)));
     assertThat(commands(NEWEST, change(Action.UNDELETE, 1L, 3L))).isEmpty();
-    assertThat(commands(CURRENT, change(Action.DELETE, 1L, 4L)))
+    assertThat(commands(VersionSelection.FALLBACK, change(Action.DELETE, 1L, 4L)))
         .containsExactly(new SecretCommand.DeleteVersions(List.of(1L, 4L)));
   }
 
