@@ -208,13 +208,14 @@ class IncidentIT {
     String recipient = t.admin.client().get(TenantEndpoints.TENANT_IMPORT_KEY.target()).body().strip();
     sam.ok(TenantEndpoints.TENANT_EXPORT.target(), "{'name':'inc-keys','taker':'" + recipient + "'}");
     t.block("sam");
-    assertThat(t.responder.unresolved(id)).containsExactly("exposed export tenants/inc-keys/",
+    assertThat(t.responder.unresolved(id)).containsExactlyInAnyOrder("exposed export tenants/inc-keys/",
         "exposed secret " + t.path("db"), "exposed transit-key inc-keys/transit/keys/orders",
-        "exposed transit-key inc-keys/transit/keys/unused");
+        "exposed transit-key inc-keys/transit/keys/unused", "exposed cipher cipher of tenant inc-keys");
 
     t.put("db");
     t.vault(t.pilot, "POST transit/keys/orders/rotate", "");
     t.vault(t.pilot, "POST transit/keys/unused/rotate", "");
+    assertThat(t.responder.resolve(id, item -> item.name().startsWith("cipher of"), false).status()).isEqualTo(200);
     t.responder.confirm(id, REPLACED, UNKNOWN);
     assertThat(t.responder.close(id)).isEqualTo(200);
   }

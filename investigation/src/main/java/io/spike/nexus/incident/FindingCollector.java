@@ -147,6 +147,7 @@ final class FindingCollector {
                   .addEntry(version.sequence())));
     }
     addTransitKeys(tenant, origin, export);
+    addUse(Kind.CIPHER, tenant, through(origin, export));
   }
 
   private static Activity through(long origin, Activity activity) {

@@ -62,8 +62,8 @@ record KeyStatus(ScanContext scan) {
   /** Resolved with the last of the items that it led to. */
   Status ofExport(Item item) {
     String name = "tenants/" + scan.names().tenantName(item.finding.tenant()) + "/";
-    String detail = scan.actorName(item) + " exported this tenant, with its secrets and transit keys";
-    return scan.incident().items(Kind.SECRET, Kind.TRANSIT_KEY).stream()
+    String detail = scan.actorName(item) + " exported this tenant, with its secrets and keys";
+    return scan.incident().items(Kind.SECRET, Kind.TRANSIT_KEY, Kind.CIPHER).stream()
         .allMatch(each -> each.isResolved() || !each.finding.origins().contains(item.finding.id()))
             ? Status.resolved(name, detail, scan.evidence("all that the export contained is resolved", 0))
             : Status.exposed(name, detail + "; resolve the items of those",
@@ -97,7 +97,12 @@ record KeyStatus(ScanContext scan) {
   }
 
   Status ofCipher(Item item) {
-    return Status.exposed("cipher of " + scan.names().describeTenant(item.finding.tenant()),
+    String name = "cipher of " + scan.names().describeTenant(item.finding.tenant());
+    if (item.finding.operations().contains(Operation.TENANT_EXPORT.auditName())) {
+      return Status.exposed(name, scan.actorName(item) + " exported its keys; run 'spike operator rotate cipher' for "
+          + "this tenant, replace the credentials in its blobs, then confirm", scan.resolveCommand(item));
+    }
+    return Status.exposed(name,
         scan.actorName(item) + " used the cipher ("
             + uses(item) + "); replace the credentials that " + scan.subjectName()
             + " may have seen in plaintext, then confirm",
