@@ -1,7 +1,12 @@
 package io.spike.identity.dns;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class HostAddresses {
 
   /** Shared, so that a new channel or client knows what earlier ones have resolved. */
-  public static final HostAddresses SYSTEM = new HostAddresses(InetAddress::getAllByName, System::nanoTime);
+  public static final HostAddresses SYSTEM = new HostAddresses(InetAddress::getAllByName, System::nanoTime,
+      Path.of("/etc/nsswitch.conf"));
 
   /** How long a result is used without another lookup, which spares most requests a switch of threads. */
   private static final long REUSE_NANOS = Duration.ofMillis(100).toNanos();
@@ -40,14 +46,32 @@ public final class HostAddresses {
 
   private final Resolver resolver;
   private final LongSupplier nanoTime;
+  private final boolean reportsDnsErrors;
   private final Map<String, Host> hosts = new ConcurrentHashMap<>();
   /** Platform threads, because a native lookup holds on to a virtual thread's carrier. One at most for each name. */
   private final Executor threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 2, TimeUnit.SECONDS,
       new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("spike-dns-", 1).factory());
 
-  HostAddresses(Resolver resolver, LongSupplier nanoTime) {
+  /** @param nameServices the C library's {@code nsswitch.conf} */
+  HostAddresses(Resolver resolver, LongSupplier nanoTime, Path nameServices) {
     this.resolver = resolver;
     this.nanoTime = nanoTime;
+    this.reportsDnsErrors = isDnsLastSource(nameServices);
+  }
+
+  /**
+   * glibc reports the error of the last source that it tried. With {@code hosts: files dns myhostname}, as on Red Hat,
+   * a DNS outage therefore looks like a deleted name.
+   */
+  private static boolean isDnsLastSource(Path nameServices) {
+    try {
+      return Files.readAllLines(nameServices, StandardCharsets.ISO_8859_1).stream()
+          .map(line -> line.replaceAll("#.*|\\[[^]]*]", " ").strip()).filter(line -> line.matches("hosts\\s*:.*"))
+          .allMatch(line -> line.matches(".*[:\\s]dns"));
+    } catch (IOException e) {
+      // musl needs no such file, and queries DNS last.
+      return e instanceof NoSuchFileException;
+    }
   }
 
   /**
@@ -123,7 +147,7 @@ public final class HostAddresses {
         addresses = List.of(resolver.lookUp(name));
       } catch (UnknownHostException e) {
         // A deleted pod's address is silent, so connecting to it would delay finding the pod's replacement.
-        if (nanoTime.getAsLong() - lookup.startNanos < QUERY_TIMEOUT_NANOS
+        if (reportsDnsErrors && nanoTime.getAsLong() - lookup.startNanos < QUERY_TIMEOUT_NANOS
             && NO_SUCH_NAME.stream().anyMatch(String.valueOf(e.getMessage())::endsWith)) {
           addresses = List.of();
         }

@@ -2,10 +2,13 @@ package io.spike.identity.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HostAddressesTest {
 
@@ -22,7 +28,7 @@ class HostAddressesTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private volatile HostAddresses.Resolver dns = unused -> InetAddress.getAllByName("127.0.0.2");
-  private final HostAddresses hosts = new HostAddresses(name -> dns.lookUp(name), nanos::get);
+  private HostAddresses hosts = new HostAddresses(name -> dns.lookUp(name), nanos::get, Path.of("missing"));
 
   private String resolveLater() throws UnknownHostException, InterruptedException {
     nanos.addAndGet(Duration.ofMillis(100).toNanos());
@@ -73,6 +79,19 @@ class HostAddressesTest {
   void deletedNameIsForgotten() {
     changeDns(failing("Name or service not known", 0));
     assertThatThrownBy(this::resolveLater).hasMessage("nexus.test cannot be resolved in DNS");
+  }
+
+  /** glibc reports the error of the last source that it tried, also if the DNS server is down. */
+  @ParameterizedTest
+  @CsvSource({"files dns myhostname, true", "dns files, true", "files dns, false",
+      "files mdns4_minimal [NOTFOUND=return] dns # not myhostname, false"})
+  void negativeResultOfOtherSourceKeepsKnownAddress(String sources, boolean isKept, @TempDir Path directory)
+      throws Exception {
+    hosts = new HostAddresses(name -> dns.lookUp(name), nanos::get,
+        Files.writeString(directory.resolve("nsswitch.conf"), "#hosts: dns\nhosts:  " + sources + "\nrpc: files\n"));
+    resolveOnce();
+    changeDns(failing("Name or service not known", 0));
+    assertThat(catchThrowable(this::resolveLater) == null).isEqualTo(isKept);
   }
 
   @Test
