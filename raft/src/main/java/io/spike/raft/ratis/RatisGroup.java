@@ -7,6 +7,8 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.write.AppendFailure;
 import io.spike.raft.write.AppendMessage;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -114,9 +116,35 @@ public final class RatisGroup implements LeaderView, FollowerView {
     if (last == null) {
       return false;
     }
+    if (last.getTerm() < term()) {
+      return becomeCandidate(leader);
+    }
     return server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
         .setServerRequest(requestFrom(leader.id())).setLeaderLastEntry(last.toProto()).build())
         .getServerReply().getSuccess();
+  }
+
+  /**
+   * Does what {@code startLeaderElection} does. That request must name an entry of the current term that this node has,
+   * so Ratis refuses every form of it until the leader has replicated its first entry.
+   */
+  private boolean becomeCandidate(PeerName leader) throws IOException {
+    // Ratis changes roles under this lock.
+    synchronized (division) {
+      if (currentLeader().filter(leader::equals).isEmpty()) {
+        return false;
+      }
+      try {
+        Method change = division.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
+        change.setAccessible(true);
+        change.invoke(division, /* forceStartLeaderElection */ true);
+        return true;
+      } catch (InvocationTargetException e) {
+        throw new IOException("cannot become a candidate", e);
+      } catch (ReflectiveOperationException e) {
+        throw new LinkageError("this version of Ratis cannot force an election", e);
+      }
+    }
   }
 
   private RaftRpcRequestProto requestFrom(RaftPeerId leader) {

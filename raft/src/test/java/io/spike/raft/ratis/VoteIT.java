@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.raft.TestCluster;
+import io.spike.raft.peer.PeerName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -54,6 +57,33 @@ class VoteIT {
       List<Callable<RequestVoteReplyProto>> election = List.of(() -> server.getServerRpc().requestVote(vote));
       Awaitility.await().atMost(Duration.ofSeconds(30))
           .until(() -> threads.invokeAll(election, 1, TimeUnit.SECONDS).getFirst().state() == Future.State.SUCCESS);
+    }
+  }
+
+  /** As when a new leader stalls after its first heartbeat, before it has replicated an entry. */
+  @Test
+  void followerWithoutEntryOfCurrentTermStartsElection(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
+      String leader = cluster.leader();
+      String follower = cluster.follower();
+      cluster.write(leader, "first");
+      cluster.awaitEqual(1);
+      RaftServer server = cluster.ratis(follower);
+      RaftGroupId id = server.getGroupIds().iterator().next();
+      RatisGroup group = new RatisGroup(server, id);
+      PeerName followed = group.currentLeader().orElseThrow();
+      Stream.of("node-1", "node-2", "node-3").filter(name -> !name.equals(leader) && !name.equals(follower))
+          .forEach(cluster::kill);
+      cluster.kill(leader);
+      long term = group.term() + 1;
+      server.appendEntries(AppendEntriesRequestProto.newBuilder().setLeaderTerm(term)
+          .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(followed.id().toByteString())
+              .setReplyId(server.getId().toByteString())
+              .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(id.toByteString())))
+          .build());
+
+      assertThat(group.startElection(followed)).isTrue();
+      TestCluster.await("the election begins", () -> group.term() > term);
     }
   }
 
