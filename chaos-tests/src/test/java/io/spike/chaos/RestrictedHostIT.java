@@ -2,6 +2,7 @@ package io.spike.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.chaos.cluster.Shell;
 import io.spike.testkit.process.ProcessCluster;
@@ -13,9 +14,11 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,49 @@ class RestrictedHostIT {
         importer.destroyForcibly().waitFor();
       }
     }
+  }
+
+  @Test
+  void bucketRequestsAuthenticateAtProxy() throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      proxy.setSoTimeout(30_000);
+      Process command = listBackups(Map.of("HTTPS_PROXY", "http://ann:p%40ss@127.0.0.1:" + proxy.getLocalPort()));
+      try {
+        assertThat(challenge(proxy)).startsWith("CONNECT s3.store.invalid:443 HTTP/1.1");
+        assertThat(challenge(proxy))
+            .contains("Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString("ann:p@ss".getBytes(UTF_8)));
+      } finally {
+        command.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  @Test
+  void bucketInExemptDomainBypassesProxy() throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String url = "http://127.0.0.1:" + proxy.getLocalPort();
+      Process command = listBackups(Map.of("HTTPS_PROXY", url, "HTTP_PROXY", url, "NO_PROXY", ".store.invalid"));
+      try {
+        proxy.setSoTimeout(100);
+        do {
+          assertThatThrownBy(() -> proxy.accept().close()).isInstanceOf(SocketTimeoutException.class);
+        } while (command.isAlive());
+        assertThat(new String(command.getErrorStream().readAllBytes(), UTF_8)).contains("s3.store.invalid");
+      } finally {
+        command.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  /** With an empty hosts file, a direct request fails without a DNS query. */
+  private static Process listBackups(Map<String, String> proxySettings) throws IOException {
+    ProcessBuilder command = new ProcessBuilder(ROOT.resolve("spike").toString(), "operator", "backup", "list",
+        "--from", "https://s3.store.invalid/bucket/spike");
+    command.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
+    command.environment().putAll(proxySettings);
+    command.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key", "SPIKE_BUILD",
+        "never", "JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=/dev/null"));
+    return command.start();
   }
 
   /** Responds to the next request with 407, and returns its header lines. */

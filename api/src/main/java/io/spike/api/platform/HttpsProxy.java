@@ -2,6 +2,7 @@ package io.spike.api.platform;
 
 import java.io.IOException;
 import java.net.Authenticator;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
@@ -28,11 +29,13 @@ public final class HttpsProxy extends ProxySelector {
 
   private final Proxy proxy;
   private final List<String> exemptions;
+  private final @Nullable Authenticator authenticator;
 
   private HttpsProxy(URI url, List<String> exemptions) {
     this.proxy = new Proxy(Proxy.Type.HTTP,
         InetSocketAddress.createUnresolved(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()));
     this.exemptions = exemptions;
+    this.authenticator = url.getUserInfo() == null ? null : authenticator(url.getUserInfo().split(":", 2));
   }
 
   /**
@@ -42,9 +45,21 @@ public final class HttpsProxy extends ProxySelector {
    */
   public static HttpClient.Builder clientFor(URI target, Map<String, String> environment) throws IOException {
     HttpClient.Builder client = HttpClient.newBuilder();
+    HttpsProxy selector = find(target, environment);
+    if (selector == null) {
+      return client;
+    }
+    if (selector.authenticator != null && !isDirect(target, selector.exemptions)) {
+      client.authenticator(selector.authenticator);
+    }
+    return client.proxy(selector);
+  }
+
+  /** Null if the JVM's own settings apply to {@code target}. Throws as {@link #clientFor} does. */
+  static @Nullable HttpsProxy find(URI target, Map<String, String> environment) throws IOException {
     String setting = variable("HTTPS_PROXY", environment);
     if (setting.isEmpty() || System.getProperty("https.proxyHost") != null) {
-      return client;
+      return null;
     }
     List<String> exemptions = Stream.concat(LOOPBACK.stream(),
         Pattern.compile("[,\\s]+").splitAsStream(variable("NO_PROXY", environment).toLowerCase(Locale.ROOT)))
@@ -52,16 +67,22 @@ public final class HttpsProxy extends ProxySelector {
     URI url = parse(setting);
     if (url == null) {
       if (isDirect(target, exemptions)) {
-        return client;
+        return null;
       }
       // The message omits the value, which may contain a password.
       throw new IOException("HTTPS_PROXY must have the form http://[USER:PASSWORD@]HOST:PORT; correct it, or add "
           + target.getHost() + " to NO_PROXY");
     }
-    if (url.getUserInfo() != null && !isDirect(target, exemptions)) {
-      client.authenticator(authenticator(url.getUserInfo().split(":", 2)));
+    return new HttpsProxy(url, exemptions);
+  }
+
+  /** Returns a connection that is not yet connected. */
+  HttpURLConnection open(URI target) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) target.toURL().openConnection(select(target).get(0));
+    if (authenticator != null && !isDirect(target, exemptions)) {
+      connection.setAuthenticator(authenticator);
     }
-    return client.proxy(new HttpsProxy(url, exemptions));
+    return connection;
   }
 
   private static String variable(String name, Map<String, String> environment) {

@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -100,16 +100,15 @@ final class BucketClient {
     System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(Increments.MAX_PARALLEL_REQUESTS));
     URI endpoint = address.endpoint();
     Path credentialsFile = credentials;
-    UrlConnectionHttpClient.Builder http = endpoint != null && endpoint.getScheme().equals("http")
-        ? UrlConnectionHttpClient.builder()
-        : BucketHttp.builderTrusting(caFile);
+    SdkHttpClient http = BucketHttp.client(
+        endpoint != null && endpoint.getScheme().equals("http") ? null : BucketHttp.trusting(caFile),
+        Collections.min(List.of(CONNECT_TIMEOUT, readTimeout)), readTimeout);
     S3ClientBuilder builder = S3Client.builder().region(Region.of(address.region()))
         .forcePathStyle(!address.virtualHost())
         .credentialsProvider(credentialsFile == null
             ? DefaultCredentialsProvider.builder().build()
             : () -> readCredentials(credentialsFile))
-        .httpClientBuilder(
-            http.connectionTimeout(Collections.min(List.of(CONNECT_TIMEOUT, readTimeout))).socketTimeout(readTimeout))
+        .httpClient(http)
         .overrideConfiguration(all -> all.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
         // Many S3-compatible stores reject the SDK's trailing CRC checksums. All accept Content-MD5, which satisfies Object Lock.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)

@@ -74,8 +74,7 @@ final class AwsKmsSealer extends BuiltInSealer {
     }
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());
     KmsClientBuilder builder = KmsClient.builder().region(Region.of(address.region()))
-        .credentialsProvider(DefaultCredentialsProvider.builder().build()).httpClientBuilder(
-            new AwsHttp().createHttpClientBuilder().connectionTimeout(SOCKET_TIMEOUT).socketTimeout(SOCKET_TIMEOUT));
+        .credentialsProvider(DefaultCredentialsProvider.builder().build()).httpClient(AwsHttp.client(SOCKET_TIMEOUT));
     URI endpoint = address.endpoint();
     KmsClient built = (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
     client = built;
