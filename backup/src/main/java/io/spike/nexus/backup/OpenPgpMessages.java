@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Date;
 import org.bouncycastle.bcpg.ArmoredInputStream;
@@ -17,6 +18,7 @@ import org.bouncycastle.openpgp.PGPEncryptedDataGenerator;
 import org.bouncycastle.openpgp.PGPException;
 import org.bouncycastle.openpgp.PGPLiteralData;
 import org.bouncycastle.openpgp.PGPLiteralDataGenerator;
+import org.bouncycastle.openpgp.PGPPublicKey;
 import org.bouncycastle.openpgp.operator.bc.BcPGPDataEncryptorBuilder;
 import org.bouncycastle.openpgp.operator.bc.BcPublicKeyKeyEncryptionMethodGenerator;
 
@@ -32,8 +34,10 @@ public final class OpenPgpMessages {
     try {
       PGPEncryptedDataGenerator generator = new PGPEncryptedDataGenerator(
           new BcPGPDataEncryptorBuilder(SymmetricKeyAlgorithmTags.AES_256).setWithIntegrityPacket(true));
-      generator.addMethod(new BcPublicKeyKeyEncryptionMethodGenerator(
-          OpenPgpKeys.encryptionKeyOf(recipient)));
+      PGPPublicKey key = OpenPgpKeys.encryptionKeyOf(recipient);
+      generator.addMethod(Curve448Encryption.isNeededFor(key)
+          ? new Curve448Encryption(key, new SecureRandom())
+          : new BcPublicKeyKeyEncryptionMethodGenerator(key));
       try (OutputStream armor = ArmoredOutputStream.builder().clearHeaders().build(message);
           OutputStream encrypted = generator.open(armor, buffer);
           OutputStream literal = new PGPLiteralDataGenerator().open(encrypted, PGPLiteralData.BINARY, "",

@@ -42,7 +42,7 @@ class OpenPgpKeysIT {
   }
 
   private static HolderKey read(byte[] file) {
-    return OpenPgpKeys.read(OpenPgpKeys.toArmored(file), Instant.now());
+    return OpenPgpKeys.read(OpenPgpKeys.toArmored(file), Instant.now(), null);
   }
 
   @ParameterizedTest
@@ -97,10 +97,10 @@ class OpenPgpKeysIT {
     Instant later = Instant.now().plus(Duration.ofDays(400));
     HolderKey first = read(gpg.run("--export"));
     assertThat(first.isExpiredAt(later.getEpochSecond())).isTrue();
-    assertThatThrownBy(() -> OpenPgpKeys.read(gpg.export("alice"), later)).hasMessageContaining("has expired");
+    assertThatThrownBy(() -> OpenPgpKeys.read(gpg.export("alice"), later, null)).hasMessageContaining("has expired");
 
     gpg.run("--quick-set-expire", fingerprint, "2y", "*");
-    HolderKey extended = OpenPgpKeys.read(gpg.export("alice"), later);
+    HolderKey extended = OpenPgpKeys.read(gpg.export("alice"), later, null);
     assertThat(extended.isSameAs(first)).isTrue();
     assertThat(extended.isExpiredAt(later.getEpochSecond())).isFalse();
 
@@ -110,5 +110,29 @@ class OpenPgpKeysIT {
 
     gpg.revoke(fingerprint);
     assertThat(read(gpg.run("--export")).isRevoked()).isTrue();
+  }
+
+  /** The layout of a smart card. By its algorithm, any RSA key could encrypt. */
+  @Test
+  void revokedRsaEncryptionSubkeyBesideSigningSubkeyRevokesKey() {
+    String fingerprint = gpg.generate("alice", "rsa2048");
+    gpg.run("--quick-add-key", fingerprint, "rsa2048", "sign", "1y");
+    gpg.revokeSubkey(fingerprint, 1);
+    assertThat(read(gpg.run("--export-options", "export-minimal", "--export")).isRevoked()).isTrue();
+  }
+
+  @Test
+  void revokedRegisteredSubkeyRevokesKeyUnlessAnotherIsValid() {
+    String fingerprint = gpg.generate("alice");
+    HolderKey first = read(gpg.run("--export"));
+    gpg.run("--quick-add-key", fingerprint, "cv25519", "encr", "1m");
+    gpg.revokeSubkey(fingerprint, 1);
+    String armored = gpg.export("alice");
+    HolderKey second = OpenPgpKeys.read(armored, Instant.now(), first);
+    assertThat(second.isRevoked() || second.isSameAs(first)).isFalse();
+
+    Instant afterSecond = Instant.now().plus(Duration.ofDays(60));
+    assertThat(OpenPgpKeys.read(armored, afterSecond, first).isRevoked()).isTrue();
+    assertThatThrownBy(() -> OpenPgpKeys.read(armored, afterSecond, second)).hasMessageContaining("has expired");
   }
 }

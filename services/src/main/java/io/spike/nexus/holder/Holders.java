@@ -21,8 +21,10 @@ import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.seal.RootRotations;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.HolderKey;
 import io.spike.store.metadata.HolderRegistration;
+import io.spike.store.metadata.ShardHolder;
 import io.spike.store.metadata.StoredRecord;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,6 +37,7 @@ public final class Holders {
 
   private final EventStore store;
   private final LogReader reader;
+  private final LogWriter writer;
   private final RecordUpdater updater;
   private final HolderTask task;
   private final InstantSource clock;
@@ -47,6 +50,7 @@ public final class Holders {
   public Holders(EventStore store, LogReader reader, LogWriter writer, HolderTask task, InstantSource clock) {
     this.store = store;
     this.reader = reader;
+    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
     this.task = task;
     this.clock = clock;
@@ -63,11 +67,17 @@ public final class Holders {
   }
 
   public Result<HoldersResponse> add(Call call, AddHolderRequest request) throws Exception {
+    reader.catchUp(call.deadline());
+    HolderKey registered = HolderRegistration.of(store.metadata().holders()).find(request.name()).map(ShardHolder::key)
+        .orElse(null);
     HolderKey key;
     try {
-      key = OpenPgpKeys.read(request.publicKey(), clock.instant());
+      key = OpenPgpKeys.read(request.publicKey(), clock.instant(), registered);
     } catch (IllegalArgumentException e) {
       throw Failure.badRequest(String.valueOf(e.getMessage()));
+    }
+    if (OpenPgpKeys.isCurve448(key)) {
+      writer.awaitFeatureLevel(FeatureLevel.CURVE448_HOLDERS, call.deadline());
     }
     return change(call, "add " + request.name() + " " + key.fingerprint(), (current, _) -> {
       if (!task.hasTarget()) {

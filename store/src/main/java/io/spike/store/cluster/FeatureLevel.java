@@ -116,6 +116,9 @@ public final class FeatureLevel {
   /** From this level on, compaction can be turned on before anyone has chosen an audit size limit. */
   public static final int DEFAULT_COMPACTION = 8;
 
+  /** From this level on, every node can encrypt shards to a Curve448 key of GnuPG. */
+  public static final int CURVE448_HOLDERS = 8;
+
   /** From this level on, a root key rotation can introduce a token key, or change the number of Keepers. */
   public static final int COMPROMISE_RECOVERY = 7;
 
