@@ -74,6 +74,7 @@ install_conda_package kustomize kustomize=5.8.1
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
 python3 -c 'import yaml' 2> /dev/null || python3 -m pip install -q --target "$PYTHONPATH" PyYAML==6.0.3
 [ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
+[ -d "$NODE_PATH/dotenv-expand" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv-expand@12.0.3
 # Version 9 needs Node.js 22.
 [ -d "$NODE_PATH/oidc-provider" ] || npm install --silent --ignore-scripts --prefix "$tools/node" oidc-provider@8.8.1
 

@@ -55,8 +55,9 @@ final class Assignments {
     return parse(PROPERTIES, text, 0, Quoting.PROPERTIES, Map.of());
   }
 
-  static List<Scalar> parseIni(String text) {
-    return parse(INI, text, 0, Quoting.BARE, Map.of('\'', Quoting.QUOTED, '"', Quoting.QUOTED));
+  static List<Scalar> parseIni(String name, String text) {
+    Quoting quoted = name.endsWith("toml") ? Quoting.QUOTED : Quoting.INI_QUOTED;
+    return parse(INI, text, 0, Quoting.BARE, Map.of('\'', quoted, '"', quoted));
   }
 
   /** ADO.NET, ODBC and Azure separate their settings alike, but quote them differently. */

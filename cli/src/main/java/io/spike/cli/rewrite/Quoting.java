@@ -16,13 +16,17 @@ enum Quoting {
   /** In a syntax without escapes, or of an unknown dialect. */
   BARE(""),
   /** The same between quotes. */
-  QUOTED(""), JSON("\\\\(?:u\\p{XDigit}{4}|.)"), NUMBER(""), PERCENT("(?:%\\p{XDigit}{2})++"), ENV_BARE(""), ENV_SINGLE(
+  QUOTED(""),
+  /** Also without percent signs, which Python's configparser needs doubled and other parsers do not. */
+  INI_QUOTED(""), JSON("\\\\(?:u\\p{XDigit}{4}|.)"), NUMBER(""), PERCENT("(?:%\\p{XDigit}{2})++"), ENV_BARE(""), ENV_SINGLE(
       ""), ENV_DOUBLE("\\\\[nr\"\\\\`$]"), YAML_PLAIN(""), YAML_SINGLE(
           "''"), PROPERTIES("\\\\(?:u\\p{XDigit}{4}|.)"), LIBPQ_BARE(
               "\\\\."), LIBPQ_QUOTED("\\\\."), ESCAPED_LINES("\\\\n"), BASE64(".++");
 
   /** Means the same to a shell, Docker and the dotenv libraries. */
   private static final String WORD = "[\\w./+=:@%,-]*+";
+  /** dotenv-expand, which Next.js and Vite use, replaces a variable or an escaped dollar sign inside any quotes. */
+  private static final Pattern EXPANDED = Pattern.compile("\\$[\\w{]|\\\\\\$");
   /** Excludes what YAML 1.1 or 1.2 reads as another type. */
   private static final String YAML_STRING = "(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z].*";
 
@@ -54,16 +58,16 @@ enum Quoting {
     Optional<String> same = Optional.of(piece);
     return switch (this) {
       case VERBATIM -> same;
-      case BARE -> same.filter(_ -> piece.matches("(?:[!-~&&[^\"'`\\\\#;$%{}]]++"
-          + (whole.contains("://") ? "|%" : "") + ")*+"));
+      case BARE -> same.filter(_ -> piece.matches("[!-~&&[^\"'`\\\\#;$%{}]]*+"));
       case QUOTED -> same.filter(_ -> piece.matches("[ -~&&[^\"'`\\\\${}]]*+"));
+      case INI_QUOTED -> QUOTED.escape(piece, whole).filter(_ -> !piece.contains("%"));
       case JSON -> Optional.of(withBackslashes(piece, "\"\\"));
       case NUMBER -> same.filter(_ -> whole.matches("[1-9]\\d*+"));
       case PERCENT -> Optional.of(URLEncoder.encode(piece, UTF_8).replace("+", "%20").replace("*", "%2A"));
       case ENV_BARE -> same.filter(_ -> piece.matches(WORD));
-      // A brace after the piece could complete a variable.
-      case ENV_SINGLE ->
-        same.filter(_ -> !piece.contains("${") && DotenvValue.of(piece).equals(Optional.of("'" + piece + "'")));
+      // What follows a dollar sign at the end of the piece could complete a variable.
+      case ENV_SINGLE -> same.filter(_ -> !EXPANDED.matcher(piece.endsWith("$") ? whole : piece).find()
+          && DotenvValue.of(piece).equals(Optional.of("'" + piece + "'")));
       case ENV_DOUBLE -> same.filter(_ -> piece.matches("[^\"\\\\`$\\r]*+")).map(_ -> piece.replace("\n", "\\n"));
       case YAML_PLAIN -> same.filter(_ -> piece.matches(WORD) && whole.matches(YAML_STRING));
       case YAML_SINGLE -> same.filter(_ -> piece.matches("[ -~]*+")).map(_ -> piece.replace("'", "''"));
@@ -80,7 +84,8 @@ enum Quoting {
   /** A whole value in other quotes, with those quotes. */
   Optional<String> requote(String whole) {
     return switch (this) {
-      case ENV_BARE, ENV_SINGLE, ENV_DOUBLE -> DotenvValue.of(whole).filter(form -> form.matches("(?s)'.*|\"[^$`]*+"));
+      case ENV_BARE, ENV_SINGLE, ENV_DOUBLE -> DotenvValue.of(whole)
+          .filter(form -> form.matches("(?s)'.*|\"[^$`]*+") && !EXPANDED.matcher(whole).find());
       case YAML_PLAIN, YAML_SINGLE -> JSON.escape(whole, whole).map(text -> '"' + text + '"');
       case LIBPQ_BARE -> LIBPQ_QUOTED.escape(whole, whole).map(text -> "'" + text + "'");
       case BASE64 -> Optional.of(Base64.getEncoder().encodeToString(whole.getBytes(UTF_8)));

@@ -32,7 +32,7 @@ enum Syntax {
       case PROPERTIES -> name.endsWith("properties") ? Assignments.parseProperties(text) : List.of();
       case CONNECTION_STRING -> Assignments.parseConnectionString(text, 0);
       case LIBPQ -> Assignments.parseLibpq(text);
-      case INI -> Assignments.parseIni(text);
+      case INI -> Assignments.parseIni(name, text);
       case YAML -> YamlScalars.parse(text);
       case AUTHORIZATION -> groups(HEADER, text, Quoting.BARE, "token");
       case LOGIN -> groups(USER_AND_PASSWORD, text, Quoting.VERBATIM, "user", "password");

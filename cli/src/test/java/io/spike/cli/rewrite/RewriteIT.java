@@ -47,6 +47,7 @@ class RewriteIT {
       new Format("yaml:token", true, "{a: 1, token: 'OLD'}\n"),
       new Format("yaml:url url:password", true, "a: 1\nurl: \"postgres://app:OLD@db/shop\"\n"),
       new Format("ini:secret", false, "[default]\nsecret = OLD\nregion = eu\n"),
+      new Format("ini:url url:password", false, "[default]\nurl = postgresql://app:OLD@db/shop\n"),
       new Format("json:auth base64:text login:password", false,
           "{\"auth\":\"" + Base64.getEncoder().encodeToString(("ci:" + OLD).getBytes(UTF_8)) + "\"}"));
 
@@ -69,7 +70,7 @@ class RewriteIT {
           .toJson(Map.of("way", format.way, "before", sample.text(), "after", sample.textIn(json), "value", value)))
           .stream()).toList();
       assertThat(written.size()).as(format.text)
-          .isGreaterThanOrEqualTo(values().size() / (format.holdsAnyValue ? 1 : 10));
+          .isGreaterThanOrEqualTo(values().size() / (format.holdsAnyValue ? 1 : 30));
       cases.addAll(written);
     }
 
@@ -78,6 +79,31 @@ class RewriteIT {
 
     assertThat(new String(python.getInputStream().readAllBytes(), UTF_8)).isEmpty();
     assertThat(python.waitFor()).isZero();
+  }
+
+  /** Next.js and Vite use it. Unlike a shell, it also expands variables inside single quotes. */
+  @Test
+  void dotenvExpandReadsNewValue(@TempDir Path directory) throws Exception {
+    Prerequisites.requireCommand("dotenv-expand for node", "node", "-e", "require('dotenv-expand')");
+    List<String> cases = new ArrayList<>();
+    for (String text : List.of("TOKEN=OLD\n", "TOKEN='OLD'\n", "TOKEN=\"OLD\"\n")) {
+      Sample sample = new Sample(".env", text);
+      Location location = sample.locate(OLD).orElseThrow();
+      Stream.concat(values().stream(), Stream.of("Xk9$mQ2vL8pZr4Tw", "a\\$-"))
+          .forEach(value -> location.write(sample.json(), value)
+              .ifPresent(json -> cases.add(Sample.toJson(Map.of("text", sample.textIn(json), "value", value)))));
+    }
+    assertThat(cases).hasSizeGreaterThan(values().size());
+
+    Process node = new ProcessBuilder("node", "-e", """
+        for (const line of require('fs').readFileSync(process.argv[1], 'utf8').trim().split('\\n')) {
+          const {text, value} = JSON.parse(line);
+          const {parsed} = require('dotenv-expand').expand({parsed: require('dotenv').parse(text), processEnv: {}});
+          if (parsed.TOKEN !== value) console.log(line);
+        }""", Files.write(directory.resolve("cases"), cases).toString()).redirectErrorStream(true).start();
+
+    assertThat(new String(node.getInputStream().readAllBytes(), UTF_8)).isEmpty();
+    assertThat(node.waitFor()).isZero();
   }
 
   @Test
