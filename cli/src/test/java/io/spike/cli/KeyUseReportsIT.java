@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code blast-radius} and {@code who-read} give no all-clear for requests that used a key instead of a secret. */
+/**
+ * {@code blast-radius} and {@code who-read} give no all-clear for requests that used a key instead of a secret, or for
+ * values that they cannot follow.
+ */
 @ExtendWith(RealNexus.Shared.class)
 class KeyUseReportsIT {
 
@@ -20,6 +23,20 @@ class KeyUseReportsIT {
     Shell.Result result = nexus.shell().run("audit blast-radius spiffe://spike.ist/spike/pilot/role/recover");
     assertThat(result.err()).contains("recovery shards", "spike incident open").doesNotContain("no secrets need");
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+  }
+
+  @Test
+  void whoReadIsIncompleteIfCopiesMayBeMissing(RealNexus nexus) {
+    nexus.run("tenant create lost-copies", "secret put tenants/lost-copies/db password=Xk9mQ2vL8pZr4Tw");
+    Shell pilot = nexus.shell("spike/pilot/scope/tenants/lost-copies");
+    String report = "audit who-read tenants/lost-copies/db";
+    assertThat(pilot.run(report).exitCode()).isZero();
+
+    // An auditor may not read values, so it cannot search texts for them.
+    Shell auditor = nexus.shell("spike/pilot/scope/tenants/lost-copies/role/auditor");
+    Shell.Result result = auditor.run(report);
+    assertThat(result.exitCode()).as(result.toString()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(auditor.run(report + " --no-copies").exitCode()).isZero();
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.SecretEndpoints;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -146,6 +147,24 @@ class CopiedValueExposureIT {
     assertThat(tenant.mark(tenant.pilot(), "db", "build", false)).isEqualTo(200);
     assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), "", true));
     assertThat(tenant.pilot().uses("{'allKeys':true}").uses()).hasSize(101);
+  }
+
+  @Test
+  void whoReadListsReaderOfEachOfManyCopies() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-many");
+    String text = "{'.env':'A=1\\nSMTP_PASSWORD=" + UUID.randomUUID() + "'}";
+    tenant.pilot().ok("/v1/acl/policy", "{'name':'apps','spiffeidPattern':'^" + tenant.id("app[0-9]+").replace(".", "\\\\.")
+        + "$','pathPattern':'^" + tenant.path("apps/.*") + "$','permissions':['read']}");
+    List<String> apps = IntStream.range(0, 150).mapToObj(i -> "app" + i).toList();
+    for (String app : apps) {
+      tenant.put("apps/" + app, text);
+      tenant.read(tenant.workload(app), "apps/" + app);
+    }
+
+    SecretUsesAnswer report = tenant.pilot().uses("{'path':'" + tenant.path("apps/app0") + "','copies':true}");
+    assertThat(report.uses()).filteredOn(use -> use.read() && use.path().equals(tenant.path("apps/app0")))
+        .extracting(SecretUse::actor).containsExactlyInAnyOrderElementsOf(apps.stream().map(tenant::id).toList());
+    assertThat(report.gaps()).isEmpty();
   }
 
   @Test

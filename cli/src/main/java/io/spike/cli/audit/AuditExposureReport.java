@@ -1,6 +1,5 @@
 package io.spike.cli.audit;
 
-import io.spike.api.AuditGap;
 import io.spike.api.AuditQuery;
 import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
@@ -28,7 +27,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,17 +133,9 @@ public final class AuditExposureReport extends ClusterVerb {
     String path = context.arguments.getFirst();
     if (path.isEmpty())
       throw CommandException.usage("the path is empty.");
-    if (context.copies != null)
-      return context.fetchUses(path, "").stream().filter(SecretUse::read).toList();
-    List<SecretUse> direct = context.fetchUses(path, "");
-    // The readers of this path are complete without the copies, so only --copies makes their gaps an exit code.
-    Set<AuditGap> copyGaps = new LinkedHashSet<>();
-    List<SecretUse> withCopies = fetch(context.audit.onGap(copyGaps::add), context.console,
-        context.request(path, "").withCopies(true), _ -> {});
-    copyGaps.stream().filter(gap -> !context.gaps.contains(gap))
-        .forEach(gap -> context.console.notice("warning: copies may be missing: " + gap.message()));
-    return Stream.concat(direct.stream(), withCopies.stream().filter(use -> use.source() != null))
-        .filter(SecretUse::read).toList();
+    // The API follows the copies of one path only on request.
+    return fetch(context.audit, context.console, context.request(path, "").withCopies(context.copies == null),
+        context.notes).stream().filter(SecretUse::read).toList();
   }
 
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
@@ -220,9 +210,7 @@ public final class AuditExposureReport extends ClusterVerb {
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
             .repeatable())
         .with(Flag.toggle("also count ordinary settings, and keys that are marked as not secret", ALL_KEYS))
-        .with(Flag.toggle(
-            "follow values into other secrets (default); also makes who-read exit with 9 if some may be missing",
-            COPIES))
+        .with(Flag.toggle("follow values into other secrets (default)", COPIES))
         .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
@@ -243,7 +231,7 @@ public final class AuditExposureReport extends ClusterVerb {
     TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
     if (parsed.has(COPIES) && parsed.has(NO_COPIES))
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
-    Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
+    Boolean copies = parsed.has(NO_COPIES) ? Boolean.FALSE : null;
     BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(client,
         gaps.listenTo(client.audit()), gaps,
         console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS), new ReportNotes());

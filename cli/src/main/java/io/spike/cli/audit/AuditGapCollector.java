@@ -46,10 +46,6 @@ public final class AuditGapCollector implements Consumer<AuditGap> {
     return gaps.isEmpty();
   }
 
-  boolean contains(AuditGap gap) {
-    return gaps.containsKey(List.of(gap.reason(), gap.tenant()));
-  }
-
   Collection<AuditGap> all() {
     return gaps.values();
   }

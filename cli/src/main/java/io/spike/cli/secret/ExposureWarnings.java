@@ -102,6 +102,6 @@ final class ExposureWarnings {
   }
 
   private static String reportCommand(String path) {
-    return "'spike audit who-read " + path + " --copies'";
+    return "'spike audit who-read " + path + "'";
   }
 }

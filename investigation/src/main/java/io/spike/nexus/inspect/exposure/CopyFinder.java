@@ -26,6 +26,8 @@ final class CopyFinder {
 
   /** Per value. Without a limit, a common value would link every secret with every other. */
   private static final int MAX_COPIES = 100;
+  /** Per value in a report about one secret, whose work grows only with the number of copies. */
+  private static final int MAX_COPIES_OF_ONE_SECRET = 5_000;
   /** Matches on settings are only counted, which is not worth decrypting much of the store. */
   private static final int MAX_SETTING_MATCHES = 500;
 
@@ -81,9 +83,9 @@ final class CopyFinder {
   private Optional<VersionAt> eligibleVersion(Candidate candidate) {
     return eligibleVersions.computeIfAbsent(candidate.sequence(),
         sequence -> Optional.of(secrets.writtenAt(sequence))
-            .filter(each -> options.findsOnlyCurrent()
-                ? each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())
-                : each.secret().version(each.number()).isPresent()));
+            .filter(each -> options.isAboutOneSecret()
+                ? each.secret().version(each.number()).isPresent()
+                : each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())));
   }
 
   /** For one version. */
@@ -139,17 +141,23 @@ final class CopyFinder {
       return found;
     }
 
-    /** Too many holders are returned only once. */
+    /** Too many holders are returned only once, unless all searches start from the same secret. */
     private List<VersionAt> take(Lookup lookup) {
       Holders holders = verified(lookup);
       if (holders.isExhausted) {
         return List.of();
       }
-      holders.isExhausted = holders.versions.size() > MAX_COPIES;
-      if (holders.isExhausted && lookup.filter != Filter.SETTINGS) {
-        gaps.addTruncated(source.path());
+      if (holders.versions.size() > maxCopies(lookup)) {
+        holders.isExhausted = !options.isAboutOneSecret();
+        if (lookup.filter != Filter.SETTINGS) {
+          gaps.addTruncated(source.path());
+        }
       }
       return holders.versions;
+    }
+
+    private int maxCopies(Lookup lookup) {
+      return options.isAboutOneSecret() && lookup.filter != Filter.SETTINGS ? MAX_COPIES_OF_ONE_SECRET : MAX_COPIES;
     }
 
     private Holders verified(Lookup lookup) {
@@ -162,7 +170,7 @@ final class CopyFinder {
       Predicate<VersionAt> isMatch = holder -> (zone != null || rules.mayRead(holder))
           && match(holder).filter(match -> !match.keys(lookup.filter != Filter.CREDENTIALS).isEmpty()).isPresent();
       int[] ids = index.find(lookup.probe, lookup.filter);
-      for (int i = 0; i < ids.length && holders.versions.size() <= MAX_COPIES; i++) {
+      for (int i = 0; i < ids.length && holders.versions.size() <= maxCopies(lookup); i++) {
         Candidate candidate = index.candidate(ids[i]);
         if (zone == null || rules.zonesOf(candidate.origin()).contains(zone)) {
           eligibleVersion(candidate).filter(isMatch).ifPresent(holders.versions::add);

@@ -195,8 +195,10 @@ final class ExposurePage {
   }
 
   List<AuditGap> gaps() {
-    // A copy's source can be in any tenant.
-    String path = request.followsCopies() ? "" : request.path();
+    // A copy's source can be in any tenant, but a path without a secret, such as a key's, has no copies.
+    String path = request.followsCopies() && (request.path().isEmpty() || secrets.find(request.path()).isPresent())
+        ? ""
+        : request.path();
     return trail.gapsInUses(range.onPath(path).withOperation("secret"), indexReader);
   }
 

@@ -51,12 +51,13 @@ final class WhoReadReport {
     boolean isFirstPage = request.after().isEmpty();
     ExposurePage.Uses uses = page
         .findRequestedUses(isFirstPage ? page.exports.of(request.path(), _ -> true) : List.of());
+    if (request.followsCopies() && isFirstPage) {
+      // First, because the readers of this secret's values matter most if the page has too many rows.
+      page.copies.traceBack(request.path(), page::isByRequestedActor);
+    }
     if (request.followsCopies() && request.asCurrent() == 0) {
       // Without this, a value that was moved away would look rotated.
       uses.byPath().forEach((path, pathUses) -> page.copies.follow(path, pathUses, (_, _) -> true));
-    }
-    if (request.followsCopies() && isFirstPage) {
-      page.copies.traceBack(request.path(), page::isByRequestedActor);
     }
     return page.toResponse(uses.rows(), uses.next(), page.gaps());
   }
