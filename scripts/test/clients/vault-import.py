@@ -88,8 +88,8 @@ def compare(address, *reports):
             assert ours["data"]["metadata"]["created_time"] == theirs["data"]["metadata"]["created_time"], path
             compared += 1
     assert here("GET", "secret/metadata/folder")[1]["data"]["custom_metadata"] == {"owner": "me"}
-    assert here("GET", "secret/data/old/app/db")[1]["data"]["data"] == {"user": "u", "port": "5432"}
-    for name in ("team-5/app-5", "a+b/ü", "old/app/db"):                        # as many stay as would there
+    assert here("GET", "old/app/db")[1]["data"] == {"user": "u", "port": "5432"}
+    for name in ("team-5/app-5", "a+b/ü"):                                      # as many stay as would there
         oldest = here("GET", "secret/data/" + name + "?version=1")
         for _ in range(2):
             assert here("POST", "secret/data/" + name, {"data": {}})[0] == 200, name

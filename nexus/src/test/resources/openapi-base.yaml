@@ -47,7 +47,7 @@ components:
       schema: { type: string, enum: [uninitialized, sealed, no-leader, lagging, overloaded, timeout, archive-unavailable, disk-full, upgrade-pending, frozen, shards-not-exported] }
     Cause:
       description: Distinguishes errors that share a code. Treat an unknown value as `other`.
-      schema: { type: string, enum: [other, invalid-token, explained-denial, jwt-rejected, secret-id-rejected, unknown-route, unsafe-policy, issuer-of-closed-tenant, node-not-waiting, already-unsealed] }
+      schema: { type: string, enum: [other, invalid-token, explained-denial, jwt-rejected, secret-id-rejected, unknown-route, unsafe-policy, issuer-of-closed-tenant, node-not-waiting, already-unsealed, reached-by-imported-policy] }
   responses:
     Error:
       description: >-

@@ -29,7 +29,9 @@ public enum ErrorCause {
   /** The node to add has not requested to join, or cannot be reached yet. */
   NODE_NOT_WAITING,
   /** The cluster needs no recovery shard. */
-  ALREADY_UNSEALED;
+  ALREADY_UNSEALED,
+  /** A mount alias was refused, because a policy that was imported for another mount matches its folder. */
+  REACHED_BY_IMPORTED_POLICY;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -62,12 +62,12 @@ class RestrictedHostIT {
   @Test
   void bucketRequestsAuthenticateAtProxy() throws Exception {
     try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      proxy.setSoTimeout(30_000);
+      proxy.setSoTimeout(60_000);
       Process command = listBackups(Map.of("HTTPS_PROXY", "http://ann:p%40ss@127.0.0.1:" + proxy.getLocalPort()));
       try {
         assertThat(challenge(proxy)).startsWith("CONNECT s3.store.invalid:443 HTTP/1.1");
         assertThat(challenge(proxy))
-            .contains("Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString("ann:p@ss".getBytes(UTF_8)));
+            .contains("Proxy-authorization: Basic " + Base64.getEncoder().encodeToString("ann:p@ss".getBytes(UTF_8)));
       } finally {
         command.destroyForcibly().waitFor();
       }

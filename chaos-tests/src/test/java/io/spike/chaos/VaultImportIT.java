@@ -38,11 +38,11 @@ class VaultImportIT {
     Spike.run(environment, "secret", "delete", "tenants/leaves" + SECRET, "--versions", "2").orFail();
 
     assertThat(importPartially(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
-    assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).status()).as("after a dry run")
+    assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret" + SECRET).status()).as("after a dry run")
         .isNotZero();
     assertThat(importPartially(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itisdeletedinthesource");
-    assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).orFail().out()).contains("v: 3");
+    assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret" + SECRET).orFail().out()).contains("v: 3");
     assertThat(importPartially(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
   }
 
@@ -53,10 +53,10 @@ class VaultImportIT {
     Spike.run(environment, "secret", "put", "tenants/few/one", "v=1").orFail();
     run(environment).orFail();
     for (String value : List.of("2", "3")) {
-      Spike.run(environment, "secret", "put", "tenants/comes/one", "v=" + value).orFail();
+      Spike.run(environment, "secret", "put", "tenants/comes/secret/one", "v=" + value).orFail();
     }
     for (String version : List.of("1", "2", "3")) {
-      assertThat(Spike.run(environment, "secret", "get", "tenants/comes/one", "--version", version).orFail().out())
+      assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret/one", "--version", version).orFail().out())
           .contains("v: " + version);
     }
   }
@@ -70,7 +70,7 @@ class VaultImportIT {
       Spike.run(environment, "secret", "put", "tenants/ended/old", "v=" + value).orFail();
     }
     Spike.run(environment, "secret", "delete", "tenants/ended/old", "--versions", "3").orFail();
-    String old = "tenants/comes/old";
+    String old = "tenants/comes/secret/old";
     assertThat(importPartially(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "metadata", "get", old).status()).as("after a dry run").isNotZero();
     assertThat(importPartially(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")

@@ -76,7 +76,7 @@ class VaultServerImportIT {
         assertThat(result.status()).as(result.err()).isEqualTo(INCOMPLETE);
         try (ProcessCluster.Client client = cluster.client()) {
           assertThat(IntStream.range(1, SECRETS))
-              .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);
+              .allMatch(i -> client.spike().get("tenants/from-vault/secret/web/" + i) != null);
         }
         assertThat(result.out()).contains(
             "also require allowed_organizations", "also require a pinned certificate");
@@ -85,12 +85,12 @@ class VaultServerImportIT {
         assertThat(get(cluster, "pinned", "web/7").status()).isEqualTo(3);
 
         assertThat(result.out().replaceAll("\\s", ""))
-            .contains("\"mounts\":{\"carried\":1,\"alreadyThere\":0,\"notCarried\":0,\"paths\":[\"kv/\"]}");
+            .contains("\"mounts\":{\"carried\":2,\"alreadyThere\":0,\"notCarried\":0,\"paths\":[\"kv/\",\"secret/\"]}");
         assertThat(vault(home, "kv", "get", "-field=v", "kv/shop")).isEqualTo("from-kv");
         InProcessCli.run(superuser, "mount", "put", "team/kv", "kv", "--tenant", "from-vault").orFail();
         InProcessCli.run(superuser, "mount", "delete", "kv", "--tenant", "from-vault").orFail();
         assertThat(InProcessCli.run(superuser, "mount", "list", "--tenant", "from-vault").orFail().out())
-            .isEqualTo("PATH      FOLDER\nteam/kv/  kv/\n");
+            .isEqualTo("PATH      FOLDER\nsecret/   secret/\nteam/kv/  kv/\n");
         vault(home, "kv", "put", "team/kv/cart", "v=new");
         assertThat(vault(home, "kv", "list", "-mount=team/kv").lines()).containsExactly("Keys", "----", "cart",
             "shop");
@@ -109,40 +109,17 @@ class VaultServerImportIT {
       write("sys/mounts/prod", "{'type':'kv'}");
       write("sys/policies/acl/dba", "{'policy':'path \\'prod/*\\' { capabilities = [\\'read\\', \\'list\\'] }'}");
       role("dba", "dba", ca, "");
+      write("prod/app", "{'v':'same name'}");
       SoftAssertions softly = new SoftAssertions();
 
-      softly.assertThat(importInto("empty-mount").status()).isEqualTo(INCOMPLETE);
-      InProcessCli.run(superuser, "secret", "put", "tenants/empty-mount/prod/later", "v=1").orFail();
-      softly.assertThat(canRead(cluster, "shop", "empty-mount/prod/later")).as("written later").isFalse();
-
-      write("prod/root-db", "{'v':'root'}");
-      importInto("secret-first", "--mount", "secret").orFail();
-      softly.assertThat(importInto("secret-first", "--mount", "prod").out()).contains("vault/cert/shop");
-      softly.assertThat(canRead(cluster, "shop", "secret-first/prod/root-db")).as("secret, then prod").isFalse();
-      softly.assertThat(canRead(cluster, "shop", "secret-first/prod/app")).isTrue();
-      importInto("secret-first", "--mount", "secret").orFail();
-
-      importInto("prod-first", "--mount", "prod").orFail();
-      softly.assertThat(importInto("prod-first", "--mount", "secret").status()).isEqualTo(INCOMPLETE);
-      softly.assertThat(canRead(cluster, "dba", "prod-first/prod/app")).as("prod, then secret").isFalse();
-      softly.assertThat(canRead(cluster, "shop", "prod-first/prod/root-db")).isFalse();
-
-      write("prod/app", "{'v':'same name'}");
-      importInto("secret-first", "--mount", "prod");
-      softly.assertThat(canRead(cluster, "dba", "secret-first/prod/app")).as("one name in both mounts").isFalse();
-
-      importInto("deleted", "--mount", "secret").orFail();
-      InProcessCli.run(superuser, "secret", "delete", "tenants/deleted/prod/app").orFail();
-      importInto("deleted", "--mount", "prod");
-      InProcessCli.run(superuser, "secret", "undelete", "tenants/deleted/prod/app", "--versions", "1").orFail();
-      softly.assertThat(canRead(cluster, "dba", "deleted/prod/app")).as("soft-deleted during the import").isFalse();
-
-      write("sys/policies/acl/outsider",
-          "{'policy':'path \\'secret/data/tenants/later/*\\' { capabilities = [\\'read\\'] }"
-              + " path \\'secret/metadata/tenants/later/*\\' { capabilities = [\\'read\\', \\'list\\'] }'}");
-      role("outsider", "outsider", ca, "");
-      softly.assertThat(importInto("", "--mount", "secret", "--dry-run").out())
-          .contains("'tenants/later/*' would also grant");
+      for (List<String> mounts : List.of(List.of("secret", "prod"), List.of("prod", "secret"))) {
+        String tenant = mounts.getFirst() + "-first";
+        mounts.forEach(mount -> importInto(tenant, "--mount", mount).orFail());
+        softly.assertThat(List.of("secret/prod/app", "prod/app"))
+            .filteredOn(path -> canRead(cluster, "shop", tenant + "/" + path)).containsExactly("secret/prod/app");
+        softly.assertThat(List.of("secret/prod/app", "prod/app"))
+            .filteredOn(path -> canRead(cluster, "dba", tenant + "/" + path)).containsExactly("prod/app");
+      }
       softly.assertAll();
     }
   }
@@ -186,7 +163,7 @@ class VaultServerImportIT {
       for (String path : List.of("auth/approle/role/old", "sys/policies/acl/old", "secret/metadata/old/db")) {
         send("DELETE", path, "");
       }
-      InProcessCli.run(superuser, "secret", "put", "tenants/inventory/written-here", "v=1").orFail();
+      InProcessCli.run(superuser, "secret", "put", "tenants/inventory/secret/written-here", "v=1").orFail();
 
       Spike.Result repeated = importInto("inventory");
       softly.assertThat(repeated.status()).isEqualTo(INCOMPLETE);
@@ -195,13 +172,13 @@ class VaultServerImportIT {
               "group sre", "its entity is disabled",
               "update on 'secret/destroy/tmp/*'", "update on 'sops/sign/orders'",
               "token lifetimes of role approle/web", "AppRole role approle/old", "policy vault/approle/old",
-              "secret old/db")
+              "secret secret/old/db")
           .doesNotContain("written-here", "cubbyhole", "workload/approle/retired");
       selected = importInto("inventory", "--mount", "secret");
       send("DELETE", "sys/auth/approle", "");
       softly.assertThat(importInto("inventory").out()).contains("AppRole role approle/web");
       softly.assertThat(selected.out() + selected.err())
-          .contains("auth/userpass/users/ann", "group sre", "secret old/db").doesNotContain("signer", "sops");
+          .contains("auth/userpass/users/ann", "group sre", "secret secret/old/db").doesNotContain("signer", "sops");
       softly.assertAll();
     }
   }
@@ -245,7 +222,7 @@ class VaultServerImportIT {
 
   private static Spike.Result get(ProcessCluster cluster, String workload, String path) {
     return InProcessCli.runAs(cluster, "spiffe://spike.ist/imported/" + workload, "secret", "get",
-        "tenants/from-vault/" + path);
+        "tenants/from-vault/secret/" + path);
   }
 
   private static String leaf(ProcessCluster cluster) throws Exception {

@@ -64,8 +64,7 @@ final class ChangesAfterImport {
     tokens.addAll(logInOnBothSides());
     assertThat(tokens).hasSameSizeAs(logins.keySet());
     List<Runnable> changes = new ArrayList<>(List.of(
-        () -> addMount("apple", move.runInTenant("mount put apple")),
-        () -> addMount("payroll", move.applyMount("payroll")),
+        () -> addMount("apple"), () -> addMount("payroll"),
         () -> createAndRevokeTokens(importReport),
         () -> deleteRole("approle", List.of("app", "db", "other").get(random.nextInt(3))),
         () -> narrowOrDeleteRole("deploy"), () -> narrowOrDeleteRole("deploy"), () -> narrowOrDeleteRole("test")));
@@ -77,7 +76,12 @@ final class ChangesAfterImport {
     return gains;
   }
 
-  private void addMount(String name, Shell.Result creationInSpike) {
+  private void addMount(String name) {
+    Shell.Result creationInSpike = move.applyMount(name);
+    if (creationInSpike.exitCode() != 0) {
+      assertThat(creationInSpike.err()).contains("would also grant access to " + name);
+      return;
+    }
     history.add("add mount " + name);
     move.mount(name, 2);
     String secret = name + "/data/db";

@@ -69,7 +69,7 @@ class VaultAccessMatchesIT {
       Set<String> secrets = generateSecrets(move);
       List<Login> logins = generateLogins(move, provider);
       ChangesAfterImport changes = new ChangesAfterImport(move, provider, random, secrets);
-      Shell.Result imported = seed % 4 < 2 ? move.run() : move.run("--isolate-mounts");
+      Shell.Result imported = seed % 4 < 2 ? move.runAfterEarlierImport() : move.run();
       List<String> report = VaultMove.rows(imported, "notCarried");
       assertThat(report).noneMatch(row -> row.contains("rejected"));
       List<String> verified = VaultMove.rows(move.run("--verify"), "differences");

@@ -26,13 +26,13 @@ class VaultImportedPoliciesIT {
   private static final String VALUE = "{'data':{'v':'1'}}";
 
   @Test
-  void isolatedImportReachesNoLaterMount(RealNexus nexus, @TempDir Path home) throws Exception {
+  void firstImportReachesNoLaterMount(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "isolated", home)) {
       move.mount("team", 2);
       move.put("secret/data/db", "secret/data/team/db", "team/data/db");
       move.appRole("editor", "secret/+/*" + ALL);
-      move.runCleanly("--isolate-mounts", "--dry-run");
-      move.runCleanly("--isolate-mounts");
+      move.runCleanly("--dry-run");
+      move.runCleanly();
       move.put("secret/data/later");
       move.runCleanly("--prune", "--yes");
       move.runCleanly("--verify");
@@ -57,7 +57,7 @@ class VaultImportedPoliciesIT {
   void aliasAddedByHandDoesNotMakePruneDestroyEarlierImport(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "by-hand", home)) {
       move.put("secret/data/db");
-      move.runCleanly();
+      move.runAfterEarlierImport();
       move.runInTenant("mount put secret secret --type kv2");
       Shell.Result report = move.run("--prune", "--yes", "--confirm-destroy", "by-hand");
       assertThat(nexus.run("secret get tenants/by-hand/db v").out()).contains("secret/data/db");
@@ -99,40 +99,75 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
-  void policiesThatReachNewMountAreNamed(RealNexus nexus, @TempDir Path home) throws Exception {
+  void mountIsRefusedWhileEarlierImportsWildcardReachesIt(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "reaching", home)) {
       move.put("secret/data/web/db");
       move.appRole("all", "secret/data/* read");
       move.appRole("web", "secret/data/web/* read");
-      String warnings = rows(move.run(), "warnings").toString();
-      assertThat(move.applyMount("payroll").out()).contains("1 may widen access", "vault/approle/all")
-          .doesNotContain("approle/web");
-      assertThat(warnings).contains("approle/all", "--isolate-mounts");
-      assertThat(nexus.run("secret get tenants/reaching/web/db v").out()).contains("secret/data/web/db");
-      assertThat(move.runUnchecked("--isolate-mounts").err()).contains("would hide", "web/db");
+      move.runAfterEarlierImport();
+      Shell pilot = nexus.shell("spike/pilot/scope/tenants/reaching");
+      assertThat(List.of(move.applyMount("payroll"), pilot.run("mount put payroll"))).allSatisfy(refused -> {
+        assertThat(refused.exitCode()).as(refused.toString()).isNotZero();
+        assertThat(refused.err()).contains("vault/approle/all", "^tenants/reaching/payroll/.*$", "--prune")
+            .doesNotContain("approle/web");
+      });
+      assertThat(move.runInTenant("mount list").out()).doesNotContain("payroll");
       assertThat(upgradeFindings(nexus, "reaching")).singleElement().asString()
-          .contains("import-reaches-mounts", "vault/approle/all", "^tenants/reaching/payroll/.*$");
+          .contains("import-reaches-mounts", "vault/approle/all");
+      move.runInTenant("mount put everything /");
 
-      move.spike.write("payroll/data/db", VALUE);
       nexus.run("policy create --name operators-own --spiffeid-pattern ^spiffe://spike\\.ist/backup$"
           + " --path-pattern ^tenants/reaching/.*$ --permissions get");
-      move.mount("team", 2);
-      assertThat(rows(move.run("--prune", "--yes"), "warnings")).filteredOn(row -> row.startsWith("mount alias team/"))
-          .singleElement().asString().contains("operators-own").doesNotContain("approle/all");
+      move.mount("payroll", 2);
+      move.put("payroll/data/db");
+      move.runCleanly("--prune", "--dry-run");
+      assertThat(rows(move.run("--prune", "--yes"), "warnings"))
+          .filteredOn(row -> row.startsWith("mount alias payroll/")).singleElement().asString()
+          .contains("operators-own").doesNotContain("approle/all");
+      assertThat(nexus.run("secret get tenants/reaching/web/db v").out()).contains("secret/data/web/db");
+      assertThat(move.spike.read("payroll/data/db")).isEqualTo(200);
       assertThat(move.spike.logInWithAppRole("all").orElseThrow().read("payroll/data/db")).isEqualTo(403);
-      assertThat(nexus.shell("spike/pilot/scope/tenants/reaching").run("mount put payroll web").err())
-          .contains("vault/approle/web", "system policies").doesNotContain("operators-own");
-      assertThat(move.runInTenant("mount put payroll web").err()).as("nothing changes").isEmpty();
+      assertThat(pilot.run("mount put wages payroll").err()).contains("system policies")
+          .doesNotContain("operators-own");
+      assertThat(move.runInTenant("mount put wages payroll").err()).as("nothing changes").isEmpty();
     }
   }
 
   @Test
-  void rootNamespaceIsNotIsolatedBesideTenants(RealNexus nexus, @TempDir Path home) throws Exception {
+  void mountsThatShareFolderAfterEarlierImportStayApart(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "overlapping", home)) {
+      move.mount("prod", 2);
+      move.put("secret/data/prod/app", "prod/data/root");
+      move.appRole("shop", "secret/data/prod/* read");
+      move.appRole("dba", "prod/data/* read");
+      move.runAfterEarlierImport("--mount", "secret");
+      assertThat(move.run("--mount", "prod").out()).contains("vault/approle/shop");
+      Session shop = move.spike.logInWithAppRole("shop").orElseThrow();
+      assertThat(shop.read("secret/data/prod/app")).isEqualTo(200);
+      assertThat(List.of(shop.read("secret/data/prod/root"),
+          move.spike.logInWithAppRole("dba").orElseThrow().read("secret/data/prod/app"))).doesNotContain(200);
+    }
+  }
+
+  @Test
+  void firstImportHidesNoExistingSecret(RealNexus nexus, @TempDir Path home) throws Exception {
+    nexus.run("tenant create occupied");
+    try (VaultMove move = new VaultMove(nexus, "occupied", home)) {
+      move.put("secret/data/db");
+      move.spike.write("secret/data/db", VALUE);
+      assertThat(move.runUnchecked().err()).contains("would hide", "tenants/occupied/db", "--to-tenant",
+          "spike mount put secret secret --type kv2 --tenant occupied");
+      move.runInTenant("mount put secret secret --type kv2");
+      move.runCleanly();
+      assertThat(move.spike.call("GET", "secret/data/db", "")).contains("secret/data/db");
+    }
+  }
+
+  @Test
+  void rootNamespaceIsNotImportedBesideTenants(RealNexus nexus, @TempDir Path home) throws Exception {
+    nexus.run("tenant create beside");
     try (VaultMove move = new VaultMove(nexus, "", home)) {
-      move.spike.write("secret/data/tenants/beside/db", VALUE);
-      move.spike.write("secret/data/beside-tenants", VALUE);
-      assertThat(move.runUnchecked("--isolate-mounts", "--dry-run").err()).contains("would hide the tenants")
-          .doesNotContain("mount put");
+      assertThat(move.runUnchecked("--dry-run").err()).contains("would hide the tenants", "--to-tenant");
     }
   }
 
@@ -150,7 +185,7 @@ class VaultImportedPoliciesIT {
           .run("tenant export moving --for " + destination.admin.tenants().importKey() + " --out " + file);
       Path configuration = Files.writeString(home.resolve("moving.yaml"), move.runInTenant("config export").out());
       destination.shell().run("tenant import " + file);
-      destination.run("config apply -f " + configuration, "tenant import " + file);
+      destination.run("config apply --yes -f " + configuration, "tenant import " + file);
 
       Session job = new Session(http, destination.tokenListener(), "moving", "")
           .logIn("nomad", "job", provider.jwt("web", Map.of())).orElseThrow();
@@ -241,14 +276,14 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
-  void levelSixImportsTemplatesButCannotIsolate(@TempDir Path data, @TempDir Path home) throws Exception {
+  void levelSixImportsTemplatesOnlyAfterEarlierImport(@TempDir Path data, @TempDir Path home) throws Exception {
     try (RealNexus nexus = RealNexus.atFeatureLevel(data, 6);
         VaultMove move = new VaultMove(nexus, "held", home);
         TestProvider provider = new TestProvider()) {
       move.put("secret/data/jobs/web/db");
       addJobRole(move, provider, "secret/data/jobs/NAME/* read");
-      assertThat(move.runUnchecked("--isolate-mounts").err()).contains("level 7");
-      move.run();
+      assertThat(move.runUnchecked().err()).contains("level 7");
+      move.runAfterEarlierImport();
       assertThat(move.spike.logIn("nomad", "job", provider.jwt("web", Map.of())).orElseThrow()
           .read("secret/data/jobs/web/db")).isEqualTo(200);
       assertThat(move.applyMount("payroll").out()).contains("0 may widen access");

@@ -156,16 +156,34 @@ final class VaultMove implements AutoCloseable {
     assertThat(result.exitCode()).as(result.toString()).isZero();
   }
 
+  /** Imports {@code secret/} to the top level, as for a tenant into which a release up to 0.4.0 has imported. */
+  Shell.Result runAfterEarlierImport(String... flags) {
+    if (!tenant.isEmpty() && nexus.admin.tenants().list().stream().noneMatch(each -> each.name().equals(tenant)))
+      nexus.run("tenant create " + tenant);
+    Shell.Result created = apply("kind: Policy, name: vault/earlier, permissions: [list],"
+        + " spiffeidPattern: '^spiffe://spike\\.ist/earlier$',"
+        + " pathPattern: '^" + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + "earlier$'");
+    assertThat(created.exitCode()).as(created.toString()).isZero();
+    Shell.Result result = run(flags);
+    Shell.Result deleted = (tenant.isEmpty() ? nexus.shell() : nexus.shell("spike/pilot/scope/tenants/" + tenant))
+        .run("policy delete vault/earlier --yes");
+    assertThat(deleted.exitCode()).as(deleted.toString()).isZero();
+    return result;
+  }
+
   Shell.Result runInTenant(String command) {
     return nexus.run(command + (tenant.isEmpty() ? "" : " --tenant " + tenant));
   }
 
-  /** Adds a mount to SPIKE through a configuration file. */
+  /** Tries to add a mount to SPIKE through a configuration file. */
   Shell.Result applyMount(String name) {
+    return apply("kind: Mount, name: " + name + ", folder: " + name);
+  }
+
+  private Shell.Result apply(String fields) {
     try {
-      return nexus.run("config apply -f " + Files.writeString(shell.directory.resolve("mount.yaml"),
-          "{kind: Mount, name: %s, folder: %s%s}".formatted(name, name,
-              tenant.isEmpty() ? "" : ", tenant: " + tenant)));
+      return nexus.shell().run("config apply --yes -f " + Files.writeString(shell.directory.resolve("object.yaml"),
+          "{" + fields + (tenant.isEmpty() ? "" : ", tenant: " + tenant) + "}"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -32,7 +32,7 @@ class VaultReceiptFormatIT {
       move.appRole("web", "secret/data/web.app/* read", "secret/data/web.app/admin deny", "sops/decrypt/files update");
       Path auditLog = home.resolve("audit.log");
       move.vault.write("sys/audit/file", "{'type':'file','options':{'file_path':'" + auditLog + "'}}");
-      move.runCleanly();
+      move.runAfterEarlierImport();
       move.runCleanly();
 
       SoftAssertions softly = new SoftAssertions();

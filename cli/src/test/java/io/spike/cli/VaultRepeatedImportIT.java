@@ -46,11 +46,11 @@ class VaultRepeatedImportIT {
           .of("auth/approle/role/retired", "sys/policies/acl/retired", "secret/metadata/gone", "secret/data/web/db",
               "sys/mounts/old")
           .forEach(path -> move.vault.call("DELETE", path, ""));
-      assertThat(move.run().out()).contains("AppRole role approle/retired", "role jwt/ci", "secret gone",
+      assertThat(move.run().out()).contains("AppRole role approle/retired", "role jwt/ci", "secret secret/gone",
           "mount alias old/", "it grants more than the source");
       assertThat(web.call("GET", "secret/data/web/admin", "")).as("no new value under a revoked policy")
           .doesNotContain("rotated");
-      assertThat(rows(move.run("--prune", "--dry-run"), "changed")).contains("secret gone | delete version 1");
+      assertThat(rows(move.run("--prune", "--dry-run"), "changed")).contains("secret secret/gone | delete version 1");
       assertThat(retired.read("secret/data/gone")).isEqualTo(200);
 
       assertThat(rows(move.run("--prune", "--yes"), OMITTED)).hasSize(2)
@@ -84,7 +84,7 @@ class VaultRepeatedImportIT {
       move.spike.write("secret/data/edited", "{'data':{'v':'local'}}");
       move.vault.call("DELETE", "secret/metadata/edited", "");
       assertThat(rows(move.run(prune), OMITTED)).isNotEmpty()
-          .allMatch(row -> row.startsWith("secret edited") && row.contains("changed here"));
+          .allMatch(row -> row.startsWith("secret secret/edited") && row.contains("changed here"));
 
       move.policy("importer", "* read list sudo", "secret/metadata/hidden* deny");
       move.useToken(VaultMove
@@ -120,7 +120,7 @@ class VaultRepeatedImportIT {
       move.policy("web", "secret/data/web/* read create update");
       nexus.run(
           "policy create --name one-job --spiffeid-pattern ^spiffe://spike\\.ist/tenant/verified/vault/jwt/ci/nightly$"
-              + " --path-pattern ^tenants/verified/pay/.*$ --permissions get");
+              + " --path-pattern ^tenants/verified/secret/pay/.*$ --permissions get");
       Shell.Result changed = move.run("--verify");
       assertThat(rows(changed, "differences"))
           .contains("different | secret secret/web/db | the values of the latest version | []",
@@ -193,7 +193,7 @@ class VaultRepeatedImportIT {
       move.vault.write("auth/approle/role/web", "{'secret_id_num_uses':3}");
       move.vault.write("auth/approle/role/web/secret-id", "{}");
       move.vault.write("auth/approle/role/bound", "{'token_bound_cidrs':'10.0.0.0/8'}");
-      assertThat(move.run("--mount", "secret").out()).contains("secret IDs of role approle/web",
+      assertThat(move.runAfterEarlierImport("--mount", "secret").out()).contains("secret IDs of role approle/web",
           "it sets token_bound_cidrs", "confined/local' would also grant");
       Session web = move.spike.logInWithAppRole("web").orElseThrow();
       assertThat(move.run("--mount", "team").out()).doesNotContain("secret IDs of role");
@@ -352,7 +352,7 @@ class VaultRepeatedImportIT {
       move.put("secret/data/web/db", "old/x");
       move.appRole("web", "secret/data/web/* read", "secret/data/web/admin deny");
 
-      assertThat(rows(move.run(), OMITTED)).filteredOn(row -> row.contains("level 6"))
+      assertThat(rows(move.runAfterEarlierImport(), OMITTED)).filteredOn(row -> row.contains("level 6"))
           .anyMatch(row -> row.startsWith("policy")).anyMatch(row -> row.contains("old/"));
       assertThat(move.spike.read("secret/data/web/db")).isEqualTo(200);
       assertThat(move.run("--verify").exitCode()).isEqualTo(5);

@@ -6,6 +6,7 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.importing.GrantPlan.Planned;
 import io.spike.cli.importing.Provenance.Origin;
+import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.importing.acl.Permission;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeException;
@@ -121,6 +122,13 @@ final class GrantImporter {
     return new ExcessGrants(
         existingGrants().filter(old -> knowsAccess || !run.provenance().isFrom(mount.path(), item(old.name()))),
         old -> exceedsSource(old, mount));
+  }
+
+  /** Whether a policy from outside a folder of the tenant reaches into it, after the changes so far or in a dry run. */
+  boolean reachesFromOutside(String folder) {
+    String fullPath = run.target().fullPath(folder);
+    return existingGrants().map(VaultGrant::paths).anyMatch(
+        paths -> !paths.glob().literalPrefix().startsWith(fullPath) && paths.within(PathGlob.below(fullPath)).isPresent());
   }
 
   private boolean exceedsSource(VaultGrant old, VaultMount mount) {

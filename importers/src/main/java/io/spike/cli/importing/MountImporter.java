@@ -1,5 +1,6 @@
 package io.spike.cli.importing;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
 import io.spike.api.TransitPaths;
@@ -10,6 +11,7 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.importing.Provenance.Origin;
 import io.spike.cli.line.CommandException;
+import io.spike.client.SpikeException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,8 +70,12 @@ final class MountImporter {
     });
   }
 
-  /** @param obstacles by path, why a mount must not get an alias */
-  void createMissing(Map<String, String> obstacles, GrantPlan plan) throws CommandException {
+  /**
+   * @param obstacles by path, why a mount must not get an alias
+   * @param isReached whether a policy of another mount reaches a folder
+   */
+  void createMissing(Map<String, String> obstacles, GrantPlan plan, Predicate<String> isReached)
+      throws CommandException {
     for (Map.Entry<String, Values> each : wanted.entrySet()) {
       String path = each.getKey();
       Values alias = each.getValue();
@@ -77,7 +83,7 @@ final class MountImporter {
       Optional<String> obstacle = stored != null
           ? Optional.empty()
           : Optional.ofNullable(obstacles.get(path))
-              .or(() -> ImportTarget.attempt(() -> create(alias, plan)));
+              .or(() -> ImportTarget.attempt(() -> createUnlessReached(alias, plan, isReached)));
       if (obstacle.isPresent()) {
         run.report().skipMount(path,
             obstacle.get() + (alias.text("folder").equals(path) ? describeFolder(path) : ""));
@@ -86,6 +92,17 @@ final class MountImporter {
         run.provenance().add(path, item(path), contentOf(alias));
         run.report().countMount(path, stored == null);
       }
+    }
+  }
+
+  private void createUnlessReached(Values alias, GrantPlan plan, Predicate<String> isReached) throws CommandException {
+    try {
+      create(alias, plan);
+    } catch (SpikeException e) {
+      // The server has not seen the exclusions that a dry run of --prune would add.
+      if (e.errorCause() != ErrorCause.REACHED_BY_IMPORTED_POLICY || !run.target().dryRun()
+          || isReached.test(alias.text("folder")))
+        throw e;
     }
   }
 

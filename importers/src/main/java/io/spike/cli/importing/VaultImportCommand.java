@@ -64,9 +64,6 @@ final class VaultImportCommand {
         .with(Flag.value("FILE",
             "write the issuers, policies and aliases from Vault to this file for 'spike config apply', instead of applying them",
             CONFIG_OUTPUT))
-        .with(Flag.toggle(
-            "import secret/ into the folder secret/, so that its policies reach no mount that is added later",
-            MountIsolation.FLAG))
         .with(Flag.toggle("also import the transit keys that were deleted here after an earlier import",
             TransitMounts.RECREATE))
         .with(Flag.toggle("compare values and each role's access with Vault, and change nothing", VERIFY))
@@ -80,8 +77,7 @@ final class VaultImportCommand {
 
   static void rejectMisplacedFlags(ParsedArguments parsed) throws CommandException {
     parsed.rejectDependentsWithout(FROM_VAULT, MOUNT, TENANT, VERIFY, PRUNE, CONFIG_OUTPUT, IssuerOverrides.ISSUER,
-        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE,
-        MountIsolation.FLAG);
+        IssuerOverrides.KEYS, IssuerOverrides.AUDIENCE, IssuerOverrides.ALLOW_MISSING_ISS, TransitMounts.RECREATE);
     parsed.rejectDependentsWithout(PRUNE, PrunePlan.CONFIRM_DESTROY, "--yes");
     parsed.rejectDependentsWithout(VERIFY, SampleJwt.FLAG);
     parsed.rejectTogether(VERIFY, PRUNE, CONFIG_OUTPUT, TransitMounts.RECREATE);
@@ -109,7 +105,7 @@ final class VaultImportCommand {
       throw CommandException.usage(CONFIG_OUTPUT + " needs a file, because the report goes to standard output.");
     VaultImporter.Options options = new VaultImporter.Options(parsed.values(MOUNT),
         IssuerOverrides.read(parsed, console),
-        !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE), parsed.has(MountIsolation.FLAG));
+        !dryRun && !verifies && file.isEmpty(), parsed.has(TransitMounts.RECREATE));
     Pruning.Approval approval = parsed.has(PRUNE)
         ? approval(parsed, console.withOutputOnStderr(), tenant.isEmpty() ? "system" : tenant, dryRun)
         : null;

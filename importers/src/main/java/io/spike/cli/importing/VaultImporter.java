@@ -21,8 +21,8 @@ final class VaultImporter {
    * @param mounts empty for all
    * @param appliesConfiguration false to only validate and collect it
    */
-  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration, boolean recreatesKeys,
-      boolean isolatesMounts) {}
+  record Options(List<String> mounts, IssuerOverrides overrides, boolean appliesConfiguration,
+      boolean recreatesKeys) {}
 
   private final Console console;
   private final IssuerOverrides overrides;
@@ -47,22 +47,20 @@ final class VaultImporter {
     try (Progress _ = Progress.start(console, "reading the source's inventory")) {
       listing = new VaultListing(source, report);
       ImportReceipts receipts = ImportReceipts.load(target.client(), target.tenant());
-      boolean wasIsolated = MountIsolation.isInPlace(target, receipts);
-      scope = VaultScope.read(source, listing, options.mounts(), wasIsolated || options.isolatesMounts());
+      existingSecrets = target.secrets();
+      ImportedPolicies policies = new ImportedPolicies(target);
+      scope = new MountIsolation(source, target, receipts, policies, existingSecrets)
+          .apply(VaultScope.read(source, listing, options.mounts()));
       inventory = VaultInventory.read(listing, scope, options.overrides(), target, report);
       run = new ImportRun(source, scope, target, Provenance.load(listing, scope, receipts),
           new ConfigWrites(target.cluster(), options.appliesConfiguration()), new Pruning(report), report);
-      existingSecrets = target.secrets();
       secrets = new SecretImporter(run);
       transit = new TransitMounts(run, options.recreatesKeys());
-      ImportedPolicies policies = new ImportedPolicies(target);
       plan = new GrantPlan(inventory, target, policies, report);
       grants = new GrantImporter(run, plan, policies);
       issuers = new IssuerImporter(run, inventory.methods(), grants::hasUncomparedPolicies);
       aliases = new MountImporter(run);
       aliasFolders = aliases.existingFolders();
-      if (options.isolatesMounts() && !wasIsolated)
-        MountIsolation.requirePossible(run, existingSecrets, aliasFolders);
     }
   }
 
@@ -201,8 +199,7 @@ final class VaultImporter {
     }
     issuers.createMissing();
     grants.createMissing(boundaries(), issuers::isImported);
-    aliases.createMissing(obstacles, plan);
-    MountIsolation.warnOfWildcards(run, plan);
+    aliases.createMissing(obstacles, plan, grants::reachesFromOutside);
   }
 
   private MountBoundaries boundaries() {

@@ -21,20 +21,19 @@ record VaultMount(String path, String folder, boolean versioned, Map<String, Raw
   /** The largest version limit that this cluster supports. */
   private static final long MAX_VERSIONS_LIMIT = 10_000;
 
-  /**
-   * Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine.
-   *
-   * @param isIsolated whether {@code secret/} gets a folder, as other mounts do
-   */
-  static Optional<VaultMount> of(String path, RawJson json, boolean isIsolated) {
+  /** Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine. */
+  static Optional<VaultMount> of(String path, RawJson json) {
     RawJson type = json.isObject() ? json.members().get("type") : null;
     if (type == null || !Set.of("kv", "generic").contains(type.text())) {
       return Optional.empty();
     }
     RawJson options = json.members().getOrDefault("options", RawJson.NULL);
-    String folder = path.equals(DEFAULT_PATH) && !isIsolated ? "" : path;
-    return Optional.of(new VaultMount(path, folder, options.isObject() && options.members().containsKey("version")
+    return Optional.of(new VaultMount(path, path, options.isObject() && options.members().containsKey("version")
         && options.members().get("version").text().equals("2"), Map.of()));
+  }
+
+  VaultMount withFolder(String newFolder) {
+    return new VaultMount(path, newFolder, versioned, settings);
   }
 
   VaultMount withSettings(Map<String, RawJson> newSettings) {

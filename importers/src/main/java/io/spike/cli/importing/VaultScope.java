@@ -27,7 +27,7 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
     SortedMap<String, List<String>> transitKeys, SortedMap<String, String> otherMounts, boolean isWhole) {
 
   /** @param requested empty for all mounts */
-  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested, boolean isIsolated)
+  static VaultScope read(VaultApi source, VaultListing listing, List<String> requested)
       throws IOException, InterruptedException {
     SortedMap<String, RawJson> selected = new TreeMap<>();
     for (String name : requested) {
@@ -46,7 +46,7 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
         requested.isEmpty());
     for (Map.Entry<String, RawJson> each : (scope.isWhole ? all.members() : selected).entrySet()) {
       String path = each.getKey();
-      Optional<VaultMount> kv = VaultMount.of(path, each.getValue(), isIsolated);
+      Optional<VaultMount> kv = VaultMount.of(path, each.getValue());
       if (kv.isPresent()) {
         scope.mounts
             .add(kv.get().versioned() ? kv.get().withSettings(listing.fields(path + "config").members()) : kv.get());
@@ -60,6 +60,13 @@ record VaultScope(List<VaultMount> mounts, Map<String, NavigableSet<String>> sec
     all.names().stream().filter(path -> !scope.includesMount(path) && !all.object(path).isEmpty())
         .forEach(path -> scope.otherMounts.put(path, typeOf(all.object(path))));
     return scope;
+  }
+
+  /** The layout in which {@code secret/} is the whole tenant. */
+  VaultScope withDefaultMountAtTop() {
+    return new VaultScope(mounts.stream()
+        .map(mount -> mount.path().equals(VaultMount.DEFAULT_PATH) ? mount.withFolder("") : mount).toList(),
+        secretsByMount, transitKeys, otherMounts, isWhole);
   }
 
   private static RawJson require(VaultApi source, String path) throws IOException, InterruptedException {

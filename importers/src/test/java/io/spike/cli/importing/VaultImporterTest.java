@@ -50,6 +50,7 @@ class VaultImporterTest {
   private final List<String> aliases = new CopyOnWriteArrayList<>();
   private final SvidSource identity = DevAuthority.create("spike.ist", Duration.ofHours(1))
       .svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
+  private volatile String existingNames = "";
   private HttpsServer server;
 
   @BeforeEach
@@ -70,10 +71,14 @@ class VaultImporterTest {
             body.contains("taken") ? "{'err':'entity_exists'}" : "{'changed':true}");
       } else if (("/v1/" + resource).equals(Routes.WHOAMI)) {
         respond(exchange, 200, "{'spiffeId':'spiffe://spike.ist/spike/pilot/role/superuser','roles':['superuser']}");
+      } else if (("/v1/" + resource).equals(Routes.TENANTS)) {
+        respond(exchange, 200, "{'tenants':[{'name':'acme'}]}");
+      } else if (("/v1/" + resource).equals(Routes.UPGRADE)) {
+        respond(exchange, 200, "{'featureLevel':7}");
       } else if (exchange.getRequestMethod().equals("POST")) {
         written.add(resource + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
         respond(exchange, 200, resource.equals("secrets/names")
-            ? "{'names':[],'next':''}"
+            ? "{'names':[" + existingNames + "],'next':''}"
             : "{'imported':true,'policies':[]}");
       } else {
         requests.add(resource);
@@ -130,7 +135,7 @@ class VaultImporterTest {
               new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)), "acme",
               dryRun),
           new VaultImporter.Options(List.of(mounts), new IssuerOverrides(Map.of(), Map.of(), Map.of(), Set.of()),
-              !dryRun, false, false),
+              !dryRun, false),
           report, console).runImport(null);
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -163,11 +168,13 @@ class VaultImporterTest {
     source.put("secret/data/db%20?version=1", "{'data':{'k':'v'}}");
     // This server refuses every metadata write with 429.
     assertThatThrownBy(() -> run("secret")).hasMessage("responded with status 429");
-    assertThat(written).anyMatch(each -> each.contains("'path':'tenants/acme/db '"));
+    assertThat(written).anyMatch(each -> each.contains("'path':'tenants/acme/secret/db '"));
   }
 
   @Test
-  void secretsOfTwoMountsMappingToSamePathAreSkipped() throws Exception {
+  void importWithoutReceiptsKeepsItsPathsAndSkipsSecretsOfTwoMountsAtOnePath() throws Exception {
+    existingNames = "{'path':'tenants/acme/db'}";
+    target.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z','versions':{'1':" + VERSION + "}}");
     source.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
     source.put("secret/metadata/team/?list=true", "{'keys':['x']}");
     mount("team", "x", "y");
@@ -181,12 +188,12 @@ class VaultImporterTest {
   @Test
   void versionsAreNotImportedIntoDifferentSecretAtSamePath() throws Exception {
     String versions = "'versions':{'1':" + VERSION + "}}";
-    target.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + versions);
+    target.put("secret/metadata/secret/db", "{'created_time':'2025-01-01T00:00:00Z'," + versions);
     assertThat(run("secret"))
-        .contains("secret db version 2  this cluster has a different secret at this path, with another creation time");
+        .containsIgnoringWhitespaces("secret secret/db version 2  this cluster has a different secret at this path, with another creation time");
     assertThat(written).noneMatch(each -> each.contains("'version':2"));
 
-    target.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + versions);
+    target.put("secret/metadata/secret/db", "{'created_time':'2026-01-01T00:00:00Z'," + versions);
     run("secret");
     assertThat(written).as("a rerun").anyMatch(each -> each.contains("'version':2"));
   }
@@ -195,8 +202,8 @@ class VaultImporterTest {
   void importCreatesAliasPerVaultMountAndReportsConflicts() throws Exception {
     mount("team/kv", "x");
     mount("taken", "y");
-    assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
-        "its secrets are at secret/taken/");
+    assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: secret/ team/kv/\n", "mount alias taken/",
+        "its secrets are in the folder taken/");
     assertThat(aliases)
         .contains("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true,'type':'kv2'}");
 
@@ -223,7 +230,7 @@ class VaultImporterTest {
 
     roleWithPolicy(",'added_next_year':false,'token_ttl':60", ",'version':3,'expiration':'0001-01-01T00:00:00Z'");
     run("secret");
-    assertThat(written).anyMatch(each -> each.contains("pathPattern':'^tenants/acme/db$'"));
+    assertThat(written).anyMatch(each -> each.contains("pathPattern':'^tenants/acme/secret/db$'"));
   }
 
   @Test

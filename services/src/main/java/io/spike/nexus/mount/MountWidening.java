@@ -39,12 +39,17 @@ public final class MountWidening {
         .filter(policy -> reaches(policy, tenant, alias)).map(ActivePolicy::name).toList();
     Optional<Integer> number = store.tenants().number(tenant);
     List<String> own = number.map(policiesOf).orElse(List.of());
-    boolean isClosed = number.filter(each -> OperatorLockout.isClosedToOperators(store.state(), each)).isPresent();
-    List<String> system = tenant.isEmpty() || isClosed ? List.of() : policiesOf.apply(SYSTEM);
+    List<String> system = hasSystemPolicies(store, tenant) ? policiesOf.apply(SYSTEM) : List.of();
     boolean seesSystem = caller.has(Role.SUPERUSER);
     // Without its alias, not even an administrator can use the keys of a transit mount.
     return new MountAccess(alias.type() == MountType.TRANSIT || !own.isEmpty() || !system.isEmpty(), own,
         seesSystem ? system : List.of(), !seesSystem && !system.isEmpty());
+  }
+
+  /** Whether system policies apply in the tenant, besides its own. */
+  static boolean hasSystemPolicies(EventStore store, String tenant) {
+    return !tenant.isEmpty() && store.tenants().number(tenant)
+        .filter(number -> OperatorLockout.isClosedToOperators(store.state(), number)).isEmpty();
   }
 
   /** Whether a policy that applies in the tenant grants anything behind the alias; true if that is undecidable. */
@@ -58,7 +63,7 @@ public final class MountWidening {
         && policy.reaches(new TenantPath(tenant, alias.folder()));
   }
 
-  private static boolean hasSameTarget(MountTable before, Mount alias) {
+  static boolean hasSameTarget(MountTable before, Mount alias) {
     Mount old = before.aliases().get(alias.path());
     if (old == null) {
       return alias.path().equals(MountRules.DEFAULT_MOUNT) && alias.folder().isEmpty();

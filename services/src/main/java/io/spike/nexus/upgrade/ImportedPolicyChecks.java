@@ -1,15 +1,13 @@
 package io.spike.nexus.upgrade;
 
-import com.google.re2j.Pattern;
 import io.spike.api.Mount;
-import io.spike.api.MountType;
 import io.spike.api.UpgradeFinding;
+import io.spike.nexus.mount.ImportedWildcards;
 import io.spike.nexus.mount.MountWidening;
 import io.spike.store.EventStore;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.PatternForm;
 import io.spike.store.tenant.TenantPath;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,12 +22,10 @@ import java.util.stream.Collectors;
  * @param owner the tenant whose policies are checked; empty for the system tenant
  */
 record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFinding> findings) {
-  private static final String NAME_PREFIX = "vault/";
-
   void check(Collection<ActivePolicy> policies) {
     Map<String, Collection<Mount>> aliasesByTenant = new HashMap<>();
     for (ActivePolicy policy : policies) {
-      if (!policy.name().startsWith(NAME_PREFIX) || policy.text().form() != PatternForm.FULL) {
+      if (!ImportedWildcards.isImported(policy)) {
         continue;
       }
       String tenant = owner.isEmpty() ? TenantPath.tenantOfPrefix(policy.pathPrefix()) : owner;
@@ -44,17 +40,19 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
 
   private void checkMounts(ActivePolicy policy, String tenant, Collection<Mount> aliases) {
     String root = new TenantPath(tenant, "").fullPath();
-    // An imported policy whose prefix is in a mount's folder came from that mount.
-    List<Mount> reached = aliases.stream().filter(alias -> !policy.pathPrefix().startsWith(root + alias.folder())
-        && alias.type() != MountType.TRANSIT && MountWidening.reaches(policy, tenant, alias)).toList();
+    List<Mount> reached = aliases.stream().filter(alias -> ImportedWildcards.reaches(policy, tenant, alias, aliases))
+        .toList();
     if (!reached.isEmpty()) {
       add("import-reaches-mounts", policy, "it was imported for another mount, but also grants access to "
           + reached.stream().map(Mount::path).collect(Collectors.joining(", "))
           + "; unless you intend that, add to its excludePatterns: " + reached.stream()
-              .map(alias -> "^" + Pattern.quote(root + alias.folder()) + ".*$").collect(Collectors.joining(" ")));
+              .map(alias -> ImportedWildcards.exclusionOf(tenant, alias)).collect(Collectors.joining(" "))
+          + ", or import again with --prune");
     } else if (hasWildcardForFolders(policy, tenant, root)) {
-      add("import-reaches-mounts", policy, "it was imported for secret/, but its wildcard also matches mounts that are"
-          + " added later; name the folders in its pathPattern, or import into a new tenant with --isolate-mounts");
+      // Nothing is exposed, because such a mount cannot be created.
+      findings.accept(UpgradeFinding.withoutHold("import-reaches-mounts", owner, policy.name(),
+          "it was imported for secret/, but its wildcard also matches the folders of new mounts, which are refused"
+              + " until it excludes them; name the folders in its pathPattern, or import into a new tenant"));
     }
   }
 
