@@ -18,7 +18,7 @@ stage_verify() {
 stage_lint() {
   shellcheck -x spike .ci/{run,*.sh} \
     scripts/{admission-policies,chaos,coverage,find-java,kubernetes,maven-log,mutations,nightly,release,reproduce,test-tools,test-upgrade}.sh \
-    scripts/{nightly,release,test/kube}/*.sh scripts/test/{arm64,kube-cluster,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,x86-64-v2}.sh \
+    scripts/{nightly,release,test/kube}/*.sh scripts/test/{arm64,kube-cluster,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,upgrade-unsafe-settings,x86-64-v2}.sh \
     scripts/test/{compose,docker-sandbox,init-spire,machines,publish,systemd-machines}.sh \
     console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
   actionlint

@@ -2,6 +2,7 @@
 # Tests the upgrade from each release to this checkout, on real processes:
 #   - What the release stored can be read, also by its own CLI, and the audit log extends the checkpoint that it signed.
 #   - Its backup restores into an empty cluster.
+#   - A cluster of 0.4.0 with unsafe settings is upgraded by the steps in the changelog.
 #   - Three nodes are upgraded, rolled back and upgraded again under load, without a failed write. From 0.2.0, also with the hold.
 # Usage: scripts/test-upgrade.sh [--quick] [RELEASE...]      default: all in config/releases.txt, each of which is built once
 # --quick: skip the rolling upgrade and the rollback
@@ -91,6 +92,8 @@ restore_backup() {
   eventually "$new" secret get $secret
 }
 
+. scripts/test/upgrade-unsafe-settings.sh
+
 for release in $releases; do
   checkout=$(build_release "$release")
   old=$checkout/spike
@@ -116,6 +119,16 @@ for release in $releases; do
     check_data
     stop
     echo "$release: its backup restores"
+  fi
+
+  if [ "$release" = 0.4.0 ]; then
+    start "$old" "$files/unsafe" --keepers 1
+    store_unsafe_settings > "$work/steps" 2>&1
+    stop
+    start "$new" "$files/unsafe"
+    follow_upgrade_steps >> "$work/steps"
+    stop
+    echo "$release: its unsafe settings are repaired by the upgrade steps"
   fi
 
   [ -z "$quick" ] || continue
