@@ -2,10 +2,9 @@ package io.spike.nexus.upgrade;
 
 import io.spike.api.ShellWord;
 import io.spike.api.UpgradeFinding;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.ClusterEvent;
-import io.spike.store.entry.Entry;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import io.spike.store.secret.Secret;
@@ -40,7 +39,7 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
     List<String> page;
     while (!(page = store.secrets().firstPaths(root, from, cutoff.sequence, PAGE_SIZE)).isEmpty()) {
       if (examined >= MAX_EXAMINED) {
-        findings.accept(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, name, "", "only the first " + examined
+        findings.accept(UpgradeFinding.withoutHold(UpgradeFinding.NOT_CHECKED, name, "", "only the first " + examined
             + " secrets were checked for a deleted newest version; " + manualSearch(root)));
         break;
       }
@@ -59,7 +58,7 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
       }
     }
     if (found > maxListed) {
-      findings.accept(new UpgradeFinding(RULE, name, "", maxListed == 0
+      findings.accept(UpgradeFinding.withoutHold(RULE, name, "", maxListed == 0
           ? "some secrets have a deleted newest version, so reads no longer find them; the tenant is closed to "
               + "operators, so its pilot must " + manualSearch(root)
           : (found - maxListed) + " more secrets have a deleted newest version; repair those listed, and check again"));
@@ -69,7 +68,7 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
 
   private void report(String path, Secret secret) {
     String word = ShellWord.of(path);
-    findings.accept(new UpgradeFinding(RULE, name, path, "version " + secret.highest()
+    findings.accept(UpgradeFinding.withoutHold(RULE, name, path, "version " + secret.highest()
         + " is deleted, so only Go SPIKE's clients still get version " + secret.current()
         + "; to serve it to all, run 'spike secret rollback " + word + " -v " + secret.current()
         + "'; to keep the secret deleted, run 'spike secret delete " + word + " --all'"));
@@ -84,18 +83,9 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
   private record Cutoff(long sequence, long time) {}
 
   private Cutoff findCutoff() {
-    Cutoff cutoff = new Cutoff(view.sequence(), Long.MAX_VALUE);
-    if (view.requireCluster().featureLevel() < FeatureLevel.NO_VERSION_FALLBACK) {
-      return cutoff;
-    }
-    for (long at = view.requireCluster().lastSequence(); at != 0;) {
-      Entry entry = store.log().requireEntry(at);
-      if (entry.event() instanceof ClusterEvent.FeatureLevelRaised(int level)
-          && level == FeatureLevel.NO_VERSION_FALLBACK) {
-        return new Cutoff(at, entry.header().logTime());
-      }
-      at = entry.header().previousSequence();
-    }
-    return new Cutoff(0, 0);
+    long upgrade = UpgradeEntry.sequenceOf(store, FeatureLevel.NO_VERSION_FALLBACK);
+    return upgrade == 0 || upgrade > view.sequence()
+        ? new Cutoff(view.sequence(), Long.MAX_VALUE)
+        : new Cutoff(upgrade, store.log().requireEntry(upgrade).header().logTime());
   }
 }

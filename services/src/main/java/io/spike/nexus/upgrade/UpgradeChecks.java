@@ -14,6 +14,7 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.tenant.Tenant;
@@ -60,7 +61,10 @@ public final class UpgradeChecks {
   /** Counts the findings that hold the level, in this node's state. Needs the keys. */
   int countUnsafeSettings() {
     List<UpgradeFinding> findings = new ArrayList<>();
-    checkTenant(store.state(), 0, findings);
+    checkSettings(store.state(), 0, "", findings);
+    if (!store.keys().isTenantLoaded(0)) {
+      throw new SealedException("this node was sealed while it checked the settings for the upgrade");
+    }
     return (int) findings.stream().filter(UpgradeFinding::holds).count();
   }
 
@@ -75,20 +79,27 @@ public final class UpgradeChecks {
         : Optional.empty();
   }
 
-  /** Returns the number of policies that it checked. */
+  /** Returns its work, counted in policies. */
   private int checkTenant(LogState view, int tenant, List<UpgradeFinding> findings) {
     Tenant record = view.tenants().get(tenant);
     if (record == null || record.state() == Tenant.State.ERASED) {
       return 0;
     }
     String name = store.tenants().name(tenant).orElse("");
-    Collection<ActivePolicy> policies = store.policies().activePolicies(tenant).all();
-    // After the read, because a sealed tenant appears to have no policies.
+    int policies = store.keys().isTenantLoaded(tenant) ? checkSettings(view, tenant, name, findings) : 0;
+    // Again, because a tenant that was sealed meanwhile appeared to have no policies.
     if (!store.keys().isTenantLoaded(tenant)) {
-      findings.add(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, name, "",
+      findings.add(UpgradeFinding.withoutHold(UpgradeFinding.NOT_CHECKED, name, "",
           "the tenant is sealed, so its policies and issuers cannot be read; unseal it and check again"));
       return 0;
     }
+    // A secret costs far less to check than a policy.
+    return policies + new DeletedNewestVersions(store, view, tenant, name, findings::add).check() / 50;
+  }
+
+  /** Checks a tenant's policies and issuers, and returns the number of policies. */
+  private int checkSettings(LogState view, int tenant, String name, List<UpgradeFinding> findings) {
+    Collection<ActivePolicy> policies = store.policies().activePolicies(tenant).all();
     new ImportedPolicyChecks(store, name, findings::add).check(policies);
     new PolicyPatternChecks(name, findings::add).check(policies);
     UpgradeRules rules = new UpgradeRules(name, view.requireCluster().featureLevel(), findings::add);
@@ -99,7 +110,6 @@ public final class UpgradeChecks {
       rules.checkIssuer(issuer, issuers.warnings(issuer));
       rules.checkBlocks(issuer, issuers.sourcesOfPendingBlocks(issuer));
     }
-    // A secret costs far less to check than a policy.
-    return policies.size() + new DeletedNewestVersions(store, view, tenant, name, findings::add).check() / 50;
+    return policies.size();
   }
 }
