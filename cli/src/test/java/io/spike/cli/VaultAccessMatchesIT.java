@@ -82,9 +82,7 @@ class VaultAccessMatchesIT {
         List<String> lost = there.stream().filter(request -> !here.contains(request)).toList();
         softly
             .assertThat(here.stream()
-                .filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here))
-                .filter(request -> !(request.contains("/undelete/")
-                    && isReported(request, login, VaultMove.rows(imported, "warnings")))))
+                .filter(request -> !SameRequests.isWithin(request, there) && !isOtherMountsFolder(request, here)))
             .as("seed %d: gained by %s under %s", seed, login.subjects, generatedRules).isEmpty();
         softly.assertThat(lost.stream().filter(request -> !isReported(request, login, report)))
             .as("seed %d: lost silently by %s under %s", seed, login.subjects, generatedRules).isEmpty();

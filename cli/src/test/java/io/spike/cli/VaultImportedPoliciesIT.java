@@ -240,10 +240,10 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
-  void controlOfDataAndMetadataCarriesOver(RealNexus nexus, @TempDir Path home) throws Exception {
+  void controlOfMetadataCarriesOverOnlyWithUndelete(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "pushing", home)) {
       move.put("secret/data/app/db", "secret/data/app/kept");
-      move.appRole("push", "secret/data/app/*" + ALL, "secret/metadata/app/*" + ALL, "secret/undelete/app/kept deny");
+      move.appRole("push", "secret/data/app/*" + ALL, "secret/metadata/app/*" + ALL, "secret/undelete/app/db update");
       Shell.Result report = move.run();
       assertThat(rows(move.run("--verify"), "differences")).allMatch(row -> row.startsWith("narrower"));
       for (Session side : List.of(move.vault, move.spike)) {
@@ -252,7 +252,7 @@ class VaultImportedPoliciesIT {
         push.call("DELETE", "secret/metadata/app/db", "");
         assertThat(push.send("POST", "secret/undelete/app/kept", "{'versions':[1]}").statusCode()).isEqualTo(403);
       }
-      assertThat(rows(report, "warnings")).anyMatch(row -> row.contains("update on 'secret/undelete/app/*'"));
+      assertThat(report.out()).contains("it loses all or part of", "secret/metadata/app/");
     }
   }
 

@@ -3,7 +3,6 @@ package io.spike.cli.importing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.cli.importing.acl.KvAccess;
-import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.importing.acl.PathRange;
 import io.spike.cli.importing.acl.TransitAccess;
 import io.spike.cli.importing.acl.Translation;
@@ -46,7 +45,6 @@ final class GrantPlan {
       for (VaultMount mount : scope.mounts()) {
         KvAccess access = new KvAccess(grantee.acl(), mount.path(), mount.versioned(), scope.secrets(mount));
         add(grantee, mount.path(), mount.folder(), access.translate());
-        warnOfUndeletion(grantee, access.gainedUndeletion());
       }
       scope.transitKeys().keySet()
           .forEach(mount -> add(grantee, mount, "", new TransitAccess(grantee.acl(), mount).translate()));
@@ -91,13 +89,6 @@ final class GrantPlan {
         byName.put(planned.grant.name(), planned);
     });
     lossesOf(grantee).addAll(translation.losses());
-  }
-
-  private void warnOfUndeletion(Grantee grantee, List<PathGlob> paths) {
-    if (!paths.isEmpty())
-      report.warn("access of " + grantee.title(), paths.stream().map(each -> "update on '" + each + "'")
-          .collect(Collectors.joining("; ", "it gains ", ": changing metadata needs 'write', which also undeletes;"
-              + " to withhold both, deny that path in Vault, and import with --prune")));
   }
 
   private Set<Translation.Loss> lossesOf(Grantee grantee) {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** A caller's access to one KV mount. It gets a permission where Vault allows every operation that the permission does. */
 public final class KvAccess {
-  /** What 'write' allows beyond the changes at {@code data/} and {@code metadata/}. */
-  public static final Set<KvOperation> IMPLIED_BY_CONTROL = Set.of(KvOperation.UNDELETE, KvOperation.DESTROY);
+  /** What 'write' allows beyond undeleting and the changes at {@code data/} and {@code metadata/}. */
+  public static final Set<KvOperation> IMPLIED_BY_CONTROL = Set.of(KvOperation.DESTROY);
 
   private final VaultAcl acl;
   private final String mount;
@@ -47,21 +47,15 @@ public final class KvAccess {
   }
 
   /**
-   * The secrets whose values and metadata the caller may read, replace and erase. Changing metadata needs 'write' here,
+   * The secrets whose values and metadata the caller may read, replace, erase and undelete. Changing metadata needs 'write' here,
    * so these get it unless a rule forbids the rest of that permission.
    */
   private PathSet controlled() {
     List<PathGlob> refused = IMPLIED_BY_CONTROL.stream()
         .flatMap(operation -> acl.explicitlyRefused(operation.capability(), root(operation)).stream()).toList();
     return PathSet.of(Stream.of(KvOperation.READ, KvOperation.CREATE, KvOperation.UPDATE, KvOperation.DELETE,
-        KvOperation.CREATE_METADATA, KvOperation.UPDATE_METADATA, KvOperation.DELETE_METADATA).map(this::granted)
+        KvOperation.UNDELETE, KvOperation.CREATE_METADATA, KvOperation.UPDATE_METADATA, KvOperation.DELETE_METADATA).map(this::granted)
         .reduce(PathSet::intersect).orElseThrow().ranges().stream().flatMap(range -> range.without(refused).stream()));
-  }
-
-  /** The paths in Vault at which only this cluster lets the caller undelete. */
-  public List<PathGlob> gainedUndeletion() {
-    return controlled().ranges().stream().flatMap(range -> granted(KvOperation.UNDELETE).missingFrom(range).stream())
-        .map(names -> names.inside(root(KvOperation.UNDELETE))).distinct().toList();
   }
 
   /** The paths of its grants are names in the mount. */
