@@ -42,7 +42,8 @@ class VaultImportIT {
         .isNotZero();
     assertThat(importPartially(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itisdeletedinthesource");
-    assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret" + SECRET).orFail().out()).contains("v: 3");
+    assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret" + SECRET).orFail().out())
+        .contains("v: 3");
     assertThat(importPartially(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
   }
 
@@ -56,7 +57,8 @@ class VaultImportIT {
       Spike.run(environment, "secret", "put", "tenants/comes/secret/one", "v=" + value).orFail();
     }
     for (String version : List.of("1", "2", "3")) {
-      assertThat(Spike.run(environment, "secret", "get", "tenants/comes/secret/one", "--version", version).orFail().out())
+      assertThat(
+          Spike.run(environment, "secret", "get", "tenants/comes/secret/one", "--version", version).orFail().out())
           .contains("v: " + version);
     }
   }

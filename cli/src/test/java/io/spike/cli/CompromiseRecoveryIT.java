@@ -103,7 +103,8 @@ class CompromiseRecoveryIT {
         assertRecovered(site, forger, bucket, login, ciphertext);
         awaitSafe(site);
         assertThat(site.runAs(RESTORER,
-            "operator backup restore --from target --dry-run --shard old/spike.recovery.1.txt --to " + earlier, 8).err())
+            "operator backup restore --from target --dry-run --shard old/spike.recovery.1.txt --to " + earlier, 8)
+            .err())
             .contains("compromised keys", "--allow-compromised-keys");
       }
       try (RestartableSite restored = new RestartableSite(directory, 1, 1, "")) {

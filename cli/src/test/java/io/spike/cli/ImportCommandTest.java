@@ -122,8 +122,9 @@ class ImportCommandTest {
   void loosePolicyIsSpelledOutAndReported() {
     source.respond(POLICIES, 200,
         "{'policies':[{'name':'p','spiffiedPattern':'^spiffe://a/b$','pathPattern':'^a.*$','permissions':['read']}]}");
-    target.respond(PUT_POLICY, 200, "{}").respond(PUT_POLICY + "?action=respell", 200, "{'failed':[],'policies':[{'name':'p',"
-        + "'spiffeidPattern':'^spiffe://a/b$','pathPattern':'^a[^/]*(/.*)?$','permissions':['read']}]}");
+    target.respond(PUT_POLICY, 200, "{}").respond(PUT_POLICY + "?action=respell", 200,
+        "{'failed':[],'policies':[{'name':'p',"
+            + "'spiffeidPattern':'^spiffe://a/b$','pathPattern':'^a[^/]*(/.*)?$','permissions':['read']}]}");
     Result result = run("");
     assertThat(result.out() + result.err()).contains("policy p", "spelled out", "^a[^/]*(/.*)?$");
     assertThat(target.requests).anyMatch(request -> request.contains("'fromGoSpike':true"))

@@ -128,7 +128,8 @@ class IssuerChangesIT {
   void removedSettingsAreListed() {
     run("auth role update ci deploy --max-ttl 2h --token-type batch --token-creation deny");
 
-    assertThat(run("auth role put ci deploy --spiffe-id ID --yes").err().lines()).startsWith("spike: this change removes:",
+    assertThat(run("auth role put ci deploy --spiffe-id ID --yes").err().lines()).startsWith(
+        "spike: this change removes:",
         "  role 'deploy': bound claim ref=main|next", "  role 'deploy': token type batch",
         "  role 'deploy': TTL 1h0m0s",
         "  role 'deploy': maximum TTL 2h0m0s", "  role 'deploy': denial of token creation",

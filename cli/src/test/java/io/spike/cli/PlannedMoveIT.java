@@ -113,7 +113,8 @@ class PlannedMoveIT {
           (_, _) -> successor.client(ROLE + "restore", (_, _, _, _) -> link.toFile().delete()));
       assertFails(
           interrupted
-              .run("operator backup restore --yes --from " + link + " --temp-dir " + directory + " --final " + position),
+              .run(
+                  "operator backup restore --yes --from " + link + " --temp-dir " + directory + " --final " + position),
           ExitCode.UNAVAILABLE, "was not completed");
 
       int shipped = files(".increment").size();

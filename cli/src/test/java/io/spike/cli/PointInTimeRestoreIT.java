@@ -216,7 +216,8 @@ class PointInTimeRestoreIT {
 
   @Test
   void refusesToReviveErasedData() {
-    assertThat(restore(fake.shell(), "irreversible.backup --shard old --shard new --to " + point).err()).contains("or use --from");
+    assertThat(restore(fake.shell(), "irreversible.backup --shard old --shard new --to " + point).err())
+        .contains("or use --from");
     assertThat(restore(fake.shell(), "--from " + directory.resolve("target") + " --shard new --to " + point).err())
         .contains("nothing was restored", "shards of root epoch 1");
   }

@@ -356,7 +356,8 @@ class RestoreFromTargetIT {
         throw new IllegalStateException("interrupted after the first chunk");
       }));
       var _ = catchThrowable(() -> interrupted
-          .run("operator backup restore --yes --temp-dir " + directory + " --from " + original.resolve("earlier") + flags));
+          .run("operator backup restore --yes --temp-dir " + directory + " --from " + original.resolve("earlier")
+              + flags));
       try (SpikeClient client = nexus.client(RESTORER)) {
         assertThat(client.call(OperatorEndpoints.RESTORE_PROGRESS).backupId()).isNotEmpty();
       }

@@ -58,7 +58,8 @@ class SecretMistakesIT {
     assertThat(fail(nexus, ExitCode.NOT_FOUND, change + "1,2,3,9")).contains("versions 3, 9");
     assertThat(nexus.admin.details(path).versions()).hasToString(before);
     assertThatThrownBy(() -> nexus.admin.destroy(path, List.of(9L))).hasMessageContaining("version 9");
-    nexus.run("secret destroy " + path + " -v 1", "secret destroy " + path + " -v 1", "secret delete " + path + " -v 1");
+    nexus.run("secret destroy " + path + " -v 1", "secret destroy " + path + " -v 1",
+        "secret delete " + path + " -v 1");
     nexus.callVault("POST", "secret/" + command + "/" + path, "{'versions':[9]}");
   }
 
@@ -185,8 +186,10 @@ class SecretMistakesIT {
       nexus.run("tenant update private --closed true");
       nexus.upgradeWithHold();
 
-      assertThat(nexus.shell().run("operator upgrade check").out()).contains("deleted-newest-version", "rollback undone -v 1",
-          "rollback zz -v 1", "rollback tenants/open/undone -v 1", "its pilot").doesNotContain("hidden", "later");
+      assertThat(nexus.shell().run("operator upgrade check").out())
+          .contains("deleted-newest-version", "rollback undone -v 1",
+              "rollback zz -v 1", "rollback tenants/open/undone -v 1", "its pilot")
+          .doesNotContain("hidden", "later");
 
       nexus.run("secret rollback undone -v 1", "secret delete zz --all", "operator upgrade finalize --force --yes",
           "secret delete later");

@@ -285,7 +285,8 @@ class ShardHoldersIT {
         .contains("too few intact");
     assertThat(refusal("shard alice --from target", "", 0)).contains("warning", "root epoch 2");
     try (RealNexus _ = start("restored", "new-target", false)) {
-      assertThat(run(RESTORER, restore, String.join("", shards), ExitCode.CHANGES).err()).contains("carol: added and removed");
+      assertThat(run(RESTORER, restore, String.join("", shards), ExitCode.CHANGES).err())
+          .contains("carol: added and removed");
       shards.subList(0, 2).forEach(this::submit);
       holders("approve --yes", "");
       awaitRootEpoch(2);

@@ -252,8 +252,8 @@ class SpikeClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE,
-      names = {"UPGRADE_PENDING", "FROZEN", "SHARDS_NOT_EXPORTED"})
+  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = {"UPGRADE_PENDING", "FROZEN",
+      "SHARDS_NOT_EXPORTED"})
   void notReadyNodeFailsOverWithSameRequestId(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));

@@ -153,8 +153,9 @@ class CopiedValueExposureIT {
   void whoReadListsReaderOfEachOfManyCopies() throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "copy-many");
     String text = "{'.env':'A=1\\nSMTP_PASSWORD=" + UUID.randomUUID() + "'}";
-    tenant.pilot().ok("/v1/acl/policy", "{'name':'apps','spiffeidPattern':'^" + tenant.id("app[0-9]+").replace(".", "\\\\.")
-        + "$','pathPattern':'^" + tenant.path("apps/.*") + "$','permissions':['read']}");
+    tenant.pilot().ok("/v1/acl/policy",
+        "{'name':'apps','spiffeidPattern':'^" + tenant.id("app[0-9]+").replace(".", "\\\\.")
+            + "$','pathPattern':'^" + tenant.path("apps/.*") + "$','permissions':['read']}");
     List<String> apps = IntStream.range(0, 150).mapToObj(i -> "app" + i).toList();
     for (String app : apps) {
       tenant.put("apps/" + app, text);

@@ -161,7 +161,8 @@ class PolicyRoutesIT {
   void policyOnSystemPathsGrantsSecretListingAndPolicyManagement(TestCluster cluster) throws Exception {
     RawHttps admin = cluster.client(cluster.follower(), "spiffe://spike.ist/workload/admin");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(401);
-    put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/(acl|secret)$", "\"list\",\"write\",\"read\"");
+    put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/(acl|secret)$",
+        "\"list\",\"write\",\"read\"");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(200);
     assertThat(admin.post(LIST, "{}").status()).isEqualTo(200);
     assertResponse(admin.post(PUT, policy("theirs", "^spiffe://a$", "^x9$", "\"read\"")), 200, "{}");

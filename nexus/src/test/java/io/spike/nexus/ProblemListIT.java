@@ -93,7 +93,8 @@ class ProblemListIT {
   @Test
   void clusterWithoutZonesIsNoAllClear(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3,
-        Map.of("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "0", "SPIKE_ACCEPTED_PROBLEMS", "disk-low,no-backup,sealed-after-restart"))) {
+        Map.of("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "0", "SPIKE_ACCEPTED_PROBLEMS",
+            "disk-low,no-backup,sealed-after-restart"))) {
       exportShards(cluster);
       awaitUnaccepted(cluster, "zones-not-checked");
     }

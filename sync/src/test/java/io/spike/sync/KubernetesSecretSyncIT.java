@@ -109,7 +109,8 @@ class KubernetesSecretSyncIT {
     assertThat(copy.getData()).containsOnlyKeys("key");
     assertThat(copy.getMetadata().getLabels()).containsEntry("app", "cart").containsEntry("added", "y")
         .doesNotContainKey("app.kubernetes.io/old");
-    assertThat(copy.getMetadata().getAnnotations()).containsEntry("added", "y").doesNotContainKey("app.kubernetes.io/note");
+    assertThat(copy.getMetadata().getAnnotations()).containsEntry("added", "y")
+        .doesNotContainKey("app.kubernetes.io/note");
 
     patch("web", "db", "{\"immutable\":true,\"stringData\":{\"key\":\"edited\"}}");
     awaitValue("web", "db", "hunter2");

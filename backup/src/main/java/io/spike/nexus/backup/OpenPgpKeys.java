@@ -81,7 +81,8 @@ public final class OpenPgpKeys {
         .flatMap(id -> ADDRESS.matcher(id.getUserId().toLowerCase(Locale.ROOT)).results()).map(found -> found.group())
         .distinct().limit(MAX_ADDRESSES).toList();
     Candidate selected = candidates(certificate, at)
-        .filter(each -> isSupported(each.key) && !each.key.hasRevocation() && each.expiry.filter(now::isAfter).isEmpty())
+        .filter(
+            each -> isSupported(each.key) && !each.key.hasRevocation() && each.expiry.filter(now::isAfter).isEmpty())
         .max(Comparator.comparing(each -> each.key.getCreationTime())).orElse(null);
     List<PGPPublicKey> subkeys = certificate.getSubkeys().values().stream().map(OpenPGPComponentKey::getPGPPublicKey)
         .filter(OpenPgpKeys::isMeantForEncryption).toList();
@@ -140,7 +141,8 @@ public final class OpenPgpKeys {
   private static String describeUnusable(List<PGPPublicKey> subkeys) {
     String add = "'gpg --quick-add-key FINGERPRINT cv25519 encr'";
     if (subkeys.stream().anyMatch(subkey -> !subkey.hasRevocation() && subkey.getAlgorithm() == KYBER)) {
-      return " has a Kyber subkey, which SPIKE does not support, and no other valid encryption key; add one with " + add;
+      return " has a Kyber subkey, which SPIKE does not support, and no other valid encryption key; add one with "
+          + add;
     }
     return " has expired, or has no encryption key with an elliptic curve or at least " + MIN_RSA_BITS
         + " bits of RSA; extend it with 'gpg --quick-set-expire', or add one with " + add;

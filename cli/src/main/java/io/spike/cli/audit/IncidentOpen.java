@@ -52,7 +52,8 @@ final class IncidentOpen extends ClusterVerb {
             Examples:
               spike incident open ann@example.org --block --reason 'left the company'
               spike incident open --value - --reason 'found in a public repository'
-              spike incident open tenants/shop/db --since 2d"""), "when its access ends; for a path, now")
+              spike incident open tenants/shop/db --since 2d"""),
+        "when its access ends; for a path, now")
         .with(
             Flag.value("SOURCE", "search for a leaked value: - for a hidden prompt or standard input, or @FILE", VALUE)
                 .repeatable())

@@ -49,8 +49,10 @@ public final class BackupRestore extends ClusterVerb {
             TEMP_DIR))
         .with(
             Flag.value("POINT", "restore only up to this log position, RFC 3339 time or age, such as 1.4711 or 2h", TO))
-        .with(Flag.value("POSITION", "with --to, do not reapply the change at this position, or in a range such as 1.50-1.90",
-            RestorePoint.EXCEPT).repeatable())
+        .with(Flag
+            .value("POSITION", "with --to, do not reapply the change at this position, or in a range such as 1.50-1.90",
+                RestorePoint.EXCEPT)
+            .repeatable())
         .with(Flag
             .value("FILE",
                 "a recovery shard file or -, to test it; required with --to, and to pass a root key rotation",

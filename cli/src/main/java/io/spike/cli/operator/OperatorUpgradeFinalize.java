@@ -52,7 +52,8 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
             "Not finalized. Repair the settings that hold the upgrade, or keep them with " + FORCE + ".");
       if (Confirmation.confirm(parsed, console, "Raise the feature level from " + status.featureLevel() + " to "
           + status.targetLevel() + "? You cannot roll back afterwards.")) {
-        UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE, new UpgradeFinalizeRequest(parsed.has(FORCE)));
+        UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE,
+            new UpgradeFinalizeRequest(parsed.has(FORCE)));
         console.out().println("The cluster is at feature level " + after.featureLevel() + ".");
       }
       return ExitCode.OK;

@@ -18,10 +18,11 @@ enum Quoting {
   /** The same between quotes. */
   QUOTED(""),
   /** Also without percent signs, which Python's configparser needs doubled and other parsers do not. */
-  INI_QUOTED(""), JSON("\\\\(?:u\\p{XDigit}{4}|.)"), NUMBER(""), PERCENT("(?:%\\p{XDigit}{2})++"), ENV_BARE(""), ENV_SINGLE(
-      ""), ENV_DOUBLE("\\\\[nr\"\\\\`$]"), YAML_PLAIN(""), YAML_SINGLE(
-          "''"), PROPERTIES("\\\\(?:u\\p{XDigit}{4}|.)"), LIBPQ_BARE(
-              "\\\\."), LIBPQ_QUOTED("\\\\."), ESCAPED_LINES("\\\\n"), BASE64(".++");
+  INI_QUOTED(""), JSON("\\\\(?:u\\p{XDigit}{4}|.)"), NUMBER(""), PERCENT("(?:%\\p{XDigit}{2})++"), ENV_BARE(
+      ""), ENV_SINGLE(
+          ""), ENV_DOUBLE("\\\\[nr\"\\\\`$]"), YAML_PLAIN(""), YAML_SINGLE(
+              "''"), PROPERTIES("\\\\(?:u\\p{XDigit}{4}|.)"), LIBPQ_BARE(
+                  "\\\\."), LIBPQ_QUOTED("\\\\."), ESCAPED_LINES("\\\\n"), BASE64(".++");
 
   /** Means the same to a shell, Docker and the dotenv libraries. */
   private static final String WORD = "[\\w./+=:@%,-]*+";

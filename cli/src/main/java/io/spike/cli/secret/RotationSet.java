@@ -50,7 +50,8 @@ public final class RotationSet extends ClusterVerb {
         .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)",
             EVERY))
         .with(Flag.value("NAME", "a database or program from the controller's configuration", TARGET).allowingEmpty())
-        .with(Flag.value("KEY", "a key that gets a new value (default with --target: password); repeatable", KEY).repeatable())
+        .with(Flag.value("KEY", "a key that gets a new value (default with --target: password); repeatable", KEY)
+            .repeatable())
         .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
         .with(Flag.value("N", "characters in a new value (default: 32)", LENGTH))
         .with(Flag.value("DURATION",

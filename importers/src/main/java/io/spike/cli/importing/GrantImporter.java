@@ -128,7 +128,8 @@ final class GrantImporter {
   boolean reachesFromOutside(String folder) {
     String fullPath = run.target().fullPath(folder);
     return existingGrants().map(VaultGrant::paths).anyMatch(
-        paths -> !paths.glob().literalPrefix().startsWith(fullPath) && paths.within(PathGlob.below(fullPath)).isPresent());
+        paths -> !paths.glob().literalPrefix().startsWith(fullPath)
+            && paths.within(PathGlob.below(fullPath)).isPresent());
   }
 
   private boolean exceedsSource(VaultGrant old, VaultMount mount) {

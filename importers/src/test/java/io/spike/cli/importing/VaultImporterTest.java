@@ -190,7 +190,8 @@ class VaultImporterTest {
     String versions = "'versions':{'1':" + VERSION + "}}";
     target.put("secret/metadata/secret/db", "{'created_time':'2025-01-01T00:00:00Z'," + versions);
     assertThat(run("secret"))
-        .containsIgnoringWhitespaces("secret secret/db version 2  this cluster has a different secret at this path, with another creation time");
+        .containsIgnoringWhitespaces(
+            "secret secret/db version 2  this cluster has a different secret at this path, with another creation time");
     assertThat(written).noneMatch(each -> each.contains("'version':2"));
 
     target.put("secret/metadata/secret/db", "{'created_time':'2026-01-01T00:00:00Z'," + versions);

@@ -64,7 +64,8 @@ record PolicyImport(ChunkImport run) {
     String what = "policy " + policy.name();
     Optional<PolicyHistory.Change> last = lastChange(policy.name());
     long version = last.filter(change -> !change.deleted()).map(PolicyHistory.Change::version).orElse(0L);
-    if (active(policy.name()).filter(local -> local.text().equals(policy.text()) || local.text().equals(exported)).isPresent()) {
+    if (active(policy.name()).filter(local -> local.text().equals(policy.text()) || local.text().equals(exported))
+        .isPresent()) {
       run.policies.existing++;
       return;
     }

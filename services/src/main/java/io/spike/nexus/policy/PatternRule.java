@@ -54,7 +54,8 @@ public final class PatternRule {
   private static void reject(String name, List<PatternMistake> mistakes) throws Failure {
     if (!mistakes.isEmpty()) {
       throw rejection("policy '" + name + "': "
-          + mistakes.stream().limit(MAX_REPORTED).map(PatternMistake::describe).collect(Collectors.joining(". Also, ")));
+          + mistakes.stream().limit(MAX_REPORTED).map(PatternMistake::describe)
+              .collect(Collectors.joining(". Also, ")));
     }
   }
 
@@ -68,7 +69,8 @@ public final class PatternRule {
     if (!unsafe.isEmpty()) {
       throw rejection("this tenant gets no new policy or grant until its unsafe policies are corrected or deleted; "
           + ScopedPolicyFilter.filterOwned(call, unsafe).stream().findFirst()
-              .map(policy -> "'spike policy lint --tenant " + tenant + "' lists them. In policy '" + policy.name() + "', "
+              .map(policy -> "'spike policy lint --tenant " + tenant + "' lists them. In policy '" + policy.name()
+                  + "', "
                   + policy.mistakes(tenant).getFirst().describe())
               .orElse("they are outside your scope, so the tenant's pilot must run 'spike policy lint'"));
     }

@@ -283,7 +283,8 @@ public final class SecretService {
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
   public Result<Long> put(Call call, TenantPath path, VersionSelection selection, byte[] json) throws Exception {
-    CommittedWrite committed = execute(creatingRequest(call, path, selection, new PutWrite(json, OptionalLong.empty())));
+    CommittedWrite committed = execute(
+        creatingRequest(call, path, selection, new PutWrite(json, OptionalLong.empty())));
     return new Result<>(writtenVersion(committed).number(), committed.position());
   }
 

@@ -30,9 +30,10 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
       }
       String tenant = owner.isEmpty() ? TenantPath.tenantOfPrefix(policy.pathPrefix()) : owner;
       if (!tenant.equals(owner)) {
-        findings.accept(UpgradeFinding.withoutHold("import-system-policy", owner, policy.name(), "this system policy does not move with tenant " + tenant
-            + ", and stops applying if the tenant is closed; copy it from 'spike config export --system --kind Policy',"
-            + " add 'tenant: " + tenant + "', run 'spike config apply', and then delete the system policy"));
+        findings.accept(UpgradeFinding.withoutHold("import-system-policy", owner, policy.name(),
+            "this system policy does not move with tenant " + tenant
+                + ", and stops applying if the tenant is closed; copy it from 'spike config export --system --kind Policy',"
+                + " add 'tenant: " + tenant + "', run 'spike config apply', and then delete the system policy"));
       }
       checkMounts(policy, tenant, aliasesByTenant.computeIfAbsent(tenant, this::readAliases));
     }

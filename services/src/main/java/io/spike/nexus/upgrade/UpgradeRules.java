@@ -54,8 +54,10 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
           + " outside that scope, and its author is unknown after an import; the tenant's pilot should review and rewrite it");
     }
     if (level >= LEVEL_OF_0_2 && text.losesReservedAccess()) {
-      findings.accept(UpgradeFinding.withoutHold("policy-loses-access", tenant, policy.name(), "in 0.2.0, the alternatives of its path pattern that do not spell out "
-          + TransitAction.PREFIX + " also granted transit keys; name each key that is needed in a separate policy"));
+      findings.accept(UpgradeFinding.withoutHold("policy-loses-access", tenant, policy.name(),
+          "in 0.2.0, the alternatives of its path pattern that do not spell out "
+              + TransitAction.PREFIX
+              + " also granted transit keys; name each key that is needed in a separate policy"));
     }
     if (level < LEVEL_OF_0_2) {
       checkGainedAccess(policy);

@@ -293,7 +293,8 @@ class WriteExecutorTest {
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
     onNextContact(() -> tokens.revoke(call(PATH), token));
-    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late")))
+        .isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
   }
@@ -309,7 +310,8 @@ class WriteExecutorTest {
       raiseLevelTo(FeatureLevel.TOKEN_CUTOFFS);
       revocations.revoke(call(PATH), SUPERUSER);
     });
-    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late")))
+        .isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
   }
@@ -320,10 +322,12 @@ class WriteExecutorTest {
     raiseLevelTo(level);
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();
-    secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, VersionSelection.CURRENT, json("first"));
+    secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, VersionSelection.CURRENT,
+        json("first"));
     Call retry = call(tokens.credential(token).orElseThrow(), PATH, "put");
     beforeNextQuorumRound = () -> tokens.revoke(call(PATH), token);
-    assertThatThrownBy(() -> secrets.put(retry, PATH, VersionSelection.CURRENT, json("first"))).isInstanceOf(DeniedException.class)
+    assertThatThrownBy(() -> secrets.put(retry, PATH, VersionSelection.CURRENT, json("first")))
+        .isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
   }
 

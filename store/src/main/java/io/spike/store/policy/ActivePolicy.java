@@ -263,7 +263,8 @@ public final class ActivePolicy {
     return hasSameCaptures && (next.hasExclusions() || !text.hasExclusions())
         && text.form() == next.form() && text.isForGroup() == next.isForGroup()
         && other.permissions.stream().allMatch(this::permits) && reserved.covers(other.reserved)
-        && (spiffeId.covers(other.spiffeId) || !PathSearch.exists(List.of(other.spiffeId.text()), List.of(spiffeId.text())))
+        && (spiffeId.covers(other.spiffeId)
+            || !PathSearch.exists(List.of(other.spiffeId.text()), List.of(spiffeId.text())))
         && (path.covers(other.path) || !PathSearch.exists(List.of(paths), List.of(path.text())))
         && text.excludePatterns().stream().allMatch(exclusion -> next.excludePatterns().contains(exclusion)
             || !PathSearch.exists(List.of(paths, exclusion), next.excludePatterns()));

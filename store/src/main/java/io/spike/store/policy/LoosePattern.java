@@ -25,12 +25,14 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
    */
   static Optional<LoosePattern> find(String pattern, String suffix, boolean isStartFixed) {
     return alternatives(PatternTree.of(pattern))
-        .flatMap(parts -> findGlob(parts, suffix, isStartFixed).or(() -> findOpenEnd(parts, suffix, isStartFixed)).stream())
+        .flatMap(
+            parts -> findGlob(parts, suffix, isStartFixed).or(() -> findOpenEnd(parts, suffix, isStartFixed)).stream())
         .findFirst();
   }
 
   static Optional<LoosePattern> findGlob(String pattern) {
-    return alternatives(PatternTree.of(pattern)).flatMap(parts -> findGlob(parts, "-admin", false).stream()).findFirst();
+    return alternatives(PatternTree.of(pattern)).flatMap(parts -> findGlob(parts, "-admin", false).stream())
+        .findFirst();
   }
 
   /** Opens one level of groups, so that {@code ^(a.*|b)$} is checked like {@code ^a.*$|^b$}. */

@@ -26,10 +26,12 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
   public static List<PatternMistake> findAll(String tenant, PolicyText text) {
     List<PatternMistake> found = new ArrayList<>();
     findLooseId(text).ifPresent(loose -> found
-        .add(of(loose, ID_FIELD, example("", loose, "/web"), new PatternSpelling(text.spiffeIdPattern(), Use.ID, false))));
-    findLoosePath(tenant, text).ifPresent(loose -> found.add(of(loose, PATH_FIELD, example(root(tenant, text), loose, "/db"),
-        new PatternSpelling(text.pathPattern(), isFullInTenant(tenant, text) ? Use.FULL_PATH_IN_TENANT : Use.PATH,
-            CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())))));
+        .add(of(loose, ID_FIELD, example("", loose, "/web"),
+            new PatternSpelling(text.spiffeIdPattern(), Use.ID, false))));
+    findLoosePath(tenant, text)
+        .ifPresent(loose -> found.add(of(loose, PATH_FIELD, example(root(tenant, text), loose, "/db"),
+            new PatternSpelling(text.pathPattern(), isFullInTenant(tenant, text) ? Use.FULL_PATH_IN_TENANT : Use.PATH,
+                CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())))));
     text.excludePatterns().forEach(exclusion -> findGlob(tenant, text, exclusion)
         .or(() -> findIneffective(tenant, text, exclusion)).ifPresent(found::add));
     return found;
@@ -120,7 +122,8 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
     return Optional.of(new PatternMistake(PolicyLint.Rule.INEFFECTIVE_EXCLUSION, EXCLUSIONS_FIELD, exclusion,
         "the exclusion " + exclusion
             + (hasEffect ? " is a full path in a policy with relative ones" : " matches no path that pathPattern does"),
-        "both are matched against the " + (text.form() == PatternForm.FULL ? "full path" : "path relative to the tenant"),
+        "both are matched against the "
+            + (text.form() == PatternForm.FULL ? "full path" : "path relative to the tenant"),
         narrow, hasEffect ? start + "(tenants)" + rest.substring("tenants".length()) : ""));
   }
 

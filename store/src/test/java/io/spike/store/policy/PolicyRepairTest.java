@@ -38,7 +38,8 @@ class PolicyRepairTest {
   void loosePathHasTwoSpellings(String tenant, String path, String narrow, String explicit) {
     assertThat(PolicyRepair.narrow(tenant, text(tenant, path))).isEqualTo(text(tenant, narrow));
     assertThat(PolicyRepair.explicit(tenant, text(tenant, path))).isEqualTo(text(tenant, explicit));
-    assertThat(List.of(narrow, explicit)).allMatch(each -> PatternMistake.findAll(tenant, text(tenant, each)).isEmpty());
+    assertThat(List.of(narrow, explicit))
+        .allMatch(each -> PatternMistake.findAll(tenant, text(tenant, each)).isEmpty());
   }
 
   @Test

@@ -17,7 +17,8 @@ class PolicyRisksTest {
     ActivePolicy policy = new ActivePolicy("p", 1, 1, 1, 1,
         new PolicyText(id, path, List.of(permission), PatternForm.of(tenant, path)));
     return PolicyRisks.of(tenant, policy, Set.of("acme.test")).stream()
-        .map(risk -> risk.rule().ruleId() + ": " + risk.example().replaceFirst("; write .*", "") + " -> " + risk.path()).toList();
+        .map(risk -> risk.rule().ruleId() + ": " + risk.example().replaceFirst("; write .*", "") + " -> " + risk.path())
+        .toList();
   }
 
   @ParameterizedTest

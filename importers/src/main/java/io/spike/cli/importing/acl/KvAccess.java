@@ -54,7 +54,8 @@ public final class KvAccess {
     List<PathGlob> refused = IMPLIED_BY_CONTROL.stream()
         .flatMap(operation -> acl.explicitlyRefused(operation.capability(), root(operation)).stream()).toList();
     return PathSet.of(Stream.of(KvOperation.READ, KvOperation.CREATE, KvOperation.UPDATE, KvOperation.DELETE,
-        KvOperation.UNDELETE, KvOperation.CREATE_METADATA, KvOperation.UPDATE_METADATA, KvOperation.DELETE_METADATA).map(this::granted)
+        KvOperation.UNDELETE, KvOperation.CREATE_METADATA, KvOperation.UPDATE_METADATA, KvOperation.DELETE_METADATA)
+        .map(this::granted)
         .reduce(PathSet::intersect).orElseThrow().ranges().stream().flatMap(range -> range.without(refused).stream()));
   }
 

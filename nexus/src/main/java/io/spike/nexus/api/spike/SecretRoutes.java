@@ -97,7 +97,8 @@ public final class SecretRoutes {
 
   private HttpResponse put(Call call, PutRequest request) throws Exception {
     return Responses.emptySuccess(secrets
-        .put(call, TenantPath.parse(request.path()), VersionSelection.forSharedRoute(call), request.value()).position());
+        .put(call, TenantPath.parse(request.path()), VersionSelection.forSharedRoute(call), request.value())
+        .position());
   }
 
   private HttpResponse get(Call call, GetSecretRequest request) throws Exception {

@@ -16,7 +16,7 @@ public final class UpgradeRoutes {
     return List.of(SpikeRoute.route(OperatorEndpoints.UPGRADE_STATUS, (call, _) -> upgrades.status(call)),
         SpikeRoute.route(OperatorEndpoints.UPGRADE_CHECK, (call, request) -> checks.check(call, request.cursor()))
             .validatedBy(UpgradeRoutes::validationError),
-        SpikeRoute.route(OperatorEndpoints.UPGRADE_FINALIZE, 
+        SpikeRoute.route(OperatorEndpoints.UPGRADE_FINALIZE,
             (call, request) -> upgrades.finalizeUpgrade(call, request.force())));
   }
 
