@@ -26,7 +26,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule DEPENDS_ONLY_ON_JACKSON_CORE = classes().should().onlyDependOnClassesThat()
-      .resideInAnyPackage("java..", "org.jspecify..", "tools.jackson.core..", "io.spike.api..");
+      .resideInAnyPackage("java..", "javax.net.ssl", "org.jspecify..", "tools.jackson.core..", "io.spike.api..");
 
   /** An endpoint pairs its messages with their codecs, and the content of a Kubernetes Secret is parsed from JSON. */
   @ArchTest

@@ -161,7 +161,9 @@ class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule ONLY_TLS_HANDSHAKES_AND_OPEN_PGP_USE_BOUNCY_CASTLE = noClasses().that()
-      .doNotBelongToAnyOf(load("backup.OpenPgpKeys"), load("backup.OpenPgpMessages")).and()
+      .doNotBelongToAnyOf(load("backup.OpenPgpKeys"), load("backup.OpenPgpMessages"),
+          load("backup.Curve448Encryption"), load("backup.MixedVersionBinding"))
+      .and()
       .resideOutsideOfPackage("io.spike.nexus.tls").should().dependOnClassesThat()
       .resideInAPackage("org.bouncycastle..").orShould().dependOnClassesThat().belongToAnyOf(KeyAgreement.class);
 
