@@ -554,6 +554,18 @@ class TenantMoveIT {
     assertThat(importChunks(to, chunks, "", false).toString()).doesNotContain("policy p");
   }
 
+  @Test
+  void importWarnsOfPatternWithoutExplicitSpelling(TestCluster source) throws Exception {
+    // Without its glob, it would no longer be a pattern for full paths.
+    PolicyDraft policy = new PolicyDraft("p", "^spiffe://spike[.]ist/a$", "tenants/unspelled/*", List.of("get"),
+        List.of(), false);
+    List<byte[]> chunks = List.of(crafted(source, "unspelled",
+        List.of(new MovedPolicy("p", policy.toPolicyText("unspelled"))), TenantSettings.NONE));
+    assertThat(importChunks(targetCluster.client(0, TestCluster.SUPERUSER), chunks, "", false))
+        .flatMap(TenantImportAnswer::warnings)
+        .anyMatch(warning -> warning.startsWith("policy p") && warning.contains("spike policy lint"));
+  }
+
   /** A chunk that the operator of another cluster could forge. */
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies,
       TenantSettings settings) {

@@ -82,13 +82,18 @@ record PolicyImport(ChunkImport run) {
       run.report(what, error);
       return;
     }
-    PolicyText text = draft.toPolicyText(run.chunk.source().tenant());
+    String tenantName = run.chunk.source().tenant();
+    PolicyText text = draft.toPolicyText(tenantName);
     if (!run.requireFeatureLevel(what, text.minFeatureLevel(), "it uses a newer feature")) {
       return;
     }
     if (!policy.text().equals(exported)) {
       run.warn(what + " has patterns that match more than they appear to; it is spelled out with the same effect, as "
           + text.describe());
+    } else if (!draft.toActivePolicy(tenantName).mistakes(tenantName).isEmpty()) {
+      run.warn(what + " has patterns that do not match what they appear to, and cannot be spelled out; it is"
+          + " imported as it is, and the tenant gets no new policy or grant until its pilot corrects it; see"
+          + " 'spike policy lint'");
     }
     ChunkImport.Write write = () -> run
         .write(Mutation.of(policy.name(), new PolicyCommand.WritePolicy(OptionalLong.of(version)), text.encode()));

@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import com.google.re2j.Pattern;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,13 +22,19 @@ record LoosePattern(PolicyLint.Rule rule, String stem, boolean isLiteral, String
    * The first mistake of any alternative.
    *
    * @param suffix turns a name into an example of its neighbor
-   * @param isStartFixed whether nothing can precede what the pattern spells out
+   * @param isStartFixed whether nothing can precede what an alternative spells out
    */
-  static Optional<LoosePattern> find(String pattern, String suffix, boolean isStartFixed) {
-    return alternatives(PatternTree.of(pattern))
-        .flatMap(
-            parts -> findGlob(parts, suffix, isStartFixed).or(() -> findOpenEnd(parts, suffix, isStartFixed)).stream())
-        .findFirst();
+  static Optional<LoosePattern> find(String pattern, String suffix, Predicate<PatternTree> isStartFixed) {
+    return alternatives(PatternTree.of(pattern)).flatMap(parts -> {
+      boolean isFixed = isStartFixed.test(new PatternTree.Concatenation(parts));
+      return findGlob(parts, suffix, isFixed).or(() -> findOpenEnd(parts, suffix, isFixed)).stream();
+    }).findFirst();
+  }
+
+  /** Whether the alternative spells out the start of a tenant's full paths. Any other can match in their middle. */
+  static boolean beginsWithTenants(PatternTree alternative) {
+    return flatten(alternative).map(LoosePattern::literal).takeWhile(Optional::isPresent).flatMap(Optional::stream)
+        .collect(Collectors.joining()).startsWith("tenants/");
   }
 
   static Optional<LoosePattern> findGlob(String pattern) {

@@ -27,11 +27,11 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
     List<PatternMistake> found = new ArrayList<>();
     findLooseId(text).ifPresent(loose -> found
         .add(of(loose, ID_FIELD, example("", loose, "/web"),
-            new PatternSpelling(text.spiffeIdPattern(), Use.ID, false))));
+            new PatternSpelling(text.spiffeIdPattern(), Use.ID, false, ""))));
     findLoosePath(tenant, text)
-        .ifPresent(loose -> found.add(of(loose, PATH_FIELD, example(root(tenant, text), loose, "/db"),
+        .ifPresent(loose -> found.add(of(loose, PATH_FIELD, example(rootOfExample(tenant, text, loose), loose, "/db"),
             new PatternSpelling(text.pathPattern(), isFullInTenant(tenant, text) ? Use.FULL_PATH_IN_TENANT : Use.PATH,
-                CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())))));
+                CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern()), tenant))));
     text.excludePatterns().forEach(exclusion -> findGlob(tenant, text, exclusion)
         .or(() -> findIneffective(tenant, text, exclusion)).ifPresent(found::add));
     return found;
@@ -62,16 +62,24 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
   }
 
   static Optional<LoosePattern> findLooseId(PolicyText text) {
-    return text.isForGroup() ? Optional.empty() : LoosePattern.find(text.spiffeIdPattern(), "-preview", true);
+    return text.isForGroup() ? Optional.empty() : LoosePattern.find(text.spiffeIdPattern(), "-preview", _ -> true);
   }
 
   static Optional<LoosePattern> findLoosePath(String tenant, PolicyText text) {
-    return LoosePattern.find(text.widestPathPattern(), "-admin", isFullInTenant(tenant, text));
+    return LoosePattern.find(text.widestPathPattern(), "-admin",
+        alternative -> isFullInTenant(tenant, text) && LoosePattern.beginsWithTenants(alternative));
   }
 
   /** What precedes the paths that the policy's patterns see. */
   static String root(String tenant, PolicyText text) {
     return text.form() == PatternForm.FULL ? "" : "tenants/" + tenant + "/";
+  }
+
+  /** A tenant's policy grants nothing outside the tenant, whichever alternative matches. */
+  private static String rootOfExample(String tenant, PolicyText text, LoosePattern loose) {
+    return isFullInTenant(tenant, text) && !loose.stem().startsWith("tenants/")
+        ? "tenants/" + tenant + "/"
+        : root(tenant, text);
   }
 
   private static boolean isFullInTenant(String tenant, PolicyText text) {
@@ -97,7 +105,7 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
     return LoosePattern.findGlob(exclusion).map(glob -> {
       PatternMistake mistake = of(glob, EXCLUSIONS_FIELD, glob.isLiteral() && glob.unintended().isEmpty()
           ? "it does not exclude " + root(tenant, text) + glob.stem() + "/db"
-          : "the * matches no other text", new PatternSpelling(exclusion, Use.EXCLUSION, false));
+          : "the * matches no other text", new PatternSpelling(exclusion, Use.EXCLUSION, false, ""));
       return new PatternMistake(mistake.rule, mistake.field, exclusion, mistake.cause, mistake.example,
           findIneffective(tenant, text, mistake.narrow).map(PatternMistake::narrow).orElse(mistake.narrow),
           findIneffective(tenant, text, mistake.explicit).map(PatternMistake::explicit).orElse(mistake.explicit));

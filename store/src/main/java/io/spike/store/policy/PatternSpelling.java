@@ -9,8 +9,9 @@ import java.util.function.UnaryOperator;
  * Rewrites a {@link LoosePattern} so that it shows what it matches.
  *
  * @param hasReferences whether {@code {{name}}} is one of the {@link CallerSegments}
+ * @param tenant the policy's own; needed only for {@link Use#FULL_PATH_IN_TENANT}
  */
-record PatternSpelling(String pattern, Use use, boolean hasReferences) {
+record PatternSpelling(String pattern, Use use, boolean hasReferences, String tenant) {
 
   /** Any text, written so that it shows that a name can continue. */
   private static final String REST_OF_NAME = "[^/]*(/.*)?";
@@ -36,7 +37,8 @@ record PatternSpelling(String pattern, Use use, boolean hasReferences) {
           : anchorStart(replaceFinalWildcard(anchorEnd(elements, ".*"), false, false), switch (use) {
             case PATH -> "^.*";
             case ID -> "^";
-            case FULL_PATH_IN_TENANT, EXCLUSION -> "";
+            case FULL_PATH_IN_TENANT -> LoosePattern.beginsWithTenants(treeOf(elements)) ? "" : "^.*";
+            case EXCLUSION -> "";
           });
     });
   }
@@ -49,7 +51,11 @@ record PatternSpelling(String pattern, Use use, boolean hasReferences) {
         return elements;
       }
       String rest = !elements.isEmpty() && elements.getLast().isSlash() ? ".*" : use == Use.ID ? "" : CHILDREN;
-      return anchorStart(replaceFinalWildcard(anchorEnd(elements, rest), true, false), "^");
+      // Anchored as it is, a relative alternative would match no full path.
+      boolean isRelative = use == Use.FULL_PATH_IN_TENANT
+          && !PatternSource.print(List.of(elements)).contains("tenants");
+      return anchorStart(replaceFinalWildcard(anchorEnd(elements, rest), true, false),
+          isRelative ? "^tenants/" + Literals.quote(tenant) + "/" : "^");
     });
   }
 

@@ -34,6 +34,7 @@ class PolicyRepairTest {
       '';   ^spike/system/transit/*; ^spike/system/transit/.*$;  ^spike/system/transit/?[^/]*(/.*)?$
       '';   ^home/{{me|unescape}}/*; ^home/{{me|unescape}}/.*$;  ^home/{{me|unescape}}/?[^/]*(/.*)?$
       acme; tenants/acme/db;         ^tenants/acme/db(/.*)?$;    tenants/acme/db[^/]*(/.*)?$
+      acme; tenants/acme/a$|b/.*$;   ^tenants/acme/a$|^tenants/acme/b/.*$; tenants/acme/a$|^.*b/.*$
       """)
   void loosePathHasTwoSpellings(String tenant, String path, String narrow, String explicit) {
     assertThat(PolicyRepair.narrow(tenant, text(tenant, path))).isEqualTo(text(tenant, narrow));
