@@ -62,6 +62,17 @@ class PolicyPatternsIT {
   }
 
   @Test
+  void fullPatternWithUnanchoredAlternativeIsRejected(RealNexus nexus) {
+    nexus.shell().run("tenant create loose");
+    Shell shell = nexus.shell();
+    shell.input = """
+        - {kind: Policy, tenant: loose, name: mixed, spiffeidPattern: '^spiffe://a/b$',
+           pathPattern: '^tenants/loose/shop/.*$|blog/.*$', permissions: [read]}
+        """.getBytes(UTF_8);
+    assertThat(run(shell, 1, "config apply --yes -f -")).contains("also matches tenants/loose/other/blog/key");
+  }
+
+  @Test
   void wildcardDoesNotWritePolicies(RealNexus nexus) {
     String job = "policy apply --name job --permissions write --spiffe-id-pattern ^spiffe://spike\\.ist/job$ --path-pattern ";
     try {
@@ -124,6 +135,10 @@ class PolicyPatternsIT {
       assertThat(run(nexus.shell(PILOT + "acme"), 1, NEW_POLICY)).contains("policy 'dev'", "^prod/.*$");
       assertThat(run(nexus.shell(), 1, "access grant spiffe://spike.ist/new tenants/acme/prod/ --as reader"))
           .contains("policy 'dev'");
+      for (Shell outsider : List.of(nexus.shell(), nexus.shell(PILOT + "other"))) {
+        run(outsider, 3, repairCommand(findings, "dev", 0));
+        run(outsider, 4, "policy get dev");
+      }
       repair(nexus.shell(PILOT + "acme"), findings, "dev", 1);
       run(nexus.shell("dev"), 3, "secret get tenants/acme/prod/db");
       run(nexus.shell(PILOT + "acme"), 0, NEW_POLICY);
@@ -143,8 +158,12 @@ class PolicyPatternsIT {
 
   /** Runs one of the commands that the findings give for a policy. */
   private static void repair(Shell shell, String findings, String policy, int choice) {
+    run(shell, 0, repairCommand(findings, policy, choice));
+  }
+
+  private static String repairCommand(String findings, String policy, int choice) {
     Matcher commands = Pattern.compile("spike (policy apply --name " + policy + " .*?--permissions [a-z,]+( --yes)?)")
         .matcher(findings);
-    run(shell, 0, commands.results().toList().get(choice).group(1).replace("'", ""));
+    return commands.results().toList().get(choice).group(1).replace("'", "");
   }
 }

@@ -40,7 +40,7 @@ public final class PolicyApply extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
+    Command command = PolicyArguments.addTo(Command.named("apply", "",
         "Create or update policies.",
         "Define one policy with --name, --spiffe-id-pattern, --path-pattern and --permissions, or several in YAML or",
         "JSON files, with the fields name, spiffeidPattern, pathPattern and permissions for each policy.",
@@ -54,7 +54,8 @@ public final class PolicyApply extends ClusterVerb {
         .with(Flag.toggle("show the changes without applying them", DRY_RUN))
         .with(Flag.toggle("show who would gain or lose access, based on the last 30 days, and prompt before applying",
             SIMULATE))
-        .with(Flag.toggle("delete all policies that are not in the files; prompts for confirmation", PRUNE))));
+        .with(Flag.toggle("delete all policies that are not in the files; prompts for confirmation", PRUNE)));
+    return Confirmation.addTo(PolicyArguments.addTenant(command));
   }
 
   @Override
@@ -79,6 +80,7 @@ public final class PolicyApply extends ClusterVerb {
 
   private static int apply(SpikeClient client, ParsedArguments parsed, Console console,
       SortedMap<String, PutPolicyRequest> desired) throws CommandException {
+    PolicyArguments.requireTenant(parsed, client);
     PolicyWarnings.check(client, List.copyOf(desired.values()), console);
     List<ObjectChange> changes = PolicyKind.compareOwn(client, desired.values(), parsed.has(PRUNE));
     List<ObjectChange> deletions = changes.stream().filter(change -> !desired.containsKey(change.name())).toList();

@@ -54,9 +54,11 @@ record PolicyPatternChecks(String tenant, Consumer<UpgradeFinding> findings) {
             + command(policy, PolicyRepair.withPolicyWrites(policy.text()))));
   }
 
-  private static String command(ActivePolicy policy, PolicyText text) {
+  /** Names the tenant, because a superuser would otherwise store a system policy. */
+  private String command(ActivePolicy policy, PolicyText text) {
     String grantee = text.spiffeIdPattern();
     return "spike policy apply --name " + ShellWord.of(policy.name())
+        + (tenant.isEmpty() ? "" : " --tenant " + ShellWord.of(tenant))
         + (text.isForGroup()
             ? " --group " + ShellWord.of(grantee.substring(grantee.indexOf(':') + 1))
             : " --spiffe-id-pattern " + ShellWord.of(grantee))
