@@ -35,11 +35,16 @@ public final class CopiedDefaultRoles {
   public void replace(int tenant, long upgrade, Caller caller, Supplier<Instant> deadline) throws Exception {
     for (long sequence : store.issuers().definitionSequences(tenant, upgrade)) {
       Issuer old = StoredIssuer.read(store, sequence).definition();
-      Optional<String> original = new ImportWarnings(old).originalOfDefaultRole();
+      Optional<String> original = originalOf(old);
       if (original.isPresent()) {
         updater.update(Cause.sideEffect(deadline.get()), () -> plan(tenant, old, original.get(), caller));
       }
     }
+  }
+
+  /** The name of the role that the role 'default' was copied from, which may since have been deleted. */
+  public static Optional<String> originalOf(Issuer issuer) {
+    return new ImportWarnings(issuer).originalOfDefaultRole();
   }
 
   private Plan<Boolean> plan(int tenant, Issuer old, String original, Caller caller) {

@@ -81,8 +81,7 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
           || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
         add("issuer-" + warning.rule(), issuer.name(), warning.text());
       } else if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && level < FeatureLevel.UPGRADE_REPAIRS) {
-        findings.accept(UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
-            "the upgrade replaces the role 'default' with the role that it was copied from; its clients then log in again"));
+        new DefaultRoleCheck(tenant, level, issuer).find().ifPresent(findings);
       } else if (IMPORT_WARNINGS.contains(warning.rule())) {
         // Their repairs need that level, so holding a lower one would leave no way to make them.
         findings.accept(level < FeatureLevel.EXTENDED_ISSUER_SETTINGS

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerWarning;
+import io.spike.api.UpgradeFinding;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.access.Scope;
 import io.spike.store.policy.ActivePolicy;
@@ -45,6 +46,25 @@ class UpgradeRulesTest {
     PolicyText text = new PolicyText("^spiffe://a/b$", pattern, List.of(permission), PatternForm.FULL);
     rules(level).checkPolicy(new ActivePolicy("p", 1, 1, 1, 1, text), Scope.ofAuditRule(writer));
     assertThat(String.join(" ", found)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"deploy, main, false, log in again", "deploy, other, true, differs from role 'deploy' in boundClaims",
+      "unrelated, main, true, role 'deploy' is deleted"})
+  void copiedDefaultRoleHoldsUnlessOriginalIsEqual(String role, String ref, boolean holds, String text)
+      throws Exception {
+    Issuer issuer = Codecs.of(Issuer.class).decode("""
+        {"name":"ci","roles":[
+          {"name":"default","id":1,"spiffeId":"spiffe://a/vault/ci/deploy/{sub}","boundClaims":{"ref":["main"]}},
+          {"name":"%s","id":2,"spiffeId":"spiffe://a/vault/ci/deploy/{sub}","boundClaims":{"ref":["%s"]}}]}"""
+        .formatted(role, ref).getBytes(UTF_8));
+    List<UpgradeFinding> findings = new ArrayList<>();
+    new UpgradeRules("", 7, findings::add).checkIssuer(issuer,
+        List.of(new IssuerWarning("ci", IssuerWarning.COPIED_DEFAULT_ROLE, "text")));
+    assertThat(findings).singleElement().satisfies(finding -> {
+      assertThat(finding.holds()).isEqualTo(holds);
+      assertThat(finding.text()).contains(text, "name the role 'default'");
+    });
   }
 
   @ParameterizedTest
