@@ -3,7 +3,7 @@ import { api } from "./api";
 import { loadCapabilities } from "./caller";
 import type { Pair } from "./compare";
 import { members, toObject } from "./json";
-import { metadata } from "./move";
+import { hasOnlyOlderVersions, metadata } from "./move";
 import { checkNewPath } from "./paths";
 
 /** Copies keys between the versions that were compared, and keeps the destination's other keys and its metadata. */
@@ -13,7 +13,11 @@ export async function copyKeys({ from, to, destination }: Pair, keys: string[]):
   // Checked first, so that a refused copy does not count as a read.
   const { may } = await loadCapabilities(destination);
   if (!may("secret put")) throw new Error("you may not write to it");
-  const { currentVersion, secret } = await metadata(destination);
+  const existing = await metadata(destination);
+  if (await hasOnlyOlderVersions(destination, existing)) {
+    throw new Error("only an older version is live, so it is unclear which keys to keep; undelete or roll back first");
+  }
+  const { currentVersion, secret } = existing;
   if (currentVersion !== (to?.version ?? 0)) throw changedError(destination);
   const source = await api.readIgnoringValidity(from.path);
   if (source.secret.version !== from.version) throw changedError(from.path);

@@ -5,12 +5,16 @@ import { ApiError } from "./http";
 import { canonical, members } from "./json";
 import { checkNewPath } from "./paths";
 
-type Metadata = Pick<Schema["ReadMetadataResponse"], "currentVersion" | "settings" | "rotation" | "managedKeys"> & {
+type Metadata = Pick<
+  Schema["ReadMetadataResponse"],
+  "currentVersion" | "newestVersion" | "settings" | "rotation" | "managedKeys"
+> & {
   secret: Pick<Schema["SecretInfo"], "revision" | "attributes">;
 };
 
 const ABSENT: Metadata = {
   currentVersion: 0,
+  newestVersion: 0,
   settings: { maxVersions: 0, casRequired: false, deleteVersionAfter: "", customMetadata: {} },
   secret: { revision: "0", attributes: { type: "raw" } },
 };
@@ -29,6 +33,12 @@ export async function metadata(path: string): Promise<Metadata> {
     if (error instanceof ApiError && error.status === 404) return ABSENT;
     throw error;
   }
+}
+
+/** Whether live versions remain although the newest is deleted or has expired. Go SPIKE's clients may read them. */
+export async function hasOnlyOlderVersions(path: string, { currentVersion, newestVersion }: Metadata) {
+  if (newestVersion <= currentVersion) return false;
+  return (await api.details({ path })).versions.some(({ state }) => state === "live");
 }
 
 function changedError(path: string): Error {
@@ -101,13 +111,15 @@ export async function move(source: string, version: number, target: string, over
   if ((changesSettings || writesAttributes) && !may("secret terms")) {
     throw new Error(`you may not write the metadata of ${path}; that requires the level 'owner'`);
   }
+  const replacesOlderVersion = await hasOnlyOlderVersions(path, to);
   const isIdentical =
     to.currentVersion > 0 &&
+    !replacesOlderVersion &&
     !changesSettings &&
     !changesAttributes &&
     canonical(await readPlanned(source, from)) === canonical(await readPlanned(path, to));
   const overwrites =
-    to.currentVersion > 0
+    to.currentVersion > 0 || replacesOlderVersion
       ? !isIdentical
       : (changesSettings && !same(to.settings, ABSENT.settings)) ||
         (changesAttributes && !same(old, ABSENT.secret.attributes));

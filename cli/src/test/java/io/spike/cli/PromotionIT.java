@@ -78,6 +78,7 @@ class PromotionIT {
     put("b/web", "{'k':'2'}");
     admin("secret delete @/b/web", ExitCode.OK);
     assertThat(admin("secret diff -r @/a @/b", ExitCode.CHANGES)).contains("missing");
+    assertThat(admin("secret copy @/a/web @/b/web --key flag", ExitCode.CONFLICT)).contains("undelete", "rollback");
     admin("secret rollback @/b/web --version 1", ExitCode.OK);
     admin("secret copy @/a/web @/b/web --key flag", ExitCode.OK);
   }

@@ -4,6 +4,7 @@ import io.spike.api.ReadMetadataResponse;
 import io.spike.api.ReadTypedRequest;
 import io.spike.api.ReadTypedResponse;
 import io.spike.api.SecretAttributes;
+import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretSettings;
 import io.spike.api.Validation;
@@ -53,6 +54,19 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
         return ABSENT;
       throw SecretsByPath.errorForPath(e, path);
     }
+  }
+
+  /**
+   * Whether the newest version is deleted or has expired while an older one is live. Go SPIKE's clients may read that
+   * one, and all others can by its number.
+   */
+  static boolean hasOnlyOlderVersions(SpikeClient client, String path, ReadMetadataResponse metadata) {
+    return metadata.newestVersion() > metadata.currentVersion()
+        && (metadata.currentVersion() != 0 || hasLiveVersion(client, path));
+  }
+
+  static boolean hasLiveVersion(SpikeClient client, String path) {
+    return client.details(path).versions().stream().anyMatch(version -> version.state() == SecretDetails.State.LIVE);
   }
 
   /** Applies the server's rule for new paths while planning, so that a dry run and a batch fail before any write. */

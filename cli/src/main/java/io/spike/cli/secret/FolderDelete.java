@@ -3,7 +3,6 @@ package io.spike.cli.secret;
 import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.SecretDetails;
 import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
@@ -27,7 +26,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     Set<String> deleted = new HashSet<>();
     List<ListNamesAnswer.Name> names = FolderOperations.listSecrets(client, prefix, path -> {
       deleted.add(path);
-      return hasReadableVersion(client, path);
+      return FolderOperations.hasReadableVersion(client, path, console);
     });
     List<String> paths = FolderOperations.withoutRotatorSecrets(prefix,
         names.stream().map(ListNamesAnswer.Name::path).toList(), "deleting", console);
@@ -73,18 +72,5 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
       console.out().flush();
     }
     return ExitCode.OK;
-  }
-
-  /** If the newest version is deleted or has expired, older ones can still be read by their number. */
-  private boolean hasReadableVersion(SpikeClient client, String path) {
-    try {
-      return client.details(path).versions().stream().anyMatch(version -> version.state() == SecretDetails.State.LIVE);
-    } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.DENIED)
-        console.notice("skipping " + path + ": it has no current version, and you may not read which others it has");
-      else if (e.kind() != SpikeException.Kind.NOT_FOUND)
-        throw e;
-      return false;
-    }
   }
 }

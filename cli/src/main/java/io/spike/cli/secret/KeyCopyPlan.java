@@ -39,6 +39,10 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
       throws CommandException {
     ReadMetadataResponse metadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, metadata.secret());
+    if (CurrentSecret.hasOnlyOlderVersions(client, destination, metadata))
+      throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: only an older version of " + destination
+          + " is live, so it is unclear which keys to keep. First run 'spike secret undelete', 'spike secret rollback'"
+          + " or 'spike secret delete --all' on it.");
     try (CurrentSecret from = CurrentSecret.read(client, source)
         .orElseThrow(() -> SecretCopyPlan.noVersionError(source))) {
       Map<String, RawJson> available = from.data().members();

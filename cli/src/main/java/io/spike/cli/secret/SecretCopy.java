@@ -143,8 +143,7 @@ public final class SecretCopy extends ClusterVerb {
             + plan.source() + ". Change that rule first with 'spike secret rotation set'.");
     }
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
-        .map(plan -> plan.destination()
-            + (plan.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : describeLoss(plan)))
+        .map(plan -> plan.destination() + describeConflict(plan))
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
@@ -198,6 +197,12 @@ public final class SecretCopy extends ClusterVerb {
         : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
     return action + " " + plan.source() + " -> " + plan.destination()
         + (plan.identical() ? " (already identical)" : plan.overwrites() ? " (overwrite)" : "");
+  }
+
+  private static String describeConflict(SecretCopyPlan plan) {
+    if (plan.destinationMetadata().currentVersion() != 0)
+      return describeLoss(plan);
+    return plan.replacesOlderVersion() ? " (an older version is still live)" : " (metadata only)";
   }
 
   private static String describeLoss(SecretCopyPlan plan) {

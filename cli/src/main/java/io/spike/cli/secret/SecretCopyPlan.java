@@ -32,10 +32,12 @@ import java.util.function.Consumer;
  * @param identical whether the destination already has the values and that metadata, as after an interrupted run
  * @param settings those of the source, without non-secret keys that the caller may not mark
  * @param droppedKeys the keys of the destination that the source lacks
+ * @param replacesOlderVersion whether the destination has live versions, but not its newest
  */
 record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
     ReadMetadataResponse destinationMetadata,
-    boolean withMetadata, boolean identical, SecretSettings settings, List<String> droppedKeys) {
+    boolean withMetadata, boolean identical, SecretSettings settings, List<String> droppedKeys,
+    boolean replacesOlderVersion) {
 
   /** Changes nothing, and reads values only if the destination has some. */
   static SecretCopyPlan plan(SpikeClient client, String source, String destination, boolean withMetadata)
@@ -47,11 +49,12 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
     SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
         false,
-        settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()), List.of());
+        settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()), List.of(),
+        CurrentSecret.hasOnlyOlderVersions(client, destination, destinationMetadata));
     plan.checkAttributes();
     if (destinationMetadata.currentVersion() == 0)
       return plan;
-    if (plan.changesMetadata())
+    if (plan.changesMetadata() || plan.replacesOlderVersion)
       return plan.withComparison(false, DroppedKeys.between(DroppedKeys.currentKeys(client.details(destination)),
           DroppedKeys.currentKeys(client.details(source))));
     try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
@@ -69,7 +72,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
 
   private SecretCopyPlan withComparison(boolean isIdentical, List<String> dropped) {
     return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata, isIdentical,
-        settings, dropped);
+        settings, dropped, replacesOlderVersion);
   }
 
   private static SecretSettings settingsToCopy(SpikeClient client, SecretSettings source, SecretSettings destination) {
@@ -129,9 +132,9 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     return (withMetadata ? sourceMetadata : destinationMetadata).secret().attributes();
   }
 
-  /** Whether it replaces a current version, or metadata that was set on a path without one. */
+  /** Whether it replaces a live version, or metadata that was set on a path without one. */
   boolean overwrites() {
-    return destinationMetadata.currentVersion() != 0
+    return destinationMetadata.currentVersion() != 0 || replacesOlderVersion
         ? !identical
         : (changesSettings() && !destinationMetadata.settings().equals(SecretSettings.NONE))
             || (changesAttributes() && !destinationMetadata.secret().attributes().equals(SecretAttributes.NONE));

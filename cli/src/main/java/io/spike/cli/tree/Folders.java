@@ -2,6 +2,7 @@ package io.spike.cli.tree;
 
 import io.spike.api.TenantDetails;
 import io.spike.api.Validation;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.FolderOperations;
@@ -41,17 +42,20 @@ final class Folders {
     return folder.isEmpty() || folder.equals(TENANTS);
   }
 
-  /** The live secrets that the caller may see. Fails at a sealed tenant, which a single list across tenants would skip. */
-  static List<String> listLiveSecrets(SpikeClient client, String folder) throws CommandException {
+  /**
+   * The secrets with any live version that the caller may see. Fails at a sealed tenant, which a single list across
+   * tenants would skip.
+   */
+  static List<String> listReadableSecrets(SpikeClient client, String folder, Console console) throws CommandException {
     if (!spansTenants(folder))
-      return FolderOperations.listLiveSecrets(client, folder);
+      return FolderOperations.listReadableSecrets(client, folder, _ -> true, console);
     List<String> paths = new ArrayList<>();
     for (TenantDetails tenant : allTenants(client, "Only a superuser can prune all tenants; use one file for each.")) {
       if (!isErased(tenant))
-        paths.addAll(FolderOperations.listLiveSecrets(client, TENANTS + tenant.name() + "/"));
+        paths.addAll(FolderOperations.listReadableSecrets(client, TENANTS + tenant.name() + "/", _ -> true, console));
     }
     if (folder.isEmpty())
-      paths.addAll(listSystemSecrets(client));
+      paths.addAll(FolderOperations.listReadableSecrets(client, "", path -> !path.startsWith(TENANTS), console));
     return paths;
   }
 

@@ -105,7 +105,8 @@ public final class TreeApply extends ClusterVerb {
     PruneScope scope = tree.pruneScope();
     Set<String> comparedFolders = tree.paths().stream().flatMap(path -> SecretTree.enclosingFolders(path).stream())
         .collect(Collectors.toSet());
-    ParallelRequests.map(scope.folders(), folder -> Map.entry(folder, Folders.listLiveSecrets(client, folder)),
+    ParallelRequests.map(scope.folders(),
+        folder -> Map.entry(folder, Folders.listReadableSecrets(client, folder, console)),
         listing -> {
           // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
           if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
