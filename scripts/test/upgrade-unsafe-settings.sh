@@ -57,6 +57,7 @@ print(re.search(sys.argv[3], text)[1])' "$work/findings" "$1" "$2")
 follow_upgrade_steps() {
   local meant='probably meant: (.*)'
   check_intended_access
+  expect good as $web "$new" secret get shop/undone password
   refused 10 "$new" status --check
   grep -q "unsafe settings hold.*spike operator upgrade check" "$work/refused" || fail "the status does not show the hold: $(cat "$work/refused")"
   refused 10 "$new" operator upgrade finalize --yes

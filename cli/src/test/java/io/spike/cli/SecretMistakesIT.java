@@ -8,6 +8,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeException;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,38 @@ class SecretMistakesIT {
         "secret destroy mistyped/gone -v 2");
 
     assertThat(fail(nexus, ExitCode.NOT_FOUND, "secret undelete mistyped/gone -v 1,2")).contains("version 2");
+    fail(nexus, ExitCode.NOT_FOUND, "secret undelete mistyped/gone");
     fail(nexus, ExitCode.NOT_FOUND, "secret get mistyped/gone -v 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"copy %s", "move %s", "copy %s --key k"})
+  void destinationWithLiveOlderVersionIsKept(String command, RealNexus nexus) {
+    String folder = "occupied/" + UUID.randomUUID();
+    String to = folder + "/to";
+    nexus.run("secret put " + folder + "/from k=new", "secret put " + to + " k=1", "secret put " + to + " k=2",
+        "secret delete " + to);
+    String copy = "secret " + command.formatted(folder + "/from " + to);
+
+    assertThat(fail(nexus, ExitCode.CONFLICT, copy)).contains(to, "older version");
+    assertThat(nexus.admin.readMetadata(to).newestVersion()).isEqualTo(2);
+
+    if (command.contains("--key"))
+      nexus.run("secret delete " + to + " --all", copy);
+    else
+      nexus.run(copy + " --overwrite");
+  }
+
+  @Test
+  void pruneDeletesLiveOlderVersion(RealNexus nexus, @TempDir Path directory) throws IOException {
+    nexus.run("secret put pruned/kept k=1");
+    Path file = Files.writeString(directory.resolve("secrets.yaml"), nexus.run("export pruned/").out());
+    nexus.run("secret put pruned/old k=1", "secret put pruned/old k=2", "secret delete pruned/old");
+
+    nexus.run("apply --prune --yes -f " + file);
+
+    fail(nexus, ExitCode.NOT_FOUND, "secret get pruned/old -v 1");
+    nexus.run("apply --prune --dry-run -f " + file);
   }
 
   @Test
@@ -175,7 +207,7 @@ class SecretMistakesIT {
   }
 
   @Test
-  void upgradeCheckListsDeletedNewestVersions(@TempDir Path directory) throws Exception {
+  void deletedNewestVersionFallsBackAndHoldsUpgrade(@TempDir Path directory) throws Exception {
     try (RealNexus nexus = RealNexus.atFeatureLevel(directory, FeatureLevel.NO_VERSION_FALLBACK - 1)) {
       nexus.run("tenant create open", "tenant create private");
       for (String path : List.of("undone", "zz", "tenants/open/undone", "tenants/private/hidden", "later")) {
@@ -186,13 +218,22 @@ class SecretMistakesIT {
       nexus.run("tenant update private --closed true");
       nexus.upgradeWithHold();
 
+      assertThat(nexus.run("secret get undone k").out()).startsWith("1");
+      assertThat(nexus.admin.readMetadata("undone").secret().version()).isOne();
+      assertThat(nexus.run("export tenants/open/").out()).contains("undone");
+      assertThat(nexus.shell().run("operator upgrade finalize --yes").exitCode()).isNotZero();
+      assertThat(nexus.shell().run("operator upgrade status").out()).contains("2 unsafe settings hold");
       assertThat(nexus.shell().run("operator upgrade check").out())
           .contains("deleted-newest-version", "rollback undone -v 1",
               "rollback zz -v 1", "rollback tenants/open/undone -v 1", "its pilot")
           .doesNotContain("hidden", "later");
 
-      nexus.run("secret rollback undone -v 1", "secret delete zz --all", "operator upgrade finalize --force --yes",
-          "secret delete later");
+      nexus.run("secret rollback undone -v 1", "secret delete zz --all");
+      InProcessCluster.await("the repaired secrets hold nothing",
+          () -> !nexus.shell().run("operator upgrade status").out().contains("unsafe setting"));
+      nexus.run("operator upgrade finalize --yes", "secret delete later");
+      fail(nexus, ExitCode.NOT_FOUND, "secret get tenants/open/undone");
+      nexus.run("secret get undone");
       assertThat(nexus.shell().run("operator upgrade check").out()).contains("rollback tenants/open/undone")
           .doesNotContain("rollback undone", "zz", "later");
     }

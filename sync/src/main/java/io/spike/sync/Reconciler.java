@@ -311,6 +311,11 @@ final class Reconciler {
      */
     private void requireNoStepBack(Source source) {
       String path = source.secret().path();
+      if (source.isRetired()) {
+        throw new SyncException(Reason.SOURCE_OLDER, "version " + source.newestVersion() + " of " + path
+            + " is deleted, so the Secret is left as it is, and is deleted when the upgrade is finalized; write a new"
+            + " version, or run 'spike secret rollback' or 'spike secret delete --all'");
+      }
       Revision copied = copy == null ? null : CopyFormat.revision(copy);
       if (copied != null && copied.hasNewerVersion(source.revision())) {
         throw new SyncException(Reason.SOURCE_OLDER, "the Secret has a later version of " + path

@@ -11,10 +11,14 @@ import io.spike.api.SecretType;
  */
 record Source(SecretInfo secret, long newestVersion, String store) {
 
-  /** False if the secret's newest version is not live, or it has another type. */
+  /** False if the secret has no current version or has another type. */
   boolean isLive() {
-    return secret.version() > 0 && secret.version() >= newestVersion
-        && secret.attributes().type() == SecretType.KUBERNETES;
+    return secret.version() > 0 && secret.attributes().type() == SecretType.KUBERNETES;
+  }
+
+  /** Whether the store falls back to an older version because the newest is deleted, as below feature level 8. */
+  boolean isRetired() {
+    return secret.version() > 0 && secret.version() < newestVersion;
   }
 
   Revision revision() {

@@ -63,7 +63,7 @@ public final class SecretVersions extends ClusterVerb {
           .with(Flag.toggle("with -r, list the secrets and delete nothing", FolderOperations.DRY_RUN));
       case UNDELETE -> FolderUndelete.addTo(Command.named("undelete", "<path>",
           "Restore deleted versions of a secret, or a deleted folder.",
-          "Without -v, restores the newest deleted version if the secret has no current version.",
+          "Without -v, restores the newest version if it is deleted or has expired.",
           "With -r, what was deleted earlier stays deleted, and secrets that were written since are kept.",
           "Lists what it skips or what needs a pilot, and then exits with 5. It is safe to run again.",
           "\nExamples:\n  spike secret undelete app/db -v 2\n  spike secret undelete -r app"));
@@ -155,8 +155,9 @@ public final class SecretVersions extends ClusterVerb {
       if (e.kind() != SpikeException.Kind.NOT_FOUND || request.all()
           || request.versions().stream().anyMatch(v -> v != 0))
         throw e;
-      throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only a secret "
-          + "that has no current version; 'spike secret metadata get' lists the versions. For a folder, use -r.");
+      throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only the "
+          + "newest version, if that is deleted and not destroyed; 'spike secret metadata get' lists the versions. "
+          + "For a folder, use -r.");
     }
   }
 

@@ -47,6 +47,15 @@ public final class MetadataReader {
     return Math.max(store.state().logTime(), Clocks.nanos(clock));
   }
 
+  /**
+   * Whether native requests still get an older version if the newest is deleted. Upgraded nodes must agree with the
+   * others until the level rises, which also leaves time to repair the secrets that rely on it.
+   */
+  boolean fallsBack() {
+    var cluster = store.state().cluster();
+    return cluster != null && cluster.featureLevel() < FeatureLevel.NO_VERSION_FALLBACK;
+  }
+
   public Snapshot latest() {
     return new Snapshot(null, 0);
   }
@@ -159,7 +168,7 @@ public final class MetadataReader {
                   : Optional.of(store.metadata().read(tenant, RecordKind.ROTATION_TEST, path).value()
                       .orElse(StoredLoginTest.NONE));
             }
-          });
+          }, fallsBack());
     }
 
     private long metadataSequence(int tenant, String name) {

@@ -204,7 +204,7 @@ public final class SecretService {
     MetadataReader.Snapshot snapshot = metadata.snapshotFor(call, view);
     // Finding one live version in the past is much cheaper than rebuilding all of them.
     Secret.Version stored = (selection != NEWEST
-        ? view.version(tenant, path.path(), number, selection == FALLBACK)
+        ? view.version(tenant, path.path(), number, selection == FALLBACK || metadata.fallsBack())
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
         .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast()
             || store.secrets().find(tenant, path.path()).isPresent()

@@ -29,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param defaults the tenant's settings for all its secrets
  * @param time the moment at which expiry is evaluated
  * @param origin the restores that the cluster has been through
+ * @param fallsBack as in {@link MetadataReader#fallsBack}
  */
 public record SecretState(@Nullable Secret stored, long metadataSequence, MetadataFields metadata,
-    long defaultsSequence, MetadataFields defaults, long time, Origin origin, RelatedRecords related) {
+    long defaultsSequence, MetadataFields defaults, long time, Origin origin, RelatedRecords related,
+    boolean fallsBack) {
 
   /**
    * One version.
@@ -70,7 +72,8 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The same state with expiry evaluated at another time. */
   SecretState withTime(long moment) {
-    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment, origin, related);
+    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment, origin, related,
+        fallsBack);
   }
 
   /** {@link #time} as an instant. */
@@ -197,7 +200,10 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The number of the version that {@code selection} selects, even if it has expired; 0 if there is none. */
   public long selectedVersionNumber(VersionSelection selection) {
-    return stored == null ? 0 : selection.selectedVersionNumber(stored, metadata.removed());
+    VersionSelection effective = fallsBack && selection == VersionSelection.CURRENT
+        ? VersionSelection.FALLBACK
+        : selection;
+    return stored == null ? 0 : effective.selectedVersionNumber(stored, metadata.removed());
   }
 
   /** The version that a read without a number returns; 0 if the newest one is deleted or has expired. */
@@ -216,7 +222,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   public boolean hasReadableNewest() {
-    return currentVersion().isPresent();
+    return version(VersionSelection.NEWEST, 0).filter(Version::isReadable).isPresent();
   }
 
   /** The version that Go SPIKE's clients get, which is an older one if the newest is deleted; 0 if there is none. */

@@ -21,7 +21,7 @@ public enum VersionSelection {
 
   /**
    * The native API. A request without a number means the highest version, and none if that is deleted: an older one may
-   * hold a password that was replaced because it had leaked.
+   * hold a password that was replaced because it had leaked. {@link MetadataReader#fallsBack} is the exception.
    */
   CURRENT,
 
@@ -173,9 +173,10 @@ public enum VersionSelection {
 
   /** The numbers for an undelete command, if no lifetime is renewed. */
   List<Long> versionsToUndelete(SecretState secret, List<Long> numbers) {
-    if (this != CURRENT || secret.selectedVersionNumber(CURRENT) == secret.selectedVersionNumber(FALLBACK)) {
+    if (this != CURRENT || secret.fallsBack()) {
       return numbers;
     }
+    // To the log, 0 can mean an older version, which no read without a number would return.
     long newest = Objects.requireNonNull(secret.stored()).highest();
     return numbers.isEmpty() ? List.of(newest) : numbers.stream().map(number -> number == 0 ? newest : number).toList();
   }

@@ -58,9 +58,9 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
       }
     }
     if (found > maxListed) {
-      findings.accept(UpgradeFinding.withoutHold(RULE, name, "", maxListed == 0
-          ? "some secrets have a deleted newest version, so reads no longer find them; the tenant is closed to "
-              + "operators, so its pilot must " + manualSearch(root)
+      findings.accept(new UpgradeFinding(RULE, name, "", maxListed == 0
+          ? "some secrets have a deleted newest version, so reads do not find them once the upgrade is finalized; "
+              + "the tenant is closed to operators, so its pilot must " + manualSearch(root)
           : (found - maxListed) + " more secrets have a deleted newest version; repair those listed, and check again"));
     }
     return examined;
@@ -68,8 +68,8 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
 
   private void report(String path, Secret secret) {
     String word = ShellWord.of(path);
-    findings.accept(UpgradeFinding.withoutHold(RULE, name, path, "version " + secret.highest()
-        + " is deleted, so only Go SPIKE's clients still get version " + secret.current()
+    findings.accept(new UpgradeFinding(RULE, name, path, "version " + secret.highest()
+        + " is deleted, so once the upgrade is finalized, only Go SPIKE's clients get version " + secret.current()
         + "; to serve it to all, run 'spike secret rollback " + word + " -v " + secret.current()
         + "'; to keep the secret deleted, run 'spike secret delete " + word + " --all'"));
   }

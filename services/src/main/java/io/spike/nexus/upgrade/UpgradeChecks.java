@@ -61,7 +61,9 @@ public final class UpgradeChecks {
   /** Counts the findings that hold the level, in this node's state. Needs the keys. */
   int countUnsafeSettings() {
     List<UpgradeFinding> findings = new ArrayList<>();
-    checkSettings(store.state(), 0, "", findings);
+    LogState view = store.state();
+    checkSettings(view, 0, "", findings);
+    new DeletedNewestVersions(store, view, 0, "", findings::add).check();
     if (!store.keys().isTenantLoaded(0)) {
       throw new SealedException("this node was sealed while it checked the settings for the upgrade");
     }

@@ -42,16 +42,23 @@ public final class Upgrades {
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
+  /** Repairing a secret changes no permission, and counting after every write would read all secrets too often. */
+  private static final Duration COUNT_LIFETIME = Duration.ofSeconds(10);
 
   private final EventStore store;
   private final RaftNode raft;
   private final LogReader reader;
   private final LogWriter writer;
   private final UpgradeChecks checks;
-  private volatile UnsafeSettings unsafeSettings = new UnsafeSettings(-1, 0);
+  private volatile UnsafeSettings unsafeSettings = new UnsafeSettings(-1, 0, 0);
 
   /** @param permissionChange the last change of the system's policies and issuers before they were counted */
-  private record UnsafeSettings(long permissionChange, int count) {}
+  private record UnsafeSettings(long permissionChange, int count, long countedNanos) {
+
+    boolean isCurrent(long lastChange) {
+      return permissionChange == lastChange && System.nanoTime() - countedNanos < COUNT_LIFETIME.toNanos();
+    }
+  }
 
   public Upgrades(EventStore store, RaftNode raft, LogReader reader, LogWriter writer, UpgradeChecks checks) {
     this.store = store;
@@ -158,7 +165,7 @@ public final class Upgrades {
     return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
-  /** With the unsafe settings, which are counted again only after a change, because a hold can last for days. */
+  /** With the unsafe settings, whose count is cached, because a hold can last for days. */
   private UpgradeProgress checkedProgress(List<PeerReport> peers) {
     UpgradeProgress progress = progress(store, raft, peers);
     if (!progress.isAtLastStep()) {
@@ -166,8 +173,8 @@ public final class Upgrades {
     }
     long change = store.state().authorizationSequence(0);
     UnsafeSettings counted = unsafeSettings;
-    if (counted.permissionChange != change) {
-      counted = new UnsafeSettings(change, checks.countUnsafeSettings());
+    if (!counted.isCurrent(change)) {
+      counted = new UnsafeSettings(change, checks.countUnsafeSettings(), System.nanoTime());
       unsafeSettings = counted;
     }
     return progress.withUnsafeSettings(counted.count);

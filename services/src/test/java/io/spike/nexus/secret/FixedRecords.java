@@ -17,7 +17,7 @@ record FixedRecords(Optional<StoredLoginTest> test) implements RelatedRecords {
 
   @Override
   public SecretState secret(String path) {
-    return new SecretState(null, 0, MetadataFields.NONE, 0, MetadataFields.NONE, 0, Origin.BOOTSTRAP, this);
+    return new SecretState(null, 0, MetadataFields.NONE, 0, MetadataFields.NONE, 0, Origin.BOOTSTRAP, this, false);
   }
 
   @Override

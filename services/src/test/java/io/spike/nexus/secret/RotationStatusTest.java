@@ -60,13 +60,13 @@ class RotationStatusTest {
   private static Rotation describe(StoredRotation stored, long sequence, Origin origin) {
     return new RotationStatus("a", stored,
         new SecretState(ONE_VERSION, sequence, MetadataFields.NONE.withRotation(stored), 0,
-            MetadataFields.NONE, 30 * HOUR, origin, FixedRecords.NONE))
+            MetadataFields.NONE, 30 * HOUR, origin, FixedRecords.NONE, false))
         .describe();
   }
 
   private static Rotation describe(StoredRotation stored, long now, FixedRecords related) {
     return new RotationStatus("a", stored, new SecretState(ONE_VERSION, 1, MetadataFields.NONE.withRotation(stored), 0,
-        MetadataFields.NONE, now, Origin.BOOTSTRAP, related)).describe();
+        MetadataFields.NONE, now, Origin.BOOTSTRAP, related, false)).describe();
   }
 
   private static FixedRecords tested(LoginResult.Outcome outcome, long version) {

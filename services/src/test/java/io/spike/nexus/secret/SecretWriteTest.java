@@ -55,7 +55,9 @@ class SecretWriteTest {
 
   private WritePlan plan(VersionSelection selection, SecretWrite write) throws Exception {
     return write.plan(new WriteContext("db", selection,
-        new SecretState(stored, METADATA_SEQUENCE, metadata, 5, defaults, NOW, Origin.BOOTSTRAP, FixedRecords.NONE), 10,
+        new SecretState(stored, METADATA_SEQUENCE, metadata, 5, defaults, NOW, Origin.BOOTSTRAP, FixedRecords.NONE,
+            false),
+        10,
         ValuesJson::differingNames,
         version -> Optional.of(new SecretValue(version, ("{\"n\":\"" + version.number() + "\"}").getBytes(UTF_8))),
         () -> NO_SECRET));

@@ -125,7 +125,7 @@ public final class FeatureLevel {
   /** From this level on, an incident stores references to credentials, and decisions on them. */
   public static final int INCIDENT_CREDENTIALS = 7;
 
-  /** At this level, no node falls back to an older version of a secret. Earlier deletions may have relied on that. */
+  /** From this level on, only Go SPIKE's clients get an older version of a secret whose newest one is deleted. */
   public static final int NO_VERSION_FALLBACK = 8;
 
   /** From this level on, the state tracks tenant usage. */
