@@ -120,17 +120,25 @@ record MovingTenant(TestCluster cluster, String name) {
   }
 
   List<byte[]> exportFor(MovingTenant destination) throws Exception {
+    return toFile(export(pilot(), destination));
+  }
+
+  static List<byte[]> toFile(List<TenantExportAnswer> chunks) {
+    return chunks.stream().map(chunk -> Objects.requireNonNull(chunk.part())).toList();
+  }
+
+  List<TenantExportAnswer> export(AuditCaller caller, MovingTenant destination) throws Exception {
     String recipient = destination.admin().client().get(Routes.TENANT_IMPORT_KEY).body().strip();
-    List<byte[]> file = new ArrayList<>();
+    List<TenantExportAnswer> chunks = new ArrayList<>();
     String next = "";
     do {
-      TenantExportAnswer chunk = pilot().call(Routes.TENANT_EXPORT,
+      TenantExportAnswer chunk = caller.call(Routes.TENANT_EXPORT,
           new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(name, recipient, next)), UTF_8),
           TenantMoveCodecs.EXPORT_ANSWER);
-      file.add(Objects.requireNonNull(chunk.part()));
+      chunks.add(chunk);
       next = chunk.next();
     } while (!next.isEmpty());
-    return file;
+    return chunks;
   }
 
   List<TenantImportAnswer> send(List<byte[]> file, boolean dryRun, List<String> approved, boolean preparing)

@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantImportAnswer;
+import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.SecretValueAccess;
+import io.spike.store.crypto.CipherKeys;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedSecret;
@@ -17,6 +22,7 @@ import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -307,6 +313,37 @@ class RepeatedImportIT {
 
     byte[] own = cipher(to, "encrypt", "own".getBytes(UTF_8)).bytes();
     assertThat(cipher(from, "decrypt", own).status()).as("the source cannot read new blobs").isNotEqualTo(200);
+  }
+
+  @Test
+  void onlySuperuserExportsImportedCipherKeys() throws Exception {
+    byte[] rootKey = Crypto.random(Crypto.KEY_BYTES);
+    from.admin().ok(Routes.CIPHER_KEY_IMPORT,
+        "{'tenant':'" + from.name() + "','key':'" + Base64.getEncoder().encodeToString(rootKey) + "'}");
+    EventStore store = to.cluster().leaderStore();
+
+    List<TenantExportAnswer> byPilot = from.export(from.pilot(), to);
+    List<String> differences = to.importFile(MovingTenant.toFile(byPilot));
+    CipherKeys keys = CipherKeyAccess.of(store).keys(store.tenants().number(to.name()).orElseThrow());
+    assertThat(keys.has(rootKey)).isFalse();
+    assertThat(differences).containsExactly("imported cipher keys");
+    assertThat(byPilot.getLast().notCarried()).extracting(Loss::what).contains("imported cipher keys");
+
+    assertThat(to.importFile(MovingTenant.toFile(from.export(from.admin(), to)))).isEmpty();
+    assertThat(keys.has(rootKey)).isTrue();
+  }
+
+  @Test
+  void heldClusterExportsNoCipherKeys(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 7)) {
+      MovingTenant held = new MovingTenant(cluster, from.name());
+      held.admin().put(held.path("db"), "{'v':'1'}");
+
+      List<TenantExportAnswer> export = held.export(held.admin(), to);
+
+      assertThat(export.getLast().notCarried()).extracting(Loss::what).contains("cipher keys");
+      assertThat(to.importFile(MovingTenant.toFile(export))).containsExactly("cipher keys");
+    }
   }
 
   private static RawHttps.Response cipher(MovingTenant side, String action, byte[] body) throws Exception {

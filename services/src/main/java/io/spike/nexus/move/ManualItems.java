@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class ManualItems {
 
-  private static final String PRESENT = "present";
+  static final String PRESENT = "present";
 
   private enum Kind {
     ISSUER("issuer ", "copy it with " + ExportOmissions.CONFIG_COMMANDS + ", or delete it"), BLOCK(
@@ -102,6 +102,10 @@ public final class ManualItems {
     Map<String, Callable<String>> local = run.tenant.map(this::of).orElseGet(TreeMap::new);
     for (Map.Entry<String, String> item : exported.entrySet()) {
       String name = item.getKey();
+      if (name.startsWith(ExportedCipherKeys.ITEM_PREFIX)) {
+        // MovedCipherKeys compares these.
+        continue;
+      }
       String state = local.getOrDefault(name, () -> "").call();
       if (!state.equals(item.getValue())) {
         report(run, name, state.isEmpty() ? "only in the source" : "different in the source");

@@ -12,8 +12,11 @@ record MovedCipherKeys(ChunkImport run) {
   void importAll() throws Exception {
     // Every tenant has a key. TenantImport reports what a file without an inventory lacks.
     if (run.chunk.number() == 0 && run.chunk.cipherKeys().isEmpty() && run.chunk.inventory().isPresent()) {
-      run.report(WHAT, "release 0.4.0 or earlier wrote the file, which has none; upgrade the source and export again, "
-          + "or decrypt the data of 'spike cipher encrypt' before you erase the tenant there");
+      run.report(WHAT, "the file has none: " + ExportedCipherKeys.ALL_OMITTED.why());
+    }
+    if (run.chunk.inventory().stream().flatMap(inventory -> inventory.manualItems().keySet().stream())
+        .anyMatch(this::isMissingKey)) {
+      run.report(ExportedCipherKeys.IMPORTED_OMITTED.what(), ExportedCipherKeys.IMPORTED_OMITTED.why());
     }
     if (!run.isAdding()) {
       return;
@@ -26,5 +29,14 @@ record MovedCipherKeys(ChunkImport run) {
             () -> run.submit(List.of(new TenantMutation.ImportCipherKey(tenant, run.chunk.source().tenant(), key))));
       }
     }
+  }
+
+  private boolean isMissingKey(String item) {
+    if (!item.startsWith(ExportedCipherKeys.ITEM_PREFIX)) {
+      return false;
+    }
+    String fingerprint = item.substring(ExportedCipherKeys.ITEM_PREFIX.length());
+    return run.tenant.filter(tenant -> CipherKeyAccess.of(run.store).keys(tenant).hasFingerprint(fingerprint))
+        .isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package io.spike.nexus.move;
 import io.spike.api.AuditHistory;
 import io.spike.api.Position;
 import io.spike.api.TenantImportAnswer.Loss;
+import io.spike.identity.Role;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -12,7 +13,6 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.Prover;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
-import io.spike.store.CipherKeyAccess;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.SecretValueAccess;
@@ -119,6 +119,10 @@ public final class TenantExport {
     ExportSource exportSource = store.tenantChunks().buildExportSource(tenant, cursor.sequence, cursor.exportId);
     ChunkBuilder builder = new ChunkBuilder(exportSource, number, cursor);
     Optional<Cursor> next = builder.fill(withoutHistory);
+    ExportedCipherKeys cipherKeys = new ExportedCipherKeys(store, number, call.principal().has(Role.SUPERUSER));
+    if (cursor.chunkNumber == 0) {
+      cipherKeys.omittedItems().forEach(name -> builder.manualStates.put(name, ManualItems.PRESENT));
+    }
     TenantDescription description = cursor.chunkNumber == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
     byte[] metadata = cursor.chunkNumber == 0 ? metadata(number, RecordKind.TENANT_DEFAULTS.name()) : new byte[0];
     try (TenantChunk chunk = new TenantChunk(exportSource, cursor.chunkNumber, next.isEmpty(), description, metadata,
@@ -128,11 +132,11 @@ public final class TenantExport {
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys,
         Optional.of(new Inventory(builder.ranges, builder.manualStates,
             next.isEmpty() && isSuspendedSince(record, cursor.sequence), withoutHistory)),
-        cursor.chunkNumber == 0 ? CipherKeyAccess.of(store).keys(number).copyAll() : List.of())) {
+        cursor.chunkNumber == 0 ? cipherKeys.copy() : List.of())) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
               builder.secretCount, builder.versions,
-              next.isEmpty() ? omissions(record, view, builder.lacksHistory, withoutHistory) : List.of()),
+              next.isEmpty() ? omissions(record, view, cipherKeys, builder.lacksHistory, withoutHistory) : List.of()),
           view.position());
     }
   }
@@ -142,12 +146,14 @@ public final class TenantExport {
     return suspended.value() == 1 && suspended.setAtSequence() <= sequence;
   }
 
-  private List<Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory, boolean withoutHistory) {
-    return ExportOmissions.of(tenant, view.logTime(), !store.idBlocks().list(view.sequence()).isEmpty(),
+  private List<Loss> omissions(Tenant tenant, LogState view, ExportedCipherKeys cipherKeys, boolean lacksHistory,
+      boolean withoutHistory) {
+    List<Loss> others = ExportOmissions.of(tenant, view.logTime(), !store.idBlocks().list(view.sequence()).isEmpty(),
         manualItems.systemIssuersBlockingIn(tenant.number()),
         !store.issuers().definitionSequences(tenant.number()).isEmpty(),
         store.metadata().sequence(tenant.number(), RecordKind.INCIDENT.name("1")) != 0,
         MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory, withoutHistory);
+    return Stream.concat(cipherKeys.omissions().stream(), others.stream()).toList();
   }
 
   private Cursor initialCursor(Call call) throws Exception {

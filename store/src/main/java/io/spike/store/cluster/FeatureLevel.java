@@ -128,6 +128,9 @@ public final class FeatureLevel {
   /** From this level on, only Go SPIKE's clients get an older version of a secret whose newest one is deleted. */
   public static final int NO_VERSION_FALLBACK = 8;
 
+  /** From this level on, a tenant export has cipher keys. Earlier releases reject such a file. */
+  public static final int EXPORTED_CIPHER_KEYS = 8;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

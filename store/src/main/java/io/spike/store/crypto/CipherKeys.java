@@ -3,6 +3,8 @@ package io.spike.store.crypto;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 public final class CipherKeys implements AutoCloseable {
 
   private static final byte[] NO_AAD = {};
+  private static final byte[] FINGERPRINT_PREFIX = "spike cipher key fingerprint\n".getBytes(StandardCharsets.UTF_8);
+  private static final int FINGERPRINT_BYTES = 16;
 
   private final SortedMap<Integer, SecretBytes> ownKeys = new ConcurrentSkipListMap<>(
       (a, b) -> Integer.compareUnsigned(b, a));
@@ -56,6 +60,30 @@ public final class CipherKeys implements AutoCloseable {
   /** Copies of all keys, in the reverse of the order in which decryption tries them. The caller wipes them. */
   public List<byte[]> copyAll() {
     return Stream.concat(ownKeys.values().stream(), importedKeys.stream()).map(SecretBytes::copy).toList().reversed();
+  }
+
+  /** Like {@link #copyAll}, without the imported keys. */
+  public List<byte[]> copyOwn() {
+    return ownKeys.values().stream().map(SecretBytes::copy).toList().reversed();
+  }
+
+  public boolean hasAnyImported() {
+    return !importedKeys.isEmpty();
+  }
+
+  /** Identifies the imported keys without revealing them. Part of the format of tenant exports. */
+  public List<String> importedFingerprints() {
+    return importedKeys.stream().map(CipherKeys::fingerprint).toList();
+  }
+
+  /** Whether one of the tenant's own or imported keys has this fingerprint. */
+  public boolean hasFingerprint(String fingerprint) {
+    return Stream.concat(ownKeys.values().stream(), importedKeys.stream()).map(CipherKeys::fingerprint)
+        .anyMatch(fingerprint::equals);
+  }
+
+  private static String fingerprint(SecretBytes key) {
+    return key.use(bytes -> HexFormat.of().formatHex(Crypto.sha256(FINGERPRINT_PREFIX, bytes), 0, FINGERPRINT_BYTES));
   }
 
   /** AES-256-GCM without AAD under the tenant's newest own key: fresh random nonce, ciphertext, tag. */

@@ -35,7 +35,7 @@ import java.util.TreeMap;
  *     copied, empty for none
  * @param controls audit retention and key custody, in the last chunk
  * @param inventory empty in a chunk from release 0.2.0 or earlier
- * @param cipherKeys oldest first, in the first chunk; not copied, empty in a chunk from release 0.4.0 or earlier
+ * @param cipherKeys oldest first, in the first chunk; not copied, empty from a cluster below feature level 8
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,
