@@ -1,4 +1,4 @@
-# Renders the chart, and adds a namespace and a cert-manager CA. Set the image in values.yaml, then:
+# Renders the chart, and adds a namespace and a cert-manager CA. Set the image and identity.perNamespace in values.yaml, then:
 #   kustomize build --enable-helm deploy/kustomize | kubectl apply --server-side -f -
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

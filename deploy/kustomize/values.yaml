@@ -6,8 +6,8 @@ image:
 # The default, selfSigned, is for evaluation only.
 identity:
   mode: files
-  # For a new release. Kustomize cannot see an installed one, which must keep its value.
-  perNamespace: true
+  # Required: true for a new release. An installed one must keep its value, which was false by default before 0.5.0.
+  # perNamespace: true
   files:
     certManager:
       enabled: true

@@ -82,6 +82,8 @@ the value nor the annotation.
       {{- fail (print "The SPIFFE IDs of a release cannot change. Without a cluster, as under Argo CD, the chart cannot see whether this one exists, " $choice) }}
     {{- else if or .Release.IsUpgrade (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $nexus)) }}
       {{- fail (print "This release may have data, but no StatefulSet shows which SPIFFE IDs it had, " $choice) }}
+    {{- else if not .Values.bootstrap.enabled }}
+      {{- fail "Without a bootstrap, this release gets its data from a backup, whose policies and clients expect the original's SPIFFE IDs, so set identity.perNamespace: to the original's value, or to true for a rehearsal. Before chart 0.5.0, the default was false." }}
     {{- end }}
   {{- end }}
   {{- $_ := set $identity "perNamespace" $own }}

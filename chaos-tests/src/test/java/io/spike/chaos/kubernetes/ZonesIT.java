@@ -198,7 +198,9 @@ class ZonesIT {
   void rehearsalWorksWhileAZoneIsDownAndHasNoRoleInProduction() throws Exception {
     zones.awaitNotReady(3);
 
-    String output = pods.run(Pods.commands(RUNBOOKS, "Rehearse a restore").replace("-f ", "-f " + PROFILE + " -f "));
+    // As the page says for a release with SPIRE.
+    String output = pods.run(Pods.commands(RUNBOOKS, "Rehearse a restore").replace("-f ",
+        "--set identity.perNamespace=true -f " + PROFILE + " -f "));
 
     assertThat(output).contains("ready to use", "has no working node", "REHEARSAL");
     assertThat(pods.run("kubectl spike -n spike2 secret list").lines().map(line -> line.replaceFirst("^- ", "")))

@@ -607,8 +607,18 @@ class HelmChartIT {
 
   @Test
   void kustomizeExampleBuilds() throws Exception {
-    List<Manifest> manifests = Manifest
-        .parse(Helm.offline(directory).run("kustomize build --enable-helm deploy/kustomize").succeeded());
+    String build = "kustomize build --enable-helm ";
+    // Kustomize cannot see an installed release, whose SPIFFE IDs a preset value would change.
+    assertThat(Helm.offline(directory).run(build + "deploy/kustomize").failed()).contains("set identity.perNamespace");
+    Path copy = Files.createDirectories(directory.resolve("deploy/kustomize"));
+    Files.createSymbolicLink(copy.resolveSibling("helm"), Path.of("../deploy/helm").toRealPath());
+    try (Stream<Path> files = Files.list(Path.of("../deploy/kustomize"))) {
+      for (Path file : files.toList()) {
+        Files.writeString(copy.resolve(file.getFileName()),
+            Files.readString(file).replace("# perNamespace: true", "perNamespace: true"));
+      }
+    }
+    List<Manifest> manifests = Manifest.parse(Helm.offline(directory).run(build + copy).succeeded());
     // Only an image from the values is part of the hash in the bootstrap Job's name.
     Manifest values = Manifest.parse(Files.readString(Path.of("../deploy/kustomize/values.yaml"))).getFirst();
     assertThat(pods(manifests)).extracting(pod -> pod.text("containers.image"))
@@ -701,6 +711,9 @@ class HelmChartIT {
     helm.release("upgrade", "staging", files).succeeded();
     assertThat(pilotTrustRoot(server, "staging")).isEqualTo("release/staging");
 
+    // The backup that follows can come from a release with either value.
+    assertThat(helm.release("install", "earlier", files + ",bootstrap.enabled=false").failed())
+        .contains("set identity.perNamespace");
     helm.release("install", "earlier", files + ",identity.perNamespace=false").succeeded();
     helm.release("upgrade", "earlier", files).succeeded();
     assertThat(pilotTrustRoot(server, "earlier")).isEqualTo("spike.ist");
