@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.spike.api.ReadTypedResponse;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
+import io.spike.api.SecretLocation;
 import io.spike.client.SpikeException;
 import io.spike.sync.SyncException.Reason;
 import java.time.Duration;
@@ -168,7 +169,11 @@ final class Reconciler {
       List<String> paths = bindings.sourcePaths(target);
       String copiedPath = findCopiedPath(paths);
       if (copy != null && copiedPath == null) {
-        // The namespace now has another tenant or cluster name, and is no longer entitled to this value.
+        if (!isFromEarlierBinding(copy)) {
+          throw new SyncException(Reason.SOURCE_MISSING, "the Secret has this controller's labels, but names no source"
+              + " of its own, so it is kept and not updated; remove the labels, or delete the Secret");
+        }
+        // The namespace is no longer entitled to this value.
         requireServingStore(paths.getFirst());
         delete();
       }
@@ -224,6 +229,15 @@ final class Reconciler {
         return lastVerified.revision.path();
       }
       return null;
+    }
+
+    /** Whether this very Secret was copied while its namespace had another tenant or cluster name. */
+    private boolean isFromEarlierBinding(Secret secret) {
+      return SecretLocation.parse(CopyFormat.revision(secret).path())
+          .filter(from -> from.name().equals(target.name())
+              && (from.isGlobal() || from.namespace().equals(target.namespace())))
+          .filter(from -> !from.tenant().equals(bindings.tenant(target)) || !from.cluster().equals(bindings.cluster()))
+          .isPresent();
     }
 
     /** Throws in an outage, when no replacement could be written, and in a rehearsal. */
@@ -289,7 +303,15 @@ final class Reconciler {
             "no global secret of this name lists the namespace in its annotation "
                 + CopyFormat.NAMESPACES + ", so the Secret is no longer updated; list it there, or delete the Secret");
       }
-      if (source == null || !source.isLive() || (bindings.needsConsent(target, path) && !isListedIn(source))) {
+      if (source == null || !source.isLive()) {
+        return null;
+      }
+      if (bindings.needsConsent(target, path) && !isListedIn(source)) {
+        if (copy != null && CopyFormat.revision(copy).isLaterThan(source.secret())) {
+          throw new SyncException(Reason.SOURCE_OLDER, "the Secret has a later state of " + path
+              + " than SPIKE, as after a restore, so it is kept; list the namespace in " + CopyFormat.NAMESPACES
+              + " again, or delete the Secret");
+        }
         return null;
       }
       SecretAttributes attributes = source.secret().attributes();

@@ -2,6 +2,8 @@ package io.spike.sync;
 
 import io.spike.api.SecretInfo;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +28,16 @@ record Revision(String path, String id) {
     return path.equals(other.path)
         && versionTime().flatMap(time -> other.versionTime().map(otherTime -> time.compareTo(otherTime) > 0))
             .orElse(false);
+  }
+
+  /** Whether this is a state of the same secret after its last change. False if someone has garbled the annotation. */
+  boolean isLaterThan(SecretInfo secret) {
+    try {
+      return path.equals(secret.path())
+          && Instant.parse(id.substring(id.lastIndexOf('@') + 1)).isAfter(secret.lastUpdated());
+    } catch (DateTimeParseException _) {
+      return false;
+    }
   }
 
   /** Empty if someone has edited the annotation that this came from. */

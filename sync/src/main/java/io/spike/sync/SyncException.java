@@ -9,8 +9,7 @@ final class SyncException extends RuntimeException {
     NAME_CONFLICT("NameConflict"),
     /** The source cannot be stored as a Secret. */
     INVALID_SOURCE("InvalidSource"),
-    /** The copy came from a path that is no longer bound to its namespace. */
-    /** The store has no record of the copy's source, not even of its deletion. */
+    /** The store has no record of the copy's source, not even of its deletion, or the copy names no source. */
     SOURCE_MISSING("SourceMissing"),
     /** The copy has a later version than the store, as after a restore from a backup. */
     SOURCE_OLDER("SourceOlder"),

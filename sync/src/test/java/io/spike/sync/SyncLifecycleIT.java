@@ -133,8 +133,20 @@ class SyncLifecycleIT {
       assertThat(secret("intruder", name).require().getData()).isEmpty();
     }
 
+    Map<String, String> annotations = secret("shop", "listed").require().getMetadata().getAnnotations();
     put(fixture.store, path("globex", "", "listed"), "changed", Map.of("spike.ist/namespaces", "a"));
     await(() -> assertThat(secret("shop", "listed").get()).isNull());
+
+    // After a restore to before the namespace was listed, the copy is later than its source.
+    annotations.put("spike.ist/revision",
+        annotations.get("spike.ist/revision").replaceFirst("@.*", "@" + Instant.now().plusSeconds(60)));
+    fixture.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace("shop").withName("listed")
+        .withLabels(format("old").ownerLabels()).withAnnotations(annotations).endMetadata().build()).create();
+    reconciler(fixture.store, "old").reconcile(new SecretRef("shop", "listed"),
+        NamespaceBindings.none("prod").withLabeled("shop", "globex"));
+    assertThat(secret("shop", "listed").get()).isNotNull();
+    awaitEvent("shop", "listed", "SourceOlder", "as after a restore");
+    secret("shop", "listed").delete();
 
     put(fixture.store, path("acme", "shop", "db"), "acme");
     label("shop", "acme");
@@ -143,6 +155,19 @@ class SyncLifecycleIT {
     await(() -> assertThat(controller.get("/metrics")).doesNotContain("spike_sync_secrets{namespace=\"shop\"}"));
     addSelectedNamespace("shop", "acme");
     awaitValue("shop", "db", "acme");
+  }
+
+  @Test
+  void secretThatSomeoneCopiedOrStrippedIsKept() {
+    Map.of("renamed", Map.of("spike.ist/source", path("acme", "web", "initial")), "stripped", Map.<String, String>of())
+        .forEach((name, annotations) -> {
+          fixture.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace("web").withName(name)
+              .withLabels(format("old").ownerLabels()).withAnnotations(annotations).endMetadata().build()).create();
+          reconcile(reconciler(fixture.store, "old"), name);
+          assertThat(secret("web", name).get()).as(name).isNotNull();
+          awaitEvent("web", name, "SourceMissing", "so it is kept");
+          secret("web", name).delete();
+        });
   }
 
   @Test
