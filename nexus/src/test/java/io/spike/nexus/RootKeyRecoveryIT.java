@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.KeeperState;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
+import io.spike.api.Routes;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.nexus.RawHttps.Response;
@@ -23,6 +24,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may export recovery shards, and restoring from them after all Keepers have lost their shards. */
 @Tag("faults")
@@ -61,6 +64,23 @@ class RootKeyRecoveryIT {
       for (Map.Entry<String, String> write : FIRST_WRITES.entrySet()) {
         assertThat(admin.post(write.getKey(), write.getValue()).status()).as(write.getKey()).isBetween(200, 204);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/transit/keys/orders", Routes.CIPHER_KEY_IMPORT})
+  void clusterWithOnlyKeysKeepsServingAfterRestart(String route) throws Exception {
+    try (TestCluster cluster = TestCluster.asInProduction(data, 1, FeatureLevel.NEWEST)) {
+      // As if the Keepers had a sealer, which then fails.
+      cluster.node(0).liftFirstSecretGuard();
+      String body = FIRST_WRITES.getOrDefault(route, "{\"tenant\":\"acme\",\"key\":\"" + "B".repeat(42) + "A=\"}");
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post(route, body).status()).isBetween(200, 204);
+
+      cluster.stop(0);
+      cluster.restart(0);
+      cluster.awaitServing();
+
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post(ENCRYPT, PLAINTEXT).status()).isEqualTo(200);
     }
   }
 

@@ -56,6 +56,11 @@ public final class StoredKeys {
         .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
   }
 
+  /** False for a tenant whose keys are not loaded. */
+  public boolean hasImportedCipherKeys(int tenant) {
+    return sealManager.requireUnsealed().keys().cipherKeysOf(tenant).filter(CipherKeys::hasAnyImported).isPresent();
+  }
+
   /** Whether this node has a tenant's tenant-held key. */
   public boolean hasTenantHeldKey(int tenant) {
     return tenantHeldKeys.hasKey(tenant);

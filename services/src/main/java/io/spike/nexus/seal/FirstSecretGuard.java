@@ -91,7 +91,8 @@ public final class FirstSecretGuard implements WriteGate {
     }
     // The shards may just have been exported through another node.
     catchUp.await(deadline);
-    if (!isRecoverableOrInUse()) {
+    if (!isRecoverableOrInUse() && !holdsKeys(0)
+        && store.state().tenants().keySet().stream().noneMatch(this::holdsKeys)) {
       requireSavedShards(deadline);
     }
     lift();
@@ -106,6 +107,12 @@ public final class FirstSecretGuard implements WriteGate {
 
   private boolean holdsSecrets(int tenant) {
     return store.log().usage(tenant).secrets() > 0;
+  }
+
+  /** Unlike the number of secrets, this can be read only with the tenant's keys. */
+  private boolean holdsKeys(int tenant) {
+    return store.keys().isTenantLoaded(tenant)
+        && (store.keys().hasImportedCipherKeys(tenant) || !store.transitKeys().names(tenant).isEmpty());
   }
 
   /** Only the leader watches the Keepers. */
