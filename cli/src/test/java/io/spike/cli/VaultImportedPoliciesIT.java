@@ -134,6 +134,29 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
+  void mountIsRefusedInFolderThatEarlierImportsPolicyNames(RealNexus nexus, @TempDir Path home) throws Exception {
+    try (VaultMove move = new VaultMove(nexus, "named", home)) {
+      move.mount("team", 2);
+      move.appRole("clerk", "secret/data/payroll/* read", "team/data/* read");
+      move.runAfterEarlierImport();
+      assertThat(upgradeFindings(nexus, "named")).isEmpty();
+
+      assertThat(nexus.shell().run("mount put payroll payroll --tenant named").err())
+          .contains("would also grant access", "vault/approle/clerk");
+
+      move.runInTenant("mount delete team");
+      move.runInTenant("mount put team team");
+      // As in a release without that refusal.
+      String policy = "tenants/named/payroll/*";
+      String saved = move.runInTenant("config export --kind Policy").out();
+      nexus.shell("spike/pilot/scope/tenants/named").run("policy", "delete", "vault/approle/clerk " + policy, "--yes");
+      move.runInTenant("mount put payroll payroll");
+      nexus.run("config apply --yes -f " + Files.writeString(home.resolve("policies.yaml"), saved));
+      assertThat(upgradeFindings(nexus, "named")).singleElement().asString().contains("import-reaches-mounts", policy);
+    }
+  }
+
+  @Test
   void mountsThatShareFolderAfterEarlierImportStayApart(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "overlapping", home)) {
       move.mount("prod", 2);

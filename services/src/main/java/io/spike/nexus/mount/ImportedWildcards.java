@@ -15,7 +15,6 @@ import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Keeps the policies of a Vault import out of later mounts. If an import has put {@code secret/} at the top of a tenant,
@@ -33,15 +32,15 @@ public final class ImportedWildcards {
   }
 
   /**
-   * Whether an imported policy for the top of the tenant grants anything behind the alias. A policy that starts in a
-   * mount's folder came from that mount, and an alias for a part of that folder shares those secrets on purpose.
+   * Whether an imported policy for the top of the tenant grants anything behind the alias. An alias for a part of the
+   * folder that a policy came from shares those secrets on purpose.
    *
-   * @param aliases the tenant's other aliases
+   * @param origins a policy that starts in the folder of one of these came from that mount
    */
-  public static boolean reaches(ActivePolicy policy, String tenant, Mount alias, Collection<Mount> aliases) {
+  public static boolean reaches(ActivePolicy policy, String tenant, Mount alias, Collection<Mount> origins) {
     return isImported(policy) && alias.type() != MountType.TRANSIT && !alias.folder().isEmpty()
         && !alias.path().equals(MountRules.DEFAULT_MOUNT)
-        && Stream.concat(Stream.of(alias), aliases.stream()).filter(each -> !each.folder().isEmpty())
+        && origins.stream().filter(each -> !each.folder().isEmpty())
             .noneMatch(each -> policy.pathPrefix().startsWith(new TenantPath(tenant, each.folder()).fullPath()))
         && MountWidening.reaches(policy, tenant, alias);
   }
@@ -81,8 +80,12 @@ public final class ImportedWildcards {
   }
 
   private static List<String> find(EventStore store, int owner, String tenant, MountTable before, Mount alias) {
+    Collection<Mount> existing = before.aliases().values();
+    ImportOrigins origins = new ImportOrigins(store, tenant);
     return store.policies().activePolicies(owner).all().stream()
-        .filter(policy -> reaches(policy, tenant, alias, before.aliases().values()))
+        .filter(policy -> reaches(policy, tenant, alias, existing))
+        // An import, or a tenant move, writes a mount's policies before its alias.
+        .filter(policy -> reaches(policy, tenant, alias, List.of(alias)) || origins.isFromTop(policy, existing))
         .map(policy -> "'" + policy.name() + "'").toList();
   }
 }

@@ -2,6 +2,7 @@ package io.spike.nexus.upgrade;
 
 import io.spike.api.Mount;
 import io.spike.api.UpgradeFinding;
+import io.spike.nexus.mount.ImportOrigins;
 import io.spike.nexus.mount.ImportedWildcards;
 import io.spike.nexus.mount.MountWidening;
 import io.spike.store.EventStore;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFinding> findings) {
   void check(Collection<ActivePolicy> policies) {
     Map<String, Collection<Mount>> aliasesByTenant = new HashMap<>();
+    Map<String, ImportOrigins> originsByTenant = new HashMap<>();
     for (ActivePolicy policy : policies) {
       if (!ImportedWildcards.isImported(policy)) {
         continue;
@@ -35,13 +37,15 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
                 + ", and stops applying if the tenant is closed; copy it from 'spike config export --system --kind Policy',"
                 + " add 'tenant: " + tenant + "', run 'spike config apply', and then delete the system policy"));
       }
-      checkMounts(policy, tenant, aliasesByTenant.computeIfAbsent(tenant, this::readAliases));
+      checkMounts(policy, tenant, aliasesByTenant.computeIfAbsent(tenant, this::readAliases),
+          originsByTenant.computeIfAbsent(tenant, name -> new ImportOrigins(store, name)));
     }
   }
 
-  private void checkMounts(ActivePolicy policy, String tenant, Collection<Mount> aliases) {
+  private void checkMounts(ActivePolicy policy, String tenant, Collection<Mount> aliases, ImportOrigins origins) {
     String root = new TenantPath(tenant, "").fullPath();
-    List<Mount> reached = aliases.stream().filter(alias -> ImportedWildcards.reaches(policy, tenant, alias, aliases))
+    Collection<Mount> own = aliases.isEmpty() || origins.isFromTop(policy, aliases) ? List.of() : aliases;
+    List<Mount> reached = aliases.stream().filter(alias -> ImportedWildcards.reaches(policy, tenant, alias, own))
         .toList();
     if (!reached.isEmpty()) {
       add("import-reaches-mounts", policy, "it was imported for another mount, but also grants access to "
