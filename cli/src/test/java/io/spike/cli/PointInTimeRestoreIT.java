@@ -223,6 +223,15 @@ class PointInTimeRestoreIT {
   }
 
   @Test
+  void restoreThatNeedsRepairOffersNoShortcut(@TempDir Path temp) {
+    fake.respond(Routes.BACKUP_RESTORE, 400, "{}");
+    String flags = "--from " + directory.resolve("target") + " --shard old --shard new --temp-dir " + temp;
+
+    assertThat(restore(fake.shell(), flags + " --to " + point).err()).contains("run this command again")
+        .doesNotContain("restore --unsigned");
+  }
+
+  @Test
   void keptFileIsReplacedIfDamagedOrOfAnotherRestore(@TempDir Path temp) throws Exception {
     String flags = "reversible.backup --shard old --to " + point + " --temp-dir " + temp;
     Path kept = failUpload(flags);
@@ -329,8 +338,8 @@ class PointInTimeRestoreIT {
   private static Path failUpload(String flags) {
     fake.respond(Routes.BACKUP_RESTORE, 400, "{}");
     Shell.Result failed = restore(fake.shell(), flags);
-    assertThat(failed.err()).contains("restore --unsigned");
-    return Path.of(failed.err().replaceFirst("(?s).*--unsigned (\\S+).*", "$1"));
+    assertThat(failed.err()).contains("run this command again");
+    return Path.of(failed.err().replaceFirst("(?s).* (\\S+spike-restore-\\w+\\.backup).*", "$1"));
   }
 
   private static Shell.Result restore(Shell shell, String flags) {

@@ -118,7 +118,7 @@ final class EarlierRestore {
               + "reapplied or in force. Secret rotations are undone too, and revocations after "
               + BackupInspector.time(source) + " are unknown");
       exitCode = uploadPrepared(rollback.earlier().log(),
-          Crypto.sha256(truncated.hash(), (mode + " " + review.repeated()).getBytes(UTF_8)));
+          Crypto.sha256(truncated.hash(), (mode + " " + review.repeated()).getBytes(UTF_8)), review.needsRepair());
     } else {
       exitCode = BackupUpload.run(client.orElseThrow(), truncatedFile.toString(), job);
     }
@@ -130,7 +130,7 @@ final class EarlierRestore {
   }
 
   /** New entries differ in each run, so only the same file can resume an upload. */
-  private int uploadPrepared(LogStore log, byte[] planHash) throws IOException, CommandException {
+  private int uploadPrepared(LogStore log, byte[] planHash, boolean needsRepair) throws IOException, CommandException {
     Path draft = job.tempPath("prepared");
     Path tempDirectory = Objects.requireNonNull(draft.getParent());
     Path file = tempDirectory.resolveSibling("spike-restore-" + HexFormat.of().formatHex(planHash, 0, 8) + ".backup");
@@ -147,8 +147,11 @@ final class EarlierRestore {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       FileTrees.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
-    console.notice("if the upload is interrupted, run this command again, or: spike operator backup restore --unsigned "
-        + (mode == RestoreMode.REHEARSAL ? BackupRestore.REHEARSAL + " " : "") + ShellWord.of(file.toString()));
+    // A plain restore of the file would report success, because it does not know what was not reapplied.
+    console.notice(needsRepair
+        ? "if the upload of " + file + " is interrupted, run this command again"
+        : "if the upload is interrupted, run this command again, or: spike operator backup restore --unsigned "
+            + (mode == RestoreMode.REHEARSAL ? BackupRestore.REHEARSAL + " " : "") + ShellWord.of(file.toString()));
     int exitCode = BackupUpload.run(client.orElseThrow(), file.toString(), job);
     Files.delete(file);
     return exitCode;
