@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +56,19 @@ class SecretEditingCommandsTest {
 
   private static List<String> writes() {
     return nexus.requests.stream().filter(request -> request.matches("\\S*/(write|delete) .*")).toList();
+  }
+
+  @Test
+  void personIsPromptedAlthoughServerIgnoresUnlessManaged() {
+    nexus.respond(AuthEndpoints.CAPABILITIES.target(), 200,
+        "{'operations':['" + SecretEndpoints.READ_METADATA.operation() + "'],'administrator':false}")
+        .respond(READ_METADATA + " {'path':'db'}", 200,
+            "{'currentVersion':1,'settings':{},'managedKeys':['password']}");
+    shell.terminal = true;
+    shell.input = "n\n".getBytes(UTF_8);
+
+    assertThat(shell.run("secret put db password=x").err()).contains("a rotation rule manages password");
+    assertThat(writes()).isEmpty();
   }
 
   @Test
