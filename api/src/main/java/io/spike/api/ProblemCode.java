@@ -206,8 +206,8 @@ public enum ProblemCode {
 
   NO_AUDIT_LIMIT(Severity.WARNING,
       "The audit log grows with every read. Once it has filled the disks, reads stop.",
-      "Choose a size limit, with --archive to keep older records elsewhere. A limit of 0 keeps them all on the nodes.",
-      "spike audit storage set --size-limit SIZE"),
+      "Check its size, and run 'spike audit storage set --size-limit SIZE'. A limit of 0 keeps every record.",
+      "spike audit storage"),
 
   AUDIT_STORAGE(Severity.WARNING,
       "Audit records may fill the disk, be deleted early or be unreadable.",
