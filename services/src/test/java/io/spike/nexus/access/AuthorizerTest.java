@@ -262,7 +262,8 @@ class AuthorizerTest {
     ActivePolicies policies = new ActivePolicies();
     if (policy.permission != null) {
       ActivePolicy active = new ActivePolicy("p", 1, 1, 1, 1, new PolicyText("^spiffe://spike\\.ist/.*$",
-          "^.*$|^spike/system/acl$", List.of(policy.permission), policy.tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER));
+          "^.*$|^spike/system/acl$", List.of(policy.permission),
+          policy.tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER));
       policies.set(TENANTS.getOrDefault(policy.tenant, -1), PolicySet.of(policy.tenant, List.of(active)));
     }
     return (caller, path, required) -> policies.findAllowingPolicy(caller, path,
