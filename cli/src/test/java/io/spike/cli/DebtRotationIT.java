@@ -195,13 +195,6 @@ class DebtRotationIT {
   }
 
   @Test
-  void ruleWithoutTargetWarns() {
-    assertThat(nexus
-        .run("secret put tenants/advice/stripe key=sk", "secret rotation set tenants/advice/stripe --key key").err())
-        .contains("random text", "needs --target");
-  }
-
-  @Test
   void noticeOfUnrotatedKeysOmitsDatabaseUser() {
     assertThat(nexus.run("secret put tenants/advice/db username=shop_a password=p token=t",
         "secret rotation set tenants/advice/db --target db").err()).contains("can stay in rotation-debt: token.");

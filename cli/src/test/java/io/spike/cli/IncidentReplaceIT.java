@@ -400,7 +400,7 @@ class IncidentReplaceIT {
     Rotation started = nexus.admin.rotations()
         .report(
             RotationReportRequest.start(nexus.admin.rotations().get(expand("T/db")).orElseThrow(), 1, Duration.ZERO));
-    run("secret patch T/db password=" + fresh);
+    run("secret patch T/db --yes password=" + fresh);
     nexus.admin.rotations().report(RotationReportRequest.finish(started, 2, false));
     Shell person = personWhoWaitsFor(() -> allow(leaver, "T/copy", "read"));
     person.input = "y\n".getBytes(UTF_8);

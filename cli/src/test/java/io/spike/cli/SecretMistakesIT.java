@@ -170,7 +170,7 @@ class SecretMistakesIT {
     nexus.run("secret rotation set unnamed/db --target db", "secret rotation set unnamed/db --every 30d");
     fail(nexus, ExitCode.USAGE, "secret rotation set unnamed/db --target=");
     nexus.run("secret rotation set unnamed/db --target= --key password", "secret rotation set unnamed/db --every 7d");
-    Files.writeString(file, nexus.run("config export --kind Rotation").out());
+    Files.writeString(file, nexus.run("config export --system --kind Rotation").out());
     nexus.run("config plan -f " + file, "secret rotation delete unnamed/db");
   }
 

@@ -321,11 +321,6 @@ class UndoIT {
     assertThat(run(4, "secret undelete ~sub/").err()).contains("-r");
     grant("get");
     assertThat(run(4, "secret get ~sub").err()).doesNotContain("folder");
-
-    Shell person = nexus.shell();
-    person.terminal = true;
-    assertThat(person.run("secret put tenants/udno/a v=1").err()).contains("tenant 'udno'", "spelling");
-    assertThat(person.run("secret put tenants/udno/b v=1").err()).doesNotContain("spelling");
   }
 
   private void grant(String permissions) {

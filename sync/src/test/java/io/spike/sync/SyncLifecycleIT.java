@@ -139,7 +139,8 @@ class SyncLifecycleIT {
 
     // After a restore to before the namespace was listed, the copy is later than its source.
     annotations.put("spike.ist/revision",
-        annotations.get("spike.ist/revision").replaceFirst("@.*", "@" + Instant.now().plusSeconds(60)));
+        annotations.getOrDefault("spike.ist/revision", "").replaceFirst("@.*",
+            "@" + Instant.now().plusSeconds(60)));
     fixture.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace("shop").withName("listed")
         .withLabels(format("old").ownerLabels()).withAnnotations(annotations).endMetadata().build()).create();
     reconciler(fixture.store, "old").reconcile(new SecretRef("shop", "listed"),
