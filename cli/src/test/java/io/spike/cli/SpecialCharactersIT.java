@@ -77,6 +77,9 @@ class SpecialCharactersIT {
           new String[]{"patch", "--literal", name + "=" + value}, new String[]{"put", "--raw", name + "=-"},
           new String[]{"put", "--raw", name + "=@in"}, new String[]{"put", "--env-file", ".env"});
       for (String[] variant : variants) {
+        // Empty input is refused.
+        if (value.isEmpty() && variant[1].equals("--raw"))
+          continue;
         String path = "ä b/" + variant[1] + "/" + name;
         boolean envFile = variant[1].equals("--env-file");
         if (envFile) {
@@ -87,11 +90,12 @@ class SpecialCharactersIT {
         assertSameValue(variant[1], name, value,
             run(shell, "secret", "get", path, "-k", envFile ? "K" : name, "--raw"));
       }
-      assertEveryOutputFormat(shell, "ä b/--raw/" + name, name, value);
-      assertBase64RoundTrip(shell, name, value);
+      assertEveryOutputFormat(shell, "ä b/--literal/" + name, name, value);
+      if (!value.isEmpty())
+        assertBase64RoundTrip(shell, name, value);
     }
     System.out.println(compared + " comparisons of values with special characters, all identical");
-    assertThat(compared).isGreaterThan(12 * (5 + 11));
+    assertThat(compared).isGreaterThan(12 * (5 + 11) - 3);
   }
 
   private static String run(Shell shell, String... words) {

@@ -179,7 +179,7 @@ class RotationOracleIT {
 
   private void undeleteAll() {
     for (String path : List.of(DB, ENV)) {
-      if (versions(path, SecretDetails.State.LIVE).isEmpty()) {
+      if (spike.admin.readMetadata(path).currentVersion() == 0) {
         spike.admin.undelete(path, versions(path, SecretDetails.State.DELETED));
       }
     }
