@@ -6,7 +6,8 @@ const source = execFileSync("target/webjars/esbuild", ["src/main/web/lib/undo.ts
 const { keepUnchanged, undelete } = await import(`data:text/javascript;base64,${source.toString("base64")}`);
 
 test("a version that was destroyed after the preview does not count as restored", async (context) => {
-  context.mock.method(globalThis, "fetch", async () => new Response('{"currentVersion":1}'));
+  const responses = [Response.json({ currentVersion: 1 }), Response.json({ err: "entity_not_found" }, { status: 404 })];
+  context.mock.method(globalThis, "fetch", async () => responses.shift());
 
   assert.equal(await undelete([{ path: "intact", current: 0, undelete: [1] }]), 1);
   assert.equal(await undelete([{ path: "destroyed", current: 0, undelete: [1, 2] }]), 0);

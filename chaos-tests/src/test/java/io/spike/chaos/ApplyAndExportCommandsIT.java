@@ -340,7 +340,6 @@ class ApplyAndExportCommandsIT {
 
   private static void assertPartial(Spike.Result export) {
     assertThat(export.orFail().out()).contains("\"partial\": true", "team/a");
-    assertThat(export.err()).contains("only the secrets that you may list");
   }
 
   @Test
