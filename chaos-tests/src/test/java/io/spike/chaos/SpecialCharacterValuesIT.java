@@ -91,7 +91,8 @@ class SpecialCharacterValuesIT {
     Path env = Files.writeString(directory.resolve(".env"), envFile());
     write("put", (name, value) -> name + "=" + value, "--literal");
     write("patch", (name, value) -> name + "=" + value, "--literal");
-    write("put", (name, _) -> name + "=@" + directory.resolve(name), "--raw");
+    // An empty file is refused.
+    write("put", (name, value) -> value.isEmpty() ? name + "=" : name + "=@" + directory.resolve(name), "--raw");
     spike("secret", "put", "awkward/env/put", "--env-file", env.toString());
     spike("secret", "put", "awkward/env/patch", "seed=1");
     spike("secret", "patch", "awkward/env/patch", "--remove", "seed", "--env-file", env.toString());
