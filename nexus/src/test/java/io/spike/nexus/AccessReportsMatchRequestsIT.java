@@ -127,8 +127,8 @@ class AccessReportsMatchRequestsIT {
       case "delete" -> client.post(SecretEndpoints.DELETE_SECRET.target(), secret + ",'versions':[999999]}");
       default -> client.post(SecretEndpoints.UNDELETE_SECRET.target(), secret + ",'versions':[0]}");
     };
-    // There is nothing to undelete, which only an authorized caller learns.
-    if (response.status() == 200 || (response.status() == 404 && action.equals("undelete"))) {
+    // The version does not exist, which only an authorized caller learns.
+    if (response.status() == 200 || (response.status() == 404 && List.of("write", "delete", "undelete").contains(action))) {
       return !action.equals("list") || response.body().contains(path) ? Outcome.SUCCEEDED : Outcome.DENIED;
     }
     if (response.status() == 401) {
