@@ -128,7 +128,8 @@ class AccessReportsMatchRequestsIT {
       default -> client.post(SecretEndpoints.UNDELETE_SECRET.target(), secret + ",'versions':[0]}");
     };
     // The version does not exist, which only an authorized caller learns.
-    if (response.status() == 200 || (response.status() == 404 && List.of("write", "delete", "undelete").contains(action))) {
+    if (response.status() == 200
+        || (response.status() == 404 && List.of("write", "delete", "undelete").contains(action))) {
       return !action.equals("list") || response.body().contains(path) ? Outcome.SUCCEEDED : Outcome.DENIED;
     }
     if (response.status() == 401) {
