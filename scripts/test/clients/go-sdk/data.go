@@ -55,7 +55,7 @@ func secrets(ctx context.Context, spike client) {
 	same("GetSecret", secret.Data, first)
 	_, err = spike.GetSecret(ctx, path+"/none")
 	refused("GetSecret of nothing", err, sdkErrors.ErrAPINotFound)
-	refused("PutSecret at a bad path", spike.PutSecret(ctx, "a b", first), sdkErrors.ErrAPIBadRequest)
+	refused("PutSecret at a bad path", spike.PutSecret(ctx, "a\nb", first), sdkErrors.ErrAPIBadRequest)
 }
 
 func encryption(ctx context.Context, spike client) {
