@@ -30,11 +30,9 @@ class AuditStorageCommandTest {
   }
 
   @Test
-  void firstChangeNeedsConfirmation() {
+  void keepingEveryRecordNeedsNoConfirmationBeforeCompactionIsOn() {
     nexus.respond(GET, 200, "{}").respond(SET + " {'sizeLimit':0,'archive':false}", 200, LIMITED);
-    assertThat(shell.run("audit storage set --size-limit 0").err()).contains("cannot be turned off",
-        "nothing was changed");
-    assertThat(shell.run("audit storage set --size-limit 0 --no-archive --yes").exitCode()).isZero();
+    assertThat(shell.run("audit storage set --size-limit 0 --no-archive").exitCode()).isZero();
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The {@code spike audit storage} command: shows or sets the audit log's size limit and archive. */
 public final class AuditStorageCommand extends ClusterVerb {
@@ -55,11 +56,11 @@ public final class AuditStorageCommand extends ClusterVerb {
           + SIZE_LIMIT + ", " + ARCHIVE.on() + " or " + ARCHIVE.off() + " to change them.");
     return client -> {
       AuditStorageResponse current = client.audit().storage();
-      List<String> effects = AuditStorageWarnings.irreversibleEffects(current,
+      Optional<String> effect = AuditStorageWarnings.irreversibleEffect(current,
           Objects.requireNonNullElse(sizeLimit, current.sizeLimit()),
           Objects.requireNonNullElse(archive, current.archive()));
-      effects.forEach(console::notice);
-      if (!effects.isEmpty() && !Confirmation.confirm(parsed, console, "Continue?"))
+      effect.ifPresent(console::notice);
+      if (effect.isPresent() && !Confirmation.confirm(parsed, console, "Continue?"))
         return ExitCode.OK;
       return print(client.audit().setStorage(sizeLimit, archive), console, format);
     };

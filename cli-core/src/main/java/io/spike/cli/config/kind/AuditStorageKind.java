@@ -13,6 +13,7 @@ import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The audit log's size limit and archive. The object exists once compaction is on. */
 final class AuditStorageKind implements ObjectKind {
@@ -51,8 +52,9 @@ final class AuditStorageKind implements ObjectKind {
   public Step prepareWrite(Cluster cluster, ObjectChange change) {
     long limit = change.after().number(SIZE_LIMIT);
     boolean archive = change.after().isTrue(ARCHIVE);
-    List<String> effects = AuditStorageWarnings.irreversibleEffects(cluster.client().audit().storage(), limit, archive);
+    Optional<String> effect = AuditStorageWarnings.irreversibleEffect(cluster.client().audit().storage(), limit,
+        archive);
     return Step.of(change, () -> cluster.client().audit().setStorage(limit, archive)).wideningIf(false)
-        .withEffectIf(!effects.isEmpty(), Step.Impact.IRREVERSIBLE, String.join("; ", effects));
+        .withEffectIf(effect.isPresent(), Step.Impact.IRREVERSIBLE, effect.orElse(""));
   }
 }
