@@ -29,8 +29,8 @@ public final class Parser {
   /** The error for an unknown command, which is the first of {@code words}. */
   public static CommandException unknownCommand(List<String> words, Command group) {
     String word = words.getFirst();
-    List<String> suggestions = VaultHabits.findCommand(group, words).map(List::of)
-        .orElseGet(() -> Suggestions.forWord(word, group));
+    List<String> suggestions = RemovedNames.findCommand(group, word).or(() -> VaultHabits.findCommand(group, words))
+        .map(List::of).orElseGet(() -> Suggestions.forWord(word, group));
     return CommandException.usage("unknown command \"" + word + "\" for \"" + group.path() + "\"; "
         + (suggestions.isEmpty() ? helpHint(group) : "did you mean '" + String.join("' or '", suggestions) + "'?"));
   }
@@ -78,7 +78,7 @@ public final class Parser {
     String name = nameEnd < 0 ? word : word.substring(0, nameEnd);
     Flag flag = command.flag(name);
     if (flag == null || (name.length() == 2 && word.length() > 2 && VaultHabits.canBeLongFlag(flag)))
-      rejectVaultFlag(word.split("=", 2)[0]);
+      rejectWithAdvice(word.split("=", 2)[0]);
     if (flag == null)
       throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + helpHint(command));
     boolean attached = nameEnd >= 0 && nameEnd < word.length();
@@ -99,8 +99,9 @@ public final class Parser {
     return !attached;
   }
 
-  private void rejectVaultFlag(String name) throws CommandException {
-    Optional<String> advice = VaultHabits.findFlagAdvice(command, name);
+  private void rejectWithAdvice(String name) throws CommandException {
+    Optional<String> advice = RemovedNames.findFlag(command, name).map(flag -> "did you mean '" + flag + "'?")
+        .or(() -> VaultHabits.findFlagAdvice(command, name));
     if (advice.isPresent())
       throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + advice.get());
   }
