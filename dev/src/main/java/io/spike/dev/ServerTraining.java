@@ -42,7 +42,7 @@ final class ServerTraining {
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   /** Below Linux's ephemeral ports, which any outgoing connection could use. */
   private static final String PORT = "22000";
-  /** Code that is optimized from the profiles of a training run stays slower than with a node's own (ADR-0064). */
+  /** Code that is optimized from the profiles of a training run stays slower than with a node's own. */
   private static final List<String> NO_PROFILES = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining");
   private static final Logger LOG = LoggerFactory.getLogger(ServerTraining.class);
 

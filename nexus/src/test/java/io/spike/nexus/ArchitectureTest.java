@@ -156,7 +156,7 @@ class ArchitectureTest {
       .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   /**
-   * Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH (ADR-0082).
+   * Its P-256 arithmetic is unfit for long-term private keys, and also serves the JDK's ECDH.
    * Encryption to a holder uses only public and single-use keys.
    */
   @ArchTest

@@ -3,7 +3,7 @@ package io.spike.api.platform;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The operating system. Production servers need Linux; the CLI and {@code spike dev} do not (ADR-0084). */
+/** The operating system. Production servers need Linux; the CLI and {@code spike dev} do not. */
 public sealed interface Platform permits LinuxPlatform, PortablePlatform {
 
   /** Set to {@code portable}, this variable selects the code for other systems on Linux too, to test it. */

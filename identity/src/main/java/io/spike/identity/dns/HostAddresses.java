@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the names of nodes and Keepers, and falls back to their last known addresses while DNS is slow or down
- * (ADR-0091). It changes no setting of the JVM, whose own cache decides how often DNS is queried. Thread-safe.
+ * Resolves the names of nodes and Keepers, and falls back to their last known addresses while DNS is slow or down.
+ * It changes no setting of the JVM, whose own cache decides how often DNS is queried. Thread-safe.
  */
 public final class HostAddresses {
 

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits what a node must replay after a crash (ADR-0086). RocksDB flushes by size, which for small writes is tens of
+ * Limits what a node must replay after a crash. RocksDB flushes by size, which for small writes is tens of
  * thousands of entries. Runs from construction to {@link #close()}.
  */
 public final class FlushTask implements AutoCloseable {

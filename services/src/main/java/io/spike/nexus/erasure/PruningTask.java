@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Pruning is irreversible, so it pauses after the process starts and after log time jumps: an old backup may have
  * been restored to recover deleted data, or a clock may be wrong.
+ *
+ * <p>It scans the log because a head does not record its dropped versions. It runs rarely because each removal makes
+ * every node rewrite files and pad its Raft log.
  */
 public final class PruningTask implements AutoCloseable {
 

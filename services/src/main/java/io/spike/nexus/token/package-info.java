@@ -1,4 +1,10 @@
-/** Tokens, for clients that cannot present a certificate with each request. */
+/**
+ * Tokens, for clients that cannot present a certificate with each request.
+ *
+ * <p>No node knows which tokens exist. A token therefore repeats the cutoffs under which it was issued, and is invalid
+ * under any other. Comparing its time of issue would need a margin for clock skew, which would also reject the next
+ * login.
+ */
 @NullMarked
 package io.spike.nexus.token;
 

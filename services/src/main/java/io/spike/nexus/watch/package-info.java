@@ -1,4 +1,9 @@
-/** Streams changes to watching clients. */
+/**
+ * Streams changes to watching clients.
+ *
+ * <p>A client's cache has a watch of its own kind, which checks each cached path. The event watch cannot serve it,
+ * because some ways to lose access have no log entry, and its heartbeats do not prove a quorum.
+ */
 @NullMarked
 package io.spike.nexus.watch;
 

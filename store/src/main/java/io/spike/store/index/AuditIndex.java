@@ -46,6 +46,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It lags slightly behind the log and is incomplete while it is being built, so check its progress before answering
  * a query. {@link #newReader()} may be called from any thread; everything else only from the thread that feeds it.
+ *
+ * <p>It has a database of its own: in memory it would need gigabytes of heap, and in the log's database its rows would
+ * be part of the compared state and of the storage format.
  */
 public final class AuditIndex implements Projection, AutoCloseable {
 

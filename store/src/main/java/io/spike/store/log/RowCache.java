@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Readers cannot tell it from the database: a write evicts its rows before any of them is readable, and a read that
  * overlaps a write caches nothing.
+ *
+ * <p>Plaintext would save only one decryption, and would have to be wiped in step with the keys.
  */
 final class RowCache {
 

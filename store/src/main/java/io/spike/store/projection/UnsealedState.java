@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * The decrypted in-memory state of an unsealed node: keys, tenant names, policies and secret paths. It is updated from
  * the log before readers see an entry, and closing wipes all of it. Secret paths, and tenants other than the system
- * tenant, are loaded on first use (ADR-0065), which throws {@link SealedException} if it fails.
+ * tenant, are loaded on first use, which throws {@link SealedException} if it fails.
  *
  * <p>One thread writes; any thread may read.
  */

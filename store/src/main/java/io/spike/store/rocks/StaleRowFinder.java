@@ -20,7 +20,7 @@ import org.rocksdb.SstFileReaderIterator;
 
 /**
  * Finds the table files of one column family that may hold deleted or overwritten rows. It reads only the files, so the
- * result also holds for those of another node or version (ADR-0085). Thread-safe.
+ * result also holds for those of another node or version. Thread-safe.
  *
  * <p>Such a row is in the same file as the write that replaced it, or in an older file with an overlapping key range.
  */

@@ -59,7 +59,7 @@ class Invariant04ExactlyOnceTest {
     }
   }
 
-  /** ADR-0015: a caller cannot use up another caller's IDs. */
+  /** A caller cannot use up another caller's IDs. */
   @Test
   void requestIdsAreScopedToCaller() {
     Caller bob = new Caller("spiffe://spike.ist/workload/bob", "policy p version 1", "127.0.0.1");
