@@ -15,30 +15,19 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
-    <!-- Bare Ratis, to measure against; runtime libraries come with the distribution. -->
-    <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
     <!-- Finds and controls a development cluster. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId></dependency>
-    <!-- The request pipeline, authorizer and audit trail, for the component benchmarks. -->
+    <!-- The store and the compactor, for the benchmarks that need no cluster. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
-    <!-- The Kubernetes API server of `spike bench sync`. -->
+    <!-- The MinIO server of `bench.sh restore`. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><scope>compile</scope></dependency>
   </dependencies>
 
-  <!-- What `spike bench` needs beyond the distribution; the launcher puts it behind the distribution's jars. -->
+  <!-- What `bench.sh` needs beyond the distribution; scripts/bench.sh puts it behind the distribution's jars. -->
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -79,7 +68,7 @@
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <includeArtifactIds>HdrHistogram,jmh-core,jopt-simple,commons-math3,spike-testkit</includeArtifactIds>
+              <includeArtifactIds>HdrHistogram,spike-testkit</includeArtifactIds>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
             </configuration>
           </execution>

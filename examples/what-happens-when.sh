@@ -349,7 +349,7 @@ for scenario in "$@"; do
   export WORK
   trap clean EXIT
   prepare "$scenario"
-  result=$(spike bench during --yes --patience 300 -- "$self" --do "$scenario" "$nodes") || failed=1
+  result=$("$root/scripts/bench.sh" during --yes --patience 300 -- "$self" --do "$scenario" "$nodes") || failed=1
   echo "$scenario: $result"
   clean
   trap - EXIT

@@ -162,7 +162,7 @@ spike status
 
 # ---- One-minute SVIDs under load
 note "running load for $load_seconds s with 60 s SVIDs"
-spike bench write --our-client --concurrency 4 --seconds "$load_seconds" --running --no-baseline > "$work/load.log" 2>&1 ||
+as pilot "$root/scripts/bench.sh" during --yes -- sleep "$load_seconds" > "$work/load.log" 2>&1 ||
   { cat "$work/load.log" >&2; fail "a request failed while SVIDs rotated"; }
 cat "$work/load.log"
 same_processes

@@ -18,16 +18,15 @@ final class AlternatingRunner {
   /**
    * @param warmUp per round and subject, divided among its cases; not measured
    * @param measured per round and case
-   * @param perSecond the fixed rate, see {@link LoadGenerator#runAtFixedRate}; 0 for a closed loop
    * @return one series per case, in order
    */
   static List<Series> run(List<SystemUnderTest> subjects, int inFlight, Duration warmUp, Duration measured, int rounds,
-      double perSecond, Consumer<String> progress) throws BenchException, InterruptedException {
+      Consumer<String> progress) throws BenchException, InterruptedException {
     Map<SystemUnderTest.Case, List<Round>> results = new LinkedHashMap<>();
     for (int round = 1; round <= rounds; round++) {
       for (SystemUnderTest subject : round % 2 == 1 ? subjects : subjects.reversed()) {
         progress.accept(subject.key() + ": round " + round + " of " + rounds + ", concurrency " + inFlight);
-        measure(subject, inFlight, warmUp, measured, perSecond)
+        measure(subject, inFlight, warmUp, measured)
             .forEach((each, result) -> results.computeIfAbsent(each, _ -> new ArrayList<>()).add(result));
       }
     }
@@ -37,17 +36,16 @@ final class AlternatingRunner {
 
   /** Warms up all cases of a subject, then measures each. */
   private static Map<SystemUnderTest.Case, Round> measure(SystemUnderTest subject, int inFlight, Duration warmUp,
-      Duration measured,
-      double perSecond) throws BenchException, InterruptedException {
+      Duration measured) throws BenchException, InterruptedException {
     Map<SystemUnderTest.Case, Round> warmUps = new LinkedHashMap<>();
     Map<SystemUnderTest.Case, Round> results = new LinkedHashMap<>();
     try (SystemUnderTest.Handle _ = subject.open()) {
       for (SystemUnderTest.Case each : subject.cases()) {
-        warmUps.put(each, runLoad(each, inFlight, warmUp.dividedBy(subject.cases().size()), perSecond));
+        warmUps.put(each, runLoad(each, inFlight, warmUp.dividedBy(subject.cases().size())));
       }
       for (Map.Entry<SystemUnderTest.Case, Round> warmedUpCase : warmUps.entrySet()) {
         ResourceUsage.Meter meter = new ResourceUsage.Meter(subject.servers().get(), subject.directory());
-        Round round = runLoad(warmedUpCase.getKey(), inFlight, measured, perSecond);
+        Round round = runLoad(warmedUpCase.getKey(), inFlight, measured);
         results.put(warmedUpCase.getKey(),
             meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmedUpCase.getValue()));
       }
@@ -55,12 +53,8 @@ final class AlternatingRunner {
     return results;
   }
 
-  private static Round runLoad(SystemUnderTest.Case load, int inFlight, Duration time,
-      double perSecond)
+  private static Round runLoad(SystemUnderTest.Case load, int inFlight, Duration time)
       throws InterruptedException {
-    int clients = load.clients().applyAsInt(inFlight);
-    return perSecond > 0
-        ? LoadGenerator.runAtFixedRate(clients, perSecond, Duration.ZERO, time, load.operation())
-        : LoadGenerator.runClosedLoop(clients, Duration.ZERO, time, load.operation());
+    return LoadGenerator.runClosedLoop(load.clients().applyAsInt(inFlight), Duration.ZERO, time, load.operation());
   }
 }

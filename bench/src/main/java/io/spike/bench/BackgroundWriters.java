@@ -1,7 +1,6 @@
 package io.spike.bench;
 
 import io.spike.client.SpikeClient;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -17,20 +16,17 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class BackgroundWriters implements AutoCloseable {
 
-  /** The size of each secret's value. */
-  static final int VALUE_BYTES = 256;
   /** Writes to wait for, so that each leader is under load. */
   private static final int AWAITED_WRITES = 100;
 
   private final int writerCount;
   private final Duration writeInterval;
-  private final SecretAccess access;
-  private final BenchmarkSecrets secrets = new BenchmarkSecrets(VALUE_BYTES);
+  private final SpikeClient client;
+  private final BenchmarkSecrets secrets = new BenchmarkSecrets();
   private final ExecutorService writerThreads = Executors.newVirtualThreadPerTaskExecutor();
   private final Queue<Long> acknowledgementTimes = new ConcurrentLinkedQueue<>();
   private final AtomicLong acknowledgedCount = new AtomicLong();
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
-  private volatile boolean suspended = true;
   private volatile boolean stopping;
 
   /**
@@ -43,30 +39,19 @@ final class BackgroundWriters implements AutoCloseable {
     cluster.removeOnClose(secrets);
     this.writerCount = writerCount;
     this.writeInterval = writeInterval;
-    this.access = SecretAccess.viaJavaClient(() -> client);
+    this.client = client;
   }
 
-  /** Starts the writers, paused. */
+  /** Starts the writers. */
   void start() {
     for (int i = 0; i < writerCount; i++) {
       writerThreads.execute(() -> {
         while (!stopping) {
-          if (!suspended)
-            put();
+          put();
           LockSupport.parkNanos(writeInterval.toNanos());
         }
       });
     }
-  }
-
-  /** Resumes writing. */
-  void resume() {
-    suspended = false;
-  }
-
-  /** Pauses writing after the in-flight writes finish. */
-  void suspend() {
-    suspended = true;
   }
 
   /** Waits for more acknowledged writes; throws on timeout. */
@@ -77,10 +62,10 @@ final class BackgroundWriters implements AutoCloseable {
 
   private void put() {
     try {
-      secrets.write(access);
+      secrets.write(client);
       acknowledgementTimes.add(System.nanoTime());
       acknowledgedCount.incrementAndGet();
-    } catch (IOException | BenchException | RuntimeException e) {
+    } catch (RuntimeException e) {
       errors.add(String.valueOf(e.getMessage()));
     }
   }

@@ -2,10 +2,7 @@ package io.spike.bench;
 
 import io.spike.api.BuildVersion;
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.bench.audit.AuditCommand;
 import io.spike.bench.command.BenchSubcommand;
-import io.spike.bench.micro.MicroCommand;
-import io.spike.bench.policy.PolicyCommand;
 import io.spike.bench.replay.ReplayCommand;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -19,14 +16,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.LogManager;
 
 /**
- * {@code spike bench}: throughput and latency of a cluster and of its disk. Exits with 0, with 1 for a usage error, or
+ * The benchmarks, which {@code scripts/bench.sh} starts. Exits with 0, with 1 for a usage error, or
  * with 2 if an operation failed or nothing could be measured.
  */
 public final class Bench {
@@ -44,7 +40,7 @@ public final class Bench {
 
   private Bench() {}
 
-  /** Takes the arguments after {@code bench}; ends the process. */
+  /** Ends the process. */
   public static void main(String[] args) {
     // Silence Ratis' Netty, which logs through java.util.logging.
     LogManager.getLogManager().reset();
@@ -54,32 +50,16 @@ public final class Bench {
 
   /** New single-use instances of all commands. */
   static List<BenchSubcommand> allCommands() {
-    List<BenchSubcommand> all = new ArrayList<>(List.of(new VaultCommand(), new CliCommand(), new IdleCommand()));
-    for (Scenario scenario : Scenario.values()) {
-      all.add(new ScenarioCommand(scenario));
-    }
-    all.addAll(List.of(new AllCommand(), new FailoverCommand(), new HangingDiskCommand(), new DuringCommand(),
-        new BaselineCommand(),
-        new CompareCommand(),
-        new TenantsCommand(), new RotationDebtCommand(), new ClosedIncidentsCommand(), new NoisyNeighborCommand(),
-        new FollowerCommand(),
-        new SyncCommand(), new BackupCommand(), new ConfigPlanCommand(), new RecoveryCommand(),
-        new RestoreCommand(), new ReleaseCommand(),
-        new MaintenanceCommand(), new SearchCommand(),
-        new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
-        new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),
-        new GrowthCommand(new TemporaryDirectories("growth-"))));
-    return all;
+    return List.of(new VaultCommand(), new ReleaseCommand(), new CliCommand(), new IdleCommand(),
+        new RecoveryCommand(), new RestoreCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
+        new GrowthCommand(new TemporaryDirectories("growth-")), new DuringCommand());
   }
 
   /** Runs the command that the arguments name; returns the exit code. */
   static int run(List<BenchSubcommand> subcommands, List<String> args, PrintWriter out, PrintWriter err) {
-    Command bench = withHelp(Command.named("spike bench", "",
-        "Benchmark a cluster over HTTP with mTLS, or its components in isolation.",
-        "The commands write, read, mix, connect, list and cipher put load on a running cluster, even a production one,",
-        "and then delete their test secrets under bench/; pass --own to start a temporary cluster instead.",
-        "'during' always uses a running cluster. No other command uses the one configured in your environment.",
-        "\nExample:\n  spike bench read --own --concurrency 64 --seconds 5"));
+    Command bench = withHelp(Command.named("scripts/bench.sh", "", "Run a benchmark.",
+        "Only 'during' uses the cluster configured in your environment. The others start their own.",
+        "\nExample:\n  scripts/bench.sh recovery --writes 88000"));
     Map<Command, BenchSubcommand> byCommand = new HashMap<>();
     for (BenchSubcommand subcommand : subcommands) {
       Command command = withHelp(subcommand.command());
@@ -137,12 +117,12 @@ public final class Bench {
     }
   }
 
-  /** The {@code spike} command that started us. */
+  /** The {@code spike} command of this checkout. */
   static Path launcher() throws BenchException {
     String launcher = System.getProperty("spike.launcher");
     if (launcher == null)
       throw new BenchException(
-          "the system property spike.launcher is not set; run the benchmark with the spike launcher script");
+          "the system property spike.launcher is not set; run the benchmark with scripts/bench.sh");
     return Path.of(launcher);
   }
 

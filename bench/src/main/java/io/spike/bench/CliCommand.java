@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench cli}: how long a user waits for one secret, with SPIKE's CLI and with Vault's. */
+/** {@code bench.sh cli}: how long a user waits for one secret, with SPIKE's CLI and with Vault's. */
 final class CliCommand extends ReportingCommand {
 
   private static final String SECRET = "bench/cli";
@@ -62,7 +62,7 @@ final class CliCommand extends ReportingCommand {
       if (vaultGet != null)
         other.add(Round.ofSingleOperation(TimedCommand.run(vaultGet, "'vault kv get'")));
     }
-    return new Report("cli", cluster.description(), 0, 0, List.of(afterWarmUp("get", "spike secret get", own)),
+    return new Report("cli", cluster.description(), 0, List.of(afterWarmUp("get", "spike secret get", own)),
         other.isEmpty() ? List.of() : List.of(afterWarmUp("vault", "vault kv get", other)));
   }
 

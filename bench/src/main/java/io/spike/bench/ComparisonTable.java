@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Formats the results of {@code spike bench vault}: one row per workload, one column per cluster. */
+/** Formats the results of {@code bench.sh vault}: one row per workload, one column per cluster. */
 final class ComparisonTable {
 
   private static final String CELL = "%22s";

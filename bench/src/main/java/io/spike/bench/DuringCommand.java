@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code spike bench during}: measures write failures and stalls while a command runs. */
+/** {@code bench.sh during}: measures write failures and stalls while a command runs. */
 final class DuringCommand extends BenchSubcommand {
 
   /** Enough to detect a pause of a few milliseconds, with negligible load. */
@@ -50,7 +50,7 @@ final class DuringCommand extends BenchSubcommand {
 
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
-    try (Cluster cluster = RunningCluster.find(System.getenv(), Path.of(""), List.of())
+    try (Cluster cluster = RunningCluster.find(System.getenv(), Path.of(""))
         .orElseThrow(() -> new BenchException(
             "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent"));
         SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(timeout));
@@ -58,7 +58,6 @@ final class DuringCommand extends BenchSubcommand {
       if (!isConfirmed)
         LoadConfirmation.require(cluster);
       writers.start();
-      writers.resume();
       writers.awaitMoreWrites();
       writers.resetStallMeasurement();
       long before = writers.acknowledgedWrites();

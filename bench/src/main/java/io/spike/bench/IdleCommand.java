@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench idle}: what the smallest installation costs while nobody uses it. */
+/** {@code bench.sh idle}: what the smallest installation costs while nobody uses it. */
 final class IdleCommand extends BenchSubcommand {
 
   private static final double BYTES_PER_MIB = 1 << 20;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.stream.Stream;
 
 /**
- * One of the key-value stores that {@code spike bench vault} compares: SPIKE, Vault or etcd. It can be
+ * One of the key-value stores that {@code bench.sh vault} compares: SPIKE or Vault. It can be
  * stopped and started, and keeps its data between starts.
  */
 interface KvCluster extends AutoCloseable {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Compares the throughput and latency of key-value clusters (SPIKE, Vault, etcd). Only one is under load at a time.
+ * Compares the throughput and latency of key-value clusters (SPIKE and Vault). Only one is under load at a time.
  *
  * @param clusters all stopped, before and after each method
  * @param selected some of {@link KvWorkload#ALONE}
@@ -26,8 +26,6 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
     Path directory,
     Consumer<String> progress) {
 
-  /** The width of a point in the plot. */
-  static final Duration PLOT_INTERVAL = Duration.ofSeconds(5);
   /** The JIT must see all workloads early, or it compiles the same methods again for each. */
   private static final Duration WARM_UP_CYCLE = Duration.ofSeconds(20);
   /** Opens the connections before a measurement. */
@@ -52,7 +50,7 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
       List<SystemUnderTest> subjects = new ArrayList<>(clusters.stream().map(this::subject).toList());
       clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
           .forEach(cluster -> subjects.add(besideConnectingClients(cluster)));
-      return AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, 0, progress);
+      return AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, progress);
     }
     KvCluster cluster = clusters.get(started);
     try (SystemUnderTest.Handle _ = start(cluster)) {
@@ -90,7 +88,7 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
         cluster::processes, directory, () -> {
           prepare(cluster);
           return () -> {};
-        }, "");
+        });
   }
 
   private SystemUnderTest besideConnectingClients(KvCluster cluster) {
@@ -103,7 +101,7 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
           requireNoErrors(cluster, LoadGenerator.runUntil(() -> writes.getAndIncrement() >= cluster.nodes(), 1,
               KvWorkload.SINGLE_PUT.operationOn(cluster, keys)));
           return connectRepeatedly(cluster);
-        }, "");
+        });
   }
 
   private SystemUnderTest.Handle connectRepeatedly(KvCluster cluster) {
@@ -144,27 +142,6 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
         return;
       }
     }
-  }
-
-  /** Restarts each of {@code plotted} and records its rate for nine gets to one put, from the moment it serves. */
-  List<LinePlot.Line> measureTimelines(List<KvCluster> plotted, Duration length)
-      throws BenchException, InterruptedException {
-    List<LinePlot.Line> lines = new ArrayList<>();
-    for (KvCluster cluster : plotted) {
-      progress.accept(cluster.name() + ": recording the first " + length.toSeconds() + " s");
-      LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys),
-          KvWorkload.PUT.operationOn(cluster, keys));
-      List<Double> rates = new ArrayList<>();
-      try (SystemUnderTest.Handle _ = start(cluster)) {
-        do {
-          Round round = LoadGenerator.runClosedLoop(concurrency, Duration.ZERO, PLOT_INTERVAL, mixed);
-          requireNoErrors(cluster, round);
-          rates.add(round.rate());
-        } while (PLOT_INTERVAL.multipliedBy(rates.size()).compareTo(length) < 0);
-      }
-      lines.add(new LinePlot.Line(cluster.name(), rates));
-    }
-    return lines;
   }
 
   /** Starts a cluster; closing the result stops it. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/** The workloads with which {@code spike bench vault} compares SPIKE, Vault and etcd, in the order measured. */
+/** The workloads with which {@code bench.sh vault} compares SPIKE and Vault, in the order measured. */
 enum KvWorkload {
 
   PUT, GET, SINGLE_PUT, SINGLE_GET, LOCAL_GET, ENCRYPT, LOGIN, CONNECT, CONNECT_P256, MTLS_CONNECT, MTLS_CONNECT_P256, PUT_BESIDE_CONNECTS;

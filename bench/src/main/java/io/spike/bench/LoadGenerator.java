@@ -9,8 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -18,8 +16,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Generates load with one virtual thread per client. In a closed loop, each client starts its next operation when the
- * previous one ends. At a fixed rate, latency is measured from each operation's scheduled start, which avoids
- * coordinated omission; above the system's capacity, late operations queue up and extend the run.
+ * previous one ends.
  */
 final class LoadGenerator {
 
@@ -27,7 +24,6 @@ final class LoadGenerator {
   private static final int SIGNIFICANT_DIGITS = 3;
   /** A client gives up after this many consecutive failures, which can be much faster than real operations. */
   private static final int MAX_CONSECUTIVE_FAILURES = 10;
-  private static final double NANOS_PER_SECOND = 1e9;
   private static final Duration UNLIMITED = Duration.ofDays(365);
 
   private LoadGenerator() {}
@@ -50,22 +46,6 @@ final class LoadGenerator {
       throws InterruptedException {
     long begin = System.nanoTime();
     return run(inFlight, begin + warmUp.toNanos(), measuredDuration, operation, System::nanoTime);
-  }
-
-  /**
-   * Like {@link #runClosedLoop}, but starts operations at a fixed rate.
-   *
-   * @param callers maximum operations in flight; waiting for a free client counts as latency
-   * @param perSecond total rate of all clients
-   */
-  static Round runAtFixedRate(int callers, double perSecond, Duration warmUp, Duration measuredDuration,
-      Operation operation)
-      throws InterruptedException {
-    double interval = NANOS_PER_SECOND / perSecond;
-    AtomicLong count = new AtomicLong();
-    long begin = System.nanoTime();
-    return run(callers, begin + warmUp.toNanos(), measuredDuration, operation,
-        () -> begin + (long) (count.getAndIncrement() * interval));
   }
 
   /** Like {@link #runClosedLoop} without warm-up, until {@code isFinished}, which is checked before each operation. */
@@ -116,7 +96,7 @@ final class LoadGenerator {
   private static final class Worker {
 
     private final Operation operation;
-    /** The next operation's scheduled start, in {@link System#nanoTime} time. */
+    /** The next operation's start, in {@link System#nanoTime} time. */
     private final LongSupplier nextStartNanos;
     private final Histogram latencies;
     private final Map<String, Long> errors = new TreeMap<>();
@@ -133,9 +113,6 @@ final class LoadGenerator {
       int failures = 0;
       for (long start; (start = nextStartNanos.getAsLong()) < measureUntilNanos
           && failures < MAX_CONSECUTIVE_FAILURES;) {
-        for (long nanosUntilStart; (nanosUntilStart = start - System.nanoTime()) > 0;) {
-          LockSupport.parkNanos(nanosUntilStart);
-        }
         if (!tryOperation()) {
           failures++;
           continue;

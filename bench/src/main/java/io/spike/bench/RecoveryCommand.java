@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code spike bench recovery}: how long writes fail after all nodes were killed, compared with an empty cluster. */
+/** {@code bench.sh recovery}: how long writes fail after all nodes were killed, compared with an empty cluster. */
 final class RecoveryCommand extends ReportingCommand {
   private static final int VALUE_BYTES = 256;
   /** Short, so that the client's backoff is not measured. */
@@ -66,7 +66,7 @@ final class RecoveryCommand extends ReportingCommand {
           "recovery %s: median %.0f ms, max %.0f ms; empty: median %.0f ms; ratio %.2f, max %.2f%n",
           filled.title(), millis.value(), millis.highest(), medianMillis(empty), millis.value() / medianMillis(empty),
           millis.highest() / medianMillis(empty));
-      return finish(new Report("recovery", cluster.description(), VALUE_BYTES, 0, List.of(filled), List.of(empty)));
+      return finish(new Report("recovery", cluster.description(), VALUE_BYTES, List.of(filled), List.of(empty)));
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench release}: the throughput of puts and gets, compared with another version of SPIKE. */
+/** {@code bench.sh release}: the throughput of puts and gets, compared with another version of SPIKE. */
 final class ReleaseCommand extends ReportingCommand {
   private static final String BASELINE_NAME = "Baseline";
   private static final String AT_LEAST = "--at-least";
@@ -84,7 +84,7 @@ final class ReleaseCommand extends ReportingCommand {
       List<Series> all = new KvComparison(List.of(ours, theirs), WORKLOADS, secrets, concurrency, /* connecting= */ 0,
           Bench.workDirectory(), this::printProgress)
           .measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
-      return new Report("Vault KV v2 requests", "(temporary)", VALUE_BYTES, 0, all.subList(0, WORKLOADS.size()),
+      return new Report("Vault KV v2 requests", "(temporary)", VALUE_BYTES, all.subList(0, WORKLOADS.size()),
           all.subList(WORKLOADS.size(), all.size()));
     }
   }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
@@ -21,59 +20,23 @@ final class ReportJson {
 
   private ReportJson() {}
 
-  /** Writes the fields of a file. */
-  @FunctionalInterface
-  private interface Content {
-    void write(JsonGenerator out);
-  }
-
   /** Writes the file, replacing any existing one. */
   static void write(Report report, Instant now, Path file) throws BenchException {
-    write(now, file, out -> {
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(file))) {
+      out.writeStartObject();
+      out.writeStringProperty("time", now.toString());
+      out.writeNumberProperty("cpus", Runtime.getRuntime().availableProcessors());
       out.writeStringProperty("operation", report.operation());
       out.writeStringProperty("cluster", report.cluster());
       out.writeNumberProperty("valueBytes", report.valueBytes());
-      out.writeNumberProperty("asked", report.requestedRate());
       out.writeArrayPropertyStart("measured");
-      write(out, "", report);
+      for (Series series : report.allSeries()) {
+        series.rounds().forEach(round -> write(out, series.key(), round));
+      }
       out.writeEndArray();
-    });
-  }
-
-  /**
-   * Writes the reports of a full run; {@code what} starts with the step name.
-   *
-   * @param reports by step name
-   */
-  static void write(Map<String, Report> reports, Instant startTime, Path file) throws BenchException {
-    write(startTime, file, out -> {
-      out.writeStringProperty("operation", "all");
-      out.writeArrayPropertyStart("measured");
-      reports.forEach((step, report) -> write(out, step + " ", report));
-      out.writeEndArray();
-      // Always empty; the field is part of the released format.
-      out.writeArrayPropertyStart("goals");
-      out.writeEndArray();
-    });
-  }
-
-  private static void write(Instant time, Path file, Content content) throws BenchException {
-    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(file))) {
-      out.writeStartObject();
-      out.writeStringProperty("time", time.toString());
-      out.writeNumberProperty("cpus", Runtime.getRuntime().availableProcessors());
-      content.write(out);
       out.writeEndObject();
     } catch (IOException e) {
       throw new BenchException("--json " + file + " cannot be written: " + e.getMessage(), e);
-    }
-  }
-
-  private static void write(JsonGenerator out, String prefix, Report report) {
-    for (Series series : report.allSeries()) {
-      for (Round round : series.rounds()) {
-        write(out, prefix + series.key(), round);
-      }
     }
   }
 

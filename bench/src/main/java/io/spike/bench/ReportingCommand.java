@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 abstract class ReportingCommand extends BenchSubcommand {
 
   private @Nullable Path json;
-  private @Nullable Report report;
 
   static Flag jsonFlag() {
     return Flag.value("FILE", "also write the results to a JSON file", "--json");
@@ -28,17 +27,11 @@ abstract class ReportingCommand extends BenchSubcommand {
     out().flush();
   }
 
-  /** Keeps the report, writes the JSON file if one was requested, and returns the exit code. */
+  /** Writes the JSON file if one was requested, and returns the exit code. */
   final int finish(Report measured) throws BenchException {
-    report = measured;
     if (json != null)
       ReportJson.write(measured, Instant.now(), json);
     return measured.errors().isEmpty() ? Bench.OK : Bench.FAILED;
-  }
-
-  /** The results of the last run; null before the first. */
-  final @Nullable Report report() {
-    return report;
   }
 
   static double medianMillis(Series singleOperations) {

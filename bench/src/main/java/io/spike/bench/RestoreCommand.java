@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** {@code spike bench restore}: a restore that replays increments, compared with one of a full backup. */
+/** {@code bench.sh restore}: a restore that replays increments, compared with one of a full backup. */
 final class RestoreCommand extends ReportingCommand {
   private static final int VALUE_BYTES = 256;
   private static final String CHAIN_FOLDER = "/chain";
@@ -71,7 +71,7 @@ final class RestoreCommand extends ReportingCommand {
     String operation = (isDryRun ? "dry run" : "restore") + " from a bucket " + delayMillis + " ms away";
     out().printf(Locale.ROOT, "%s, %s: median %.0f ms; %s: median %.0f ms; ratio %s%n", operation, chain.title(),
         medianMillis(chain), full.title(), medianMillis(full), millis(chain).dividedBy(millis(full)).formatWithRange());
-    return finish(new Report(operation, "(temporary)", VALUE_BYTES, 0, List.of(chain), List.of(full)));
+    return finish(new Report(operation, "(temporary)", VALUE_BYTES, List.of(chain), List.of(full)));
   }
 
   private static Measurement millis(Series restores) {

@@ -39,38 +39,26 @@ final class RunningCluster implements Cluster {
     this.testData = new TestData(settings, text -> System.err.println("bench: " + text));
   }
 
-  /**
-   * The cluster in the environment, else the development cluster of {@code directory} or a parent; empty if none.
-   *
-   * @param addresses from {@code --addr}; override those found
-   */
-  static Optional<Cluster> find(Map<String, String> environment, Path directory, List<String> addresses)
-      throws BenchException {
+  /** The cluster in the environment, else the development cluster of {@code directory} or a parent; empty if none. */
+  static Optional<Cluster> find(Map<String, String> environment, Path directory) throws BenchException {
     if (SvidConfig.isSet(environment))
-      return Optional.of(ofEnvironment(environment, directory, addresses));
+      return Optional.of(ofEnvironment(environment, directory));
     Optional<DevFile> dev = devFile(directory);
     if (dev.isEmpty())
       return Optional.empty();
-    return Optional.of(ofDev(dev.get(), addresses.isEmpty() ? dev.get().addresses() : addresses));
+    return Optional.of(ofDev(dev.get(), dev.get().addresses()));
   }
 
   /** The development cluster that {@code dev} describes, at these addresses. */
   static Cluster ofDev(DevFile dev, List<String> addresses) throws BenchException {
-    return ofDev(dev, addresses, dev.socket());
-  }
-
-  /** The same, with the identity from another Workload API socket. */
-  static Cluster ofDev(DevFile dev, List<String> addresses, String socket) throws BenchException {
     Roles roles = Roles.from(Map.of(Roles.TRUST_ROOT, dev.trustRoot(), Role.NEXUS.variable(), dev.trustRoot()));
-    return open(SvidConfig.workloadApi(socket), roles, addresses,
+    return open(SvidConfig.workloadApi(dev.socket()), roles, addresses,
         dev.bundle().toAbsolutePath().resolveSibling(""), dev);
   }
 
-  private static Cluster ofEnvironment(Map<String, String> environment, Path directory,
-      List<String> addresses) throws BenchException {
-    List<String> chosen = addresses.isEmpty() ? addressesOf(environment) : addresses;
+  private static Cluster ofEnvironment(Map<String, String> environment, Path directory) throws BenchException {
     try {
-      return open(SvidConfig.from(environment), Roles.from(environment), chosen, directory, null);
+      return open(SvidConfig.from(environment), Roles.from(environment), addressesOf(environment), directory, null);
     } catch (IllegalArgumentException e) {
       throw new BenchException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
     }
@@ -84,7 +72,7 @@ final class RunningCluster implements Cluster {
         return found;
     }
     throw new BenchException(
-        SOCKET + " or an SVID file is set, but the cluster address is not; use --addr or set SPIKE_ADDR");
+        SOCKET + " or an SVID file is set, but the cluster address is not; set SPIKE_ADDR");
   }
 
   private static Optional<DevFile> devFile(Path directory) throws BenchException {

@@ -36,14 +36,6 @@ record Series(String key, String title, List<Round> rounds) {
     return sortedByRate().get((rounds.size() - 1) / 2);
   }
 
-  double lowestRate() {
-    return sortedByRate().getFirst().rate();
-  }
-
-  double highestRate() {
-    return sortedByRate().getLast().rate();
-  }
-
   private List<Round> sortedByRate() {
     return rounds.stream().sorted(Comparator.comparingDouble(Round::rate)).toList();
   }

@@ -114,7 +114,7 @@ final class SpikeKvCluster implements VaultApiCluster {
   }
 
   static String token(Path launcher, DevFile dev) throws BenchException, IOException {
-    ProcessBuilder command = new ProcessBuilder(launcher.toString(), "dev", "env", "--data",
+    ProcessBuilder command = new ProcessBuilder(launcher.toString(), "dev", "env", "--data-dir",
         dev.bundle().resolveSibling("").toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
     TemporaryCluster.isolateEnvironment(command.environment());
     try (InputStream output = command.start().getInputStream()) {

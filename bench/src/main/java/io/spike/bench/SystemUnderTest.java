@@ -7,19 +7,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A system that a benchmark measures (a subject), such as our cluster or etcd, and the loads to put on it.
+ * A system that a benchmark measures (a subject), such as our cluster or Vault, and the loads to put on it.
  *
  * @param key its name in progress messages
  * @param cases measured in this order in each round; at least one
  * @param servers its current server processes; empty if unknown
  * @param directory on the disk that holds their data
  * @param setup opened before each round and closed after it
- * @param warmUpKey identifies the code paths exercised, so that later subjects on the same processes need less warm-up;
- *     empty if it has its own processes
  */
 record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> servers, Path directory,
-    Setup setup,
-    String warmUpKey) {
+    Setup setup) {
 
   /**
    * One load, which yields one {@link Series}.
@@ -42,25 +39,6 @@ record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHand
   interface Handle extends AutoCloseable {
     @Override
     void close() throws BenchException;
-  }
-
-  /** A subject with one case. */
-  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers,
-      Path directory,
-      Setup setup, String warmUpKey) {
-    this(key, List.of(new Case(key, title, operation, IntUnaryOperator.identity())), servers, directory, setup,
-        warmUpKey);
-  }
-
-  /** An always-running subject with one case. */
-  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers,
-      Path directory) {
-    this(key, title, operation, servers, directory, () -> () -> {}, "");
-  }
-
-  /** A copy that counts as warmed up once another system with this key has run. */
-  SystemUnderTest withWarmUpKey(String sharedWarmUpKey) {
-    return new SystemUnderTest(key, cases, servers, directory, setup, sharedWarmUpKey);
   }
 
   /** Starts the subject's resources; close the result after the round. */

@@ -32,9 +32,6 @@ final class TemporaryCluster implements Cluster {
   /** In MiB; ample, so that GC pressure does not affect results. */
   private static final String HEAP_MIB = "1024";
 
-  /** In bytes. The cipher benchmark exceeds a node's default limit of 64 KiB. */
-  private static final int MAX_PLAINTEXT = 16 << 20;
-
   /** The JVM options under test, and the marker by which CI finds the processes that its tests started. */
   private static final Set<String> INHERITED_VARIABLES = Set.of("SPIKE_JVM_OPTIONS", "SPIKE_CI_MARK");
 
@@ -82,9 +79,8 @@ final class TemporaryCluster implements Cluster {
       throws BenchException, InterruptedException {
     try {
       Path directory = Files.createTempDirectory(parent, "cluster-");
-      List<String> command = new ArrayList<>(List.of(launcher.toString(), "dev", "--data",
-          directory.resolve(DATA_DIRECTORY).toString(), "--heap", HEAP_MIB, "--nodes", Integer.toString(nodes), "--set",
-          "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT));
+      List<String> command = new ArrayList<>(List.of(launcher.toString(), "dev", "--data-dir",
+          directory.resolve(DATA_DIRECTORY).toString(), "--heap", HEAP_MIB, "--nodes", Integer.toString(nodes)));
       command.addAll(flags);
       TemporaryCluster cluster = new TemporaryCluster(command, directory);
       cluster.connect();

@@ -45,8 +45,6 @@ final class TestData implements AutoCloseable {
     for (BenchmarkSecrets run : runs) {
       boolean isIdle = run.stop();
       try (SpikeClient client = SpikeClient.open(settings)) {
-        remove("policies named " + run.policyPrefix() + "*", "'spike policy delete'", run.policyCount(),
-            index -> client.deletePolicy(run.policyPrefix() + index, OptionalLong.empty()));
         // Destroying them would make every node rewrite its files at once, and disturb the next measurement.
         remove("secrets under " + run.prefix(), "'spike secret delete -r " + run.prefix() + "'", run.attemptedCount(),
             index -> client

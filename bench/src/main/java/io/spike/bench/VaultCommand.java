@@ -1,13 +1,11 @@
 package io.spike.bench;
 
-import io.spike.bench.etcd.Etcd;
 import io.spike.bench.http.KeyExchange;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, once they are warm. */
+/** {@code bench.sh vault}: compares SPIKE with Vault once they are warm. */
 final class VaultCommand extends ReportingCommand {
 
   private static final int CONCURRENCY = 64;
@@ -35,10 +33,7 @@ final class VaultCommand extends ReportingCommand {
   private int rounds;
   private int secrets;
   private int valueBytes;
-  private int plotSeconds;
   private @Nullable Path vault;
-  private boolean etcd;
-  private @Nullable Path plot;
 
   @Override
   public Command command() {
@@ -46,7 +41,6 @@ final class VaultCommand extends ReportingCommand {
         "Compare a warm SPIKE cluster with Vault, with TLS and auditing on: three nodes each, then one node each.",
         "Takes about 50 minutes.")
         .with(VaultProgram.flag())
-        .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
         .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
         .with(Flag.value("MS", "add this round-trip time between the nodes, in milliseconds; implies --nodes 3",
@@ -62,8 +56,6 @@ final class VaultCommand extends ReportingCommand {
             Flag.value("N", "number of rounds; the median is reported", "--rounds").withDefault(3))
         .with(Flag.value("N", "number of secrets", "--secrets").withDefault(10_000))
         .with(Flag.value("N", "size of a value in bytes", "--value-bytes").withDefault(256))
-        .with(Flag.value("FILE", "also plot the throughput of SPIKE and Vault after a restart, as SVG", "--plot"))
-        .with(Flag.value("N", "length of the plot in seconds", "--plot-seconds").withDefault(300))
         .with(jsonFlag());
   }
 
@@ -76,8 +68,8 @@ final class VaultCommand extends ReportingCommand {
     }
     delayMillis = requireAtLeast(0, given, "--delay");
     if (delayMillis > 0) {
-      if (given.has("--etcd") || !nodeCounts.contains(3)) {
-        throw CommandException.usage("--delay applies to three nodes of SPIKE and Vault; omit --etcd and --nodes.");
+      if (!nodeCounts.contains(3)) {
+        throw CommandException.usage("--delay applies to three nodes; omit --nodes.");
       }
       nodeCounts = List.of(3);
     }
@@ -89,17 +81,8 @@ final class VaultCommand extends ReportingCommand {
     rounds = requireAtLeast(1, given, "--rounds");
     secrets = requireAtLeast(1, given, "--secrets");
     valueBytes = requireAtLeast(0, given, "--value-bytes");
-    plotSeconds = requireAtLeast(1, given, "--plot-seconds");
-    plot = outputFile(given, "--plot");
     readJsonFlag(given);
     vault = VaultProgram.find(given);
-    etcd = given.has("--etcd");
-    if (etcd && nodeCounts.equals(List.of(1))) {
-      throw CommandException.usage("--etcd measures three nodes; omit it or --nodes 1.");
-    }
-    if (etcd && Etcd.findProgram().isEmpty()) {
-      throw CommandException.usage("--etcd requires etcd on PATH.");
-    }
   }
 
   private static List<KvWorkload> selectWorkloads(ParsedArguments given) throws CommandException {
@@ -142,14 +125,8 @@ final class VaultCommand extends ReportingCommand {
         SpikeKvCluster spike = SpikeKvCluster.create(nodes, nativeTls, valueBytes, network);
         KvCluster vaultCluster = vault == null
             ? null
-            : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), nodes, valueBytes, network);
-        KvCluster etcdCluster = etcd && nodes > 1
-            ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1)
-            : null) {
-      if (etcdCluster != null) {
-        etcdCluster.stop();
-      }
-      List<KvCluster> clusters = Stream.of(spike, vaultCluster, etcdCluster).filter(Objects::nonNull).toList();
+            : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), nodes, valueBytes, network)) {
+      List<KvCluster> clusters = Stream.of(spike, vaultCluster).filter(Objects::nonNull).toList();
       KvComparison comparison = new KvComparison(clusters, workloads, secrets, concurrency, connecting,
           Bench.workDirectory(),
           this::printProgress);
@@ -161,14 +138,6 @@ final class VaultCommand extends ReportingCommand {
           new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency)
               .text());
       out().flush();
-      if (plot != null && nodes == nodeCounts.getFirst()) {
-        Files.writeString(plot, LinePlot.draw(
-            "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
-            KvComparison.PLOT_INTERVAL,
-            comparison.measureTimelines(
-                clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
-                Duration.ofSeconds(plotSeconds))));
-      }
       return measured;
     }
   }
@@ -176,7 +145,7 @@ final class VaultCommand extends ReportingCommand {
   private Report report(List<Series> all) {
     Predicate<Series> isSpike = series -> series.key().startsWith(SpikeKvCluster.NAME.toLowerCase(Locale.ROOT));
     return new Report("Vault KV v2 requests" + (delayMillis > 0 ? ", " + delayMillis + " ms between the nodes" : ""),
-        "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
+        "(temporary)", valueBytes, all.stream().filter(isSpike).toList(),
         all.stream().filter(isSpike.negate()).toList());
   }
 }

@@ -1,5 +1,5 @@
 /**
- * {@code spike bench}: drives a cluster over HTTP with mTLS from a separate process, and compares it with the disk and
+ * {@code bench.sh}: drives a cluster over HTTP with mTLS from a separate process, and compares it with the disk and
  * plain Ratis on the same machine.
  */
 @NullMarked

@@ -13,10 +13,6 @@ import io.spike.cli.command.Confirmation;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
 import io.spike.testkit.MinioServer;
-import io.spike.testkit.process.Disk;
-import io.spike.testkit.process.DiskFreeze;
-import io.spike.testkit.process.FreezableDisk;
-import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -31,16 +27,14 @@ class ArchitectureTest {
     }
   }
 
-  /** The excluded packages measure components and baselines without a cluster. */
+  /** The excluded packages measure components without a cluster. */
   @ArchTest
   static final ArchRule CLUSTER_BENCHMARKS_USE_NO_SERVER_CODE = classes().that()
-      .resideOutsideOfPackages("io.spike.bench.alone..", "io.spike.bench.replay..", "io.spike.bench.policy..",
-          "io.spike.bench.audit..", "io.spike.bench.micro..", "io.spike.bench.bare..", "io.spike.bench.etcd..",
-          "io.spike.bench.growth..", "io.spike.bench.http..", "io.spike.nexus.http")
+      .resideOutsideOfPackages("io.spike.bench.alone..", "io.spike.bench.replay..", "io.spike.bench.growth..",
+          "io.spike.bench.http..")
       .should().onlyDependOnClassesThat(resideInAnyPackage(
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..")
-          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, KubeApiServer.class, Disk.class,
-              DiskFreeze.class, FreezableDisk.class, MinioServer.class)));
+          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, MinioServer.class)));
 }

@@ -21,10 +21,10 @@ class BenchmarkRunLoopTest {
   @Test
   void orderOfMeasuredSystemsReversesEachRound() throws Exception {
     AtomicInteger calls = new AtomicInteger();
-    SystemUnderTest first = new SystemUnderTest("a", "first", () -> pause(calls), Stream::empty, Path.of(""));
-    SystemUnderTest second = new SystemUnderTest("b", "second", () -> pause(calls), Stream::empty, Path.of(""));
+    SystemUnderTest first = subject("a", () -> pause(calls), () -> () -> {});
+    SystemUnderTest second = subject("b", () -> pause(calls), () -> () -> {});
     List<String> messages = new ArrayList<>();
-    List<Series> series = AlternatingRunner.run(List.of(first, second), 2, Duration.ZERO, SHORT, 3, 0, messages::add);
+    List<Series> series = AlternatingRunner.run(List.of(first, second), 2, Duration.ZERO, SHORT, 3, messages::add);
     assertThat(messages).extracting(text -> text.substring(0, 1)).containsExactly("a", "b", "b", "a", "a", "b");
     assertThat(series).extracting(Series::key).containsExactly("a", "b");
     assertThat(series).allSatisfy(some -> assertThat(some.rounds()).hasSize(3));
@@ -34,16 +34,13 @@ class BenchmarkRunLoopTest {
   @Test
   void setupAndTeardownSurroundEachMeasurementOfSystem() throws Exception {
     List<String> messages = new ArrayList<>();
-    SystemUnderTest withSetup = new SystemUnderTest("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty,
-        Path.of(""),
+    SystemUnderTest withSetup = subject("a", () -> LockSupport.parkNanos(1_000_000),
         () -> {
           messages.add("opened");
           return () -> messages.add("closed");
-        }, "");
-    SystemUnderTest other = new SystemUnderTest("b", "second", () -> LockSupport.parkNanos(1_000_000), Stream::empty,
-        Path.of(""));
-    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, 0,
-        text -> messages.add(text.substring(0, 1)));
+        });
+    SystemUnderTest other = subject("b", () -> LockSupport.parkNanos(1_000_000), () -> () -> {});
+    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, text -> messages.add(text.substring(0, 1)));
     assertThat(messages).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
   }
 
@@ -52,8 +49,6 @@ class BenchmarkRunLoopTest {
     List<Round> rounds = Stream.of(200, 1000, 50).map(BenchmarkRunLoopTest::round).toList();
     Series series = new Series("a", "a", rounds);
     assertThat(series.median()).isSameAs(rounds.getFirst());
-    assertThat(series.lowestRate()).isEqualTo(50);
-    assertThat(series.highestRate()).isEqualTo(1000);
   }
 
   @Test
@@ -71,6 +66,11 @@ class BenchmarkRunLoopTest {
       assertThat(usage.residentBytes()).isGreaterThan(1 << 20);
     });
     assertThat(new ResourceUsage.Meter(Stream.empty(), Path.of("")).read()).isEmpty();
+  }
+
+  private static SystemUnderTest subject(String key, LoadGenerator.Operation operation, SystemUnderTest.Setup setup) {
+    return new SystemUnderTest(key, List.of(new SystemUnderTest.Case(key, key, operation, clients -> clients)),
+        Stream::empty, Path.of(""), setup);
   }
 
   private static Round round(int completed) {

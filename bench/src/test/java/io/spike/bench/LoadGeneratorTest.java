@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoadGeneratorTest {
@@ -79,35 +78,5 @@ class LoadGeneratorTest {
     assertThat(round.failedCount()).isEqualTo(20);
     assertThat(round.completedCount()).isZero();
     assertThat(round.rate()).isZero();
-  }
-
-  @Test
-  @Tag("slow")
-  void fixedRateAvoidsCoordinatedOmission() throws InterruptedException {
-    AtomicInteger calls = new AtomicInteger();
-    Duration stall = Duration.ofMillis(400);
-    LoadGenerator.Operation stalling = () -> {
-      if (calls.getAndIncrement() == 0)
-        Thread.sleep(stall);
-    };
-    Round open = LoadGenerator.runAtFixedRate(1, 100, Duration.ZERO, Duration.ofSeconds(1), stalling);
-    // Of the 100 operations scheduled in this second, 40 were due while the only client was stalled.
-    assertThat(open.completedCount()).isEqualTo(100);
-    assertThat(open.latencyMillis(100)).isGreaterThanOrEqualTo(399);
-    assertThat(open.latencyMillis(75)).isGreaterThan(100);
-    calls.set(0);
-    Round closed = LoadGenerator.runClosedLoop(1, Duration.ZERO, Duration.ofSeconds(1), () -> {
-      stalling.run();
-      Thread.sleep(10);
-    });
-    assertThat(closed.latencyMillis(75)).as("a closed loop hides the stall").isLessThan(100);
-  }
-
-  @Test
-  void fixedRateStartsOnlyScheduledOperations() throws InterruptedException {
-    AtomicInteger calls = new AtomicInteger();
-    Round round = LoadGenerator.runAtFixedRate(8, 50, SHORT, SHORT.multipliedBy(2), calls::incrementAndGet);
-    assertThat(calls).hasValue(30);
-    assertThat(round.completedCount()).isEqualTo(20);
   }
 }

@@ -1,16 +1,11 @@
 package io.spike.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 class VaultComparisonOutputTest {
 
@@ -22,7 +17,7 @@ class VaultComparisonOutputTest {
 
   @Test
   void tableShowsMediansRangesAndRatioToVault() {
-    Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2, 4, 5), series("spike-connect", 10)),
+    Report report = new Report("", "", 256, List.of(series("spike-put", 2, 4, 5), series("spike-connect", 10)),
         List.of(series("vault-put", 10, 10, 10), series("etcd-put", 1, 1, 1)));
     List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 3, 64).text().lines()
         .map(line -> line.strip().replaceAll(" {2,}", "|")).toList();
@@ -33,20 +28,8 @@ class VaultComparisonOutputTest {
 
   @Test
   void tableOmitsRatioWithoutVault() {
-    Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2)), List.of());
+    Report report = new Report("", "", 256, List.of(series("spike-put", 2)), List.of());
     assertThat(new ComparisonTable(report, List.of("SPIKE"), 3, 8).text()).contains("put, 8 clients")
         .doesNotContain("Vault", "Target", "NaN");
-  }
-
-  @Test
-  void plotDrawsAllClustersOnOneScale() throws Exception {
-    String svg = LinePlot.draw("Title", Duration.ofSeconds(5), List
-        .of(new LinePlot.Line("SPIKE", List.of(0.0, 1000.0)),
-            new LinePlot.Line("Vault", List.of(500.0, 500.0))));
-    NodeList lines = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-        .parse(new ByteArrayInputStream(svg.getBytes(UTF_8))).getElementsByTagName("polyline");
-    assertThat(((Element) lines.item(0)).getAttribute("points")).isEqualTo("224,280 544,40");
-    assertThat(((Element) lines.item(1)).getAttribute("points")).isEqualTo("224,160 544,160");
-    assertThat(svg).contains(">1,000<", ">10 s<", ">SPIKE<", ">Vault<");
   }
 }

@@ -32,7 +32,6 @@ class BadInputIT {
     assertFails(run(cluster, "secret", "put", "a", "k=@/no/such/file"), USAGE, "/no/such/file");
     assertFails(run(cluster, "secret", "get", "a", "--version", "x"), USAGE, "x");
     assertFails(run(cluster, "dev", "--nodes", "0"), USAGE, "--nodes");
-    assertFails(run(cluster, "bench", "write", "--bogus"), USAGE, "--bogus");
   }
 
   @Test

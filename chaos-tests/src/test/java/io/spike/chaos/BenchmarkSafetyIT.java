@@ -12,15 +12,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code spike bench} does to a cluster that the environment names. */
+/** What {@code scripts/bench.sh during} does to a cluster that the environment names. */
 @ExtendWith(SharedCluster.class)
 @Tag("slow")
 class BenchmarkSafetyIT {
 
-  private static final String WRITE = "bench write --concurrency 2 --rate 50 --warm-up 0 --seconds 1";
+  private static final String BENCH = "scripts/bench.sh";
   private static final String OWN_SECRET = "bench/not-from-a-benchmark";
 
   private final ProcessCluster cluster;
@@ -36,9 +34,9 @@ class BenchmarkSafetyIT {
     return Spike.run(cluster.environment(), "secret", "list", "bench/").orFail().out();
   }
 
-  private Spike.Result onTerminal(String command, String reply) throws Exception {
+  private Spike.Result onTerminal(String reply) throws Exception {
     ProcessBuilder builder = Spike.command().redirectErrorStream(true);
-    builder.command("script", "-qec", "'" + Spike.root().resolve("spike") + "' " + command, "/dev/null");
+    builder.command("script", "-qec", "'" + Spike.root().resolve(BENCH) + "' during --patience 120 -- true", "/dev/null");
     builder.environment().putAll(cluster.environment());
     Process process = builder.start();
     try (OutputStream keys = process.getOutputStream()) {
@@ -48,10 +46,9 @@ class BenchmarkSafetyIT {
     return new Spike.Result(process.waitFor(), screen, "");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {WRITE + " > /dev/null", "bench during -- true"})
-  void terminalMustConfirm(String command) throws Exception {
-    Spike.Result declined = onTerminal(command, "n\n");
+  @Test
+  void terminalMustConfirm() throws Exception {
+    Spike.Result declined = onTerminal("n\n");
 
     assertThat(declined.out()).contains("https://", "(y/N)");
     assertThat(declined.status()).isEqualTo(1);
@@ -60,7 +57,7 @@ class BenchmarkSafetyIT {
 
   @Test
   void scriptWithoutYesLoadsNothing() {
-    Spike.Result result = Spike.run(cluster.environment(), WRITE.split(" "));
+    Spike.Result result = Spike.runScript(cluster.environment(), BENCH, "during", "--", "true");
 
     assertThat(result.status()).isEqualTo(1);
     assertThat(result.err()).contains("https://", "--yes");
@@ -69,14 +66,16 @@ class BenchmarkSafetyIT {
   @Test
   @Tag("nightly")
   void confirmedRunRemovesOnlyItsSecrets() throws Exception {
-    assertThat(onTerminal(WRITE, "y\n").orFail().out()).contains("write of ");
+    assertThat(onTerminal( "y\n").orFail().out()).contains("acknowledged, 0 failed");
 
     assertThat(secrets()).isEqualTo(secretsBefore).contains(OWN_SECRET);
   }
 
   @Test
   void interruptedScriptRemovesItsSecrets() throws Exception {
-    ProcessBuilder builder = Spike.command((WRITE + " --rounds 600 --yes").split(" "));
+    // cat runs until its input is closed, which destroy() does.
+    ProcessBuilder builder = Spike.command().command(Spike.root().resolve(BENCH).toString(), "during", "--yes", "--",
+        "cat");
     builder.environment().putAll(cluster.environment());
     Process bench = builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     try {
@@ -86,22 +85,6 @@ class BenchmarkSafetyIT {
       bench.waitFor();
     }
 
-    assertThat(secrets()).isEqualTo(secretsBefore);
-  }
-
-  @Test
-  @Tag("nightly")
-  void policiesAndBackgroundWritesAreRemoved() {
-    Spike.run(cluster.environment(), "policy", "create", "--name", "bench-0", "--spiffeid-pattern", "^spiffe://a/b$",
-        "--path-pattern", "^own$",
-        "--permissions", "read").orFail();
-    String policies = Spike.run(cluster.environment(), "policy", "list").orFail().out();
-
-    Spike.runIn(cluster.directory().resolveSibling(""), "",
-        "bench read --running --policies 3 --secrets 5 --concurrency 1 --warm-up 0 --seconds 1".split(" ")).orFail();
-    Spike.run(cluster.environment(), "bench", "during", "--yes", "--patience", "120", "--", "true").orFail();
-
-    assertThat(Spike.run(cluster.environment(), "policy", "list").out()).isEqualTo(policies);
     assertThat(secrets()).isEqualTo(secretsBefore);
   }
 }

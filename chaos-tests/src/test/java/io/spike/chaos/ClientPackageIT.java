@@ -44,7 +44,7 @@ class ClientPackageIT {
     assertThat(Spike.runScript(environment, spike, "run", "--env-names", "client-package/db", "--", "sh", "-c",
         "echo $PASSWORD; exit 7")).isEqualTo(new Spike.Result(7, "s3cret\n", ""));
     assertThat(Spike.runScript(environment, spike, "help").orFail().out()).contains("secret", "operator");
-    for (String command : List.of("nexus", "keeper", "sync", "bootstrap", "dev ps", "bench", "package",
+    for (String command : List.of("nexus", "keeper", "sync", "bootstrap", "dev ps", "package",
         "tenant hold-key",
         "operator backup", "operator raft", "operator import-cipher-key")) {
       Spike.Result result = Spike.runScript(environment, spike, command.split(" "));

@@ -105,7 +105,7 @@ public final class CommandTree {
         .withSection("Connect to a cluster", "login", "logout", "whoami", "context")
         .withSection("Manage access and tenants", "access", "policy", "auth", "tenant", "tenancy", "mount", "config")
         .withSection("Investigate", "audit", "incident", "why")
-        .withSection("Operate a cluster", "init", "status", "operator", "bootstrap", "bench")
+        .withSection("Operate a cluster", "init", "status", "operator", "bootstrap")
         .withSection("Run servers and controllers", "dev", "nexus", "keeper", "sync", "rotator")
         .withSection("Other", "completion", "version");
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands that are separate programs: the servers, the development cluster and the benchmark. They are loaded by name,
+ * Commands that are separate programs: the servers and the development cluster. They are loaded by name,
  * because most are not on the class path of ordinary commands.
  */
 final class StandalonePrograms {
@@ -18,15 +18,6 @@ final class StandalonePrograms {
 
   private static final List<Program> ALL = List.of(
       new Program("dev", "io.spike.dev.DevMain", "Run a development cluster on this machine."),
-      new Program("bench", "io.spike.bench.Bench",
-          """
-              Benchmark a cluster.
-              Run 'spike bench <scenario>' with a scenario such as write, read, mix, failover or all. 'spike bench --help'
-              lists them all. Without --own, several scenarios put load on the cluster configured in your environment,
-              even a production cluster, and then delete their secrets under bench/. --own starts a temporary cluster instead.
-
-              Example:
-                spike bench read --own --concurrency 64 --seconds 5"""),
       new Program("nexus", "io.spike.nexus.NexusMain",
           "Run a Nexus node (the secret store server), configured by environment variables."
               + "\n'spike nexus --help' lists the settings."),

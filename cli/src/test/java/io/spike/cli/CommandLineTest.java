@@ -50,7 +50,7 @@ class CommandLineTest {
   void topLevelHelpListsCommands(String command) {
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
-    assertThat(result.out()).contains("secret", "status", "bootstrap", "completion", "dev", "bench", "nexus", "keeper");
+    assertThat(result.out()).contains("secret", "status", "bootstrap", "completion", "dev", "nexus", "keeper");
     assertThat(result.err()).isEmpty();
   }
 
@@ -116,6 +116,6 @@ class CommandLineTest {
 
   @Test
   void programMissingFromClassPathIsReported() {
-    assertThat(shell.run("bench").err()).contains("'spike bench'").hasLineCount(1);
+    assertThat(shell.run("sync").err()).contains("'spike sync'").hasLineCount(1);
   }
 }

@@ -45,10 +45,7 @@ class ModuleBoundariesTest {
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String name = sources.relativize(file.getParent()).toString().replace('/', '.');
-          // A benchmark may join the package of the component that it measures.
-          if (!module.equals("bench") || name.startsWith("io.spike.bench")) {
-            MODULES_BY_PACKAGE.computeIfAbsent(name, _ -> new HashSet<>()).add(module);
-          }
+          MODULES_BY_PACKAGE.computeIfAbsent(name, _ -> new HashSet<>()).add(module);
           Files.readString(file).lines().filter(line -> line.contains("io.spike.") || line.contains(".ratis."))
               .flatMap(line -> REFERENCE.matcher(line).results())
               .forEach(match -> DEPENDENCIES.add(new Dependency(module, file, match.group(1))));
@@ -81,17 +78,17 @@ class ModuleBoundariesTest {
         .filter(use -> List.of("nexus", "investigation", "services").contains(use.targetModule()))).isEmpty();
   }
 
-  /** The benchmarks measure Ratis alone, and BoringSSL comes in Ratis' jar of third-party libraries. */
+  /** BoringSSL comes in Ratis' jar of third-party libraries. */
   @Test
   void ratisStaysInRaftModule() {
-    assertThat(dependenciesOn("org.apache.ratis").filter(use -> !List.of("raft", "bench").contains(use.module()))
+    assertThat(dependenciesOn("org.apache.ratis").filter(use -> !use.module().equals("raft"))
         .filter(use -> !use.file().endsWith("nexus/http/BoringSsl.java"))).isEmpty();
   }
 
-  /** Subpackages other than {@code model} are internal. The benchmarks measure such components alone. */
+  /** Subpackages other than {@code model} are internal. */
   @Test
   void otherModulesUseNoInternalRaftPackage() {
-    assertThat(dependenciesOn("io.spike.raft.").filter(use -> !List.of("raft", "bench").contains(use.module()))
+    assertThat(dependenciesOn("io.spike.raft.").filter(use -> !use.module().equals("raft"))
         .filter(use -> !use.targetPackage().equals("io.spike.raft.model"))).isEmpty();
   }
 

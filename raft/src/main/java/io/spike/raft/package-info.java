@@ -2,8 +2,7 @@
  * Replication on Apache Ratis, with batching, linearizable reads, snapshot transfer and membership changes.
  * Entry point: {@link io.spike.raft.RaftNode}.
  *
- * <p>Of the other modules, only the benchmarks import {@code org.apache.ratis}, and no Ratis or Ratis-shaded type
- * appears in a public signature here.
+ * <p>No Ratis or Ratis-shaded type appears in a public signature here.
  */
 @NullMarked
 package io.spike.raft;

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** One command of {@code spike bench}. Single-use and not thread-safe. */
+/** One command of {@code bench.sh}. Single-use and not thread-safe. */
 public abstract class BenchSubcommand {
 
   private PrintWriter out = new PrintWriter(System.out, true);

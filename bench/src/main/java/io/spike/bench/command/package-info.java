@@ -1,4 +1,4 @@
-/** The base class of the {@code spike bench} commands. */
+/** The base class of the {@code bench.sh} commands. */
 @NullMarked
 package io.spike.bench.command;
 

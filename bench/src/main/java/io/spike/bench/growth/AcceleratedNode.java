@@ -3,6 +3,7 @@ package io.spike.bench.growth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.bench.alone.InProcessStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.compaction.CheckpointSchedule;
 import io.spike.store.log.RewriteRunner;
 import io.spike.store.AccessRecordCrypto;
@@ -62,7 +63,7 @@ final class AcceleratedNode implements AutoCloseable {
   private long peakBytes;
 
   /** @param second the log time that a second of load takes; longer to make records expire sooner */
-  AcceleratedNode(Path directory, long sizeLimit, Duration second, int featureLevel) throws IOException {
+  AcceleratedNode(Path directory, long sizeLimit, Duration second) throws IOException {
     this.directory = Files.createDirectories(directory);
     // The log rejects a checkpoint that is even a nanosecond early.
     nanosPerSecond = second.plusMillis(1).toNanos();
@@ -73,7 +74,7 @@ final class AcceleratedNode implements AutoCloseable {
     compactor = store.newCompactor(SELF, proposal -> Outcome
         .decode(BatchFrame.decodeOutcomes(inProcess.apply(BatchFrame.encode(now, List.of(proposal)))).getFirst()));
     IntStream.range(0, ReferenceLoad.NODES).forEach(_ -> journals.add(new TreeMap<>()));
-    while (store.state().requireCluster().featureLevel() < featureLevel) {
+    while (store.state().requireCluster().featureLevel() < FeatureLevel.NEWEST) {
       apply(store.controlProposals().raiseFeatureLevel(SELF));
     }
     write(0, Mutation.of("", new StorageConfigured(sizeLimit, false)));
@@ -148,7 +149,7 @@ final class AcceleratedNode implements AutoCloseable {
     inProcess.applyOrThrow(BatchFrame.encode(now, List.of(proposal)));
   }
 
-  static void awaitIndex(EventStore store, AuditIndex index) throws InterruptedException {
+  private static void awaitIndex(EventStore store, AuditIndex index) throws InterruptedException {
     if (!index.await(store.state().sequence(), Instant.now().plus(Duration.ofMinutes(5)))) {
       throw new IllegalStateException("the audit index stopped at entry " + index.position());
     }
@@ -177,10 +178,6 @@ final class AcceleratedNode implements AutoCloseable {
     try (Stream<Path> files = Files.list(database)) {
       return files.map(Path::toFile).mapToLong(File::length).sum();
     }
-  }
-
-  void saveSnapshot(Path target) throws IOException {
-    store.replica().copyTo(target);
   }
 
   StorageState storage() {

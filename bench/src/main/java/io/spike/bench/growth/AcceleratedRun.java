@@ -1,8 +1,6 @@
 package io.spike.bench.growth;
 
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.store.cluster.FeatureLevel;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +20,8 @@ public final class AcceleratedRun {
   /** Expiry by age runs twice a day, so a store needs this many periods to reach its plateau. */
   public static final int PERIODS_BEFORE_PLATEAU = 2;
 
-  private static final int BASELINE_LEVEL = FeatureLevel.DEFERRED_CHECKPOINTS - 1;
   private static final int RETENTION_DAYS = 2;
-  private static final int WARM_UP_ROUNDS = 3;
   private static final double MIB = 1 << 20;
-
-  /** The MiB of store and index at the start and after each period. */
-  public record Curves(List<Double> bySize, List<Double> byAge, List<Double> tiles) {}
 
   private final WorkDirectory workDirectory;
   private final long sizeLimit;
@@ -46,35 +39,23 @@ public final class AcceleratedRun {
     this.progress = progress;
   }
 
-  /** @param rounds how often to time each operation */
-  public Curves run(int rounds) throws Exception {
+  public void run() throws Exception {
     Path directory = workDirectory.create();
     try {
-      List<Sample> baseline = runWithSizeLimit(directory.resolve("baseline"), BASELINE_LEVEL);
-      List<Sample> bySize = runWithSizeLimit(directory, FeatureLevel.NEWEST);
+      List<Sample> bySize = runWithSizeLimit(directory.resolve("by-size"));
       printCostPerRead(bySize.get(0), bySize.get(1));
-      printPlateau("size limit at feature level " + BASELINE_LEVEL, baseline);
       printPlateau("size limit", bySize);
-      print("%npermanent growth at feature levels %d and %d:", BASELINE_LEVEL, FeatureLevel.NEWEST);
-      printRatio("rows, GB a year", gigabytesPerYear(baseline, Sample::permanentBytes),
-          gigabytesPerYear(bySize, Sample::permanentBytes));
-      printRatio("files, GB a year", gigabytesPerYear(baseline, Sample::bytesWithoutRecords),
-          gigabytesPerYear(bySize, Sample::bytesWithoutRecords));
-      compareRecovery(directory.resolve("snapshot-1"), directory.resolve("snapshot-" + periods), rounds);
       List<Sample> byAge = runWithRetention(directory.resolve("by-age"));
       printPlateau("retention by age", byAge);
       print("the stretched clock writes the entries that record an expiry %d times as often as a real one",
           stretchedSecond().toSeconds());
-      return new Curves(curve(bySize, Sample::diskBytes), curve(byAge, Sample::diskBytes),
-          curve(bySize, Sample::tileBytes));
     } finally {
       workDirectory.delete(directory);
     }
   }
 
-  private List<Sample> runWithSizeLimit(Path directory, int level) throws Exception {
-    try (AcceleratedNode node = new AcceleratedNode(directory.resolve("by-size"), sizeLimit, Duration.ofSeconds(1),
-        level)) {
+  private List<Sample> runWithSizeLimit(Path directory) throws Exception {
+    try (AcceleratedNode node = new AcceleratedNode(directory, sizeLimit, Duration.ofSeconds(1))) {
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
       // Stops before anything is removed, so that the first sample gives the cost of a read.
       int segments = 0;
@@ -84,16 +65,13 @@ public final class AcceleratedRun {
       } while (node.storage().localBytes() * (segments + 1) / segments < sizeLimit);
       periodSeconds = node.seconds();
       for (int period = 1; period <= periods; period++) {
-        progress.accept("size limit at feature level " + level + ", period " + period + " of " + periods);
+        progress.accept("size limit, period " + period + " of " + periods);
         while (node.seconds() < period * periodSeconds) {
           runUntilPacked(node);
         }
         // Every sample has the average amount of unpacked records: half a segment.
         runUntil(node, node.seconds() + periodSeconds / segments / 2);
         samples.add(node.sample());
-        if (period == 1 || period == periods) {
-          node.saveSnapshot(directory.resolve("snapshot-" + period));
-        }
       }
       return samples;
     }
@@ -105,7 +83,7 @@ public final class AcceleratedRun {
   }
 
   private List<Sample> runWithRetention(Path directory) throws Exception {
-    try (AcceleratedNode node = new AcceleratedNode(directory, 0, stretchedSecond(), FeatureLevel.NEWEST)) {
+    try (AcceleratedNode node = new AcceleratedNode(directory, 0, stretchedSecond())) {
       node.setRetention(RETENTION_DAYS);
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
       for (int period = 1; period <= periods; period++) {
@@ -158,41 +136,6 @@ public final class AcceleratedRun {
   private static double gigabytesPerYear(List<Sample> samples, ToLongFunction<Sample> size) {
     List<Sample> plateau = samples.subList(PERIODS_BEFORE_PLATEAU, samples.size());
     return Sample.slope(plateau, size) * ReferenceLoad.READS_PER_YEAR / 1e9;
-  }
-
-  /** Alternates the two snapshots, because machine speed drifts. */
-  private void compareRecovery(Path firstSnapshot, Path lastSnapshot, int rounds) throws Exception {
-    for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-      measure(new RecoveryTimes(firstSnapshot));
-    }
-    RecoveryTimes first = new RecoveryTimes(firstSnapshot);
-    RecoveryTimes last = new RecoveryTimes(lastSnapshot);
-    for (int round = 0; round < rounds; round++) {
-      measure(round % 2 == 0 ? first : last);
-      measure(round % 2 == 0 ? last : first);
-    }
-    print("%nafter 1 and %d periods, median of %d rounds:", periods, rounds);
-    for (RecoveryTimes.Operation operation : RecoveryTimes.Operation.values()) {
-      printRatio(operation.label + ", ms", first.medianMillis(operation), last.medianMillis(operation));
-    }
-    printRatio("backup, MiB", first.backupBytes() / MIB, last.backupBytes() / MIB);
-  }
-
-  private void measure(RecoveryTimes times) throws IOException, InterruptedException {
-    Path directory = workDirectory.create();
-    try {
-      times.measure(directory);
-    } finally {
-      workDirectory.delete(directory);
-    }
-  }
-
-  private void printRatio(String label, double first, double last) {
-    print("%-18s %8.2f %8.2f  ratio %.2f", label, first, last, last / first);
-  }
-
-  private static List<Double> curve(List<Sample> samples, ToLongFunction<Sample> size) {
-    return samples.stream().map(each -> size.applyAsLong(each) / MIB).toList();
   }
 
   private void print(String format, Object... arguments) {

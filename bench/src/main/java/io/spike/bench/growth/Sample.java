@@ -17,10 +17,6 @@ record Sample(long reads, long entries, long checkpoints, long storeBytes, long 
     return storeBytes + indexBytes;
   }
 
-  long permanentBytes() {
-    return permanent.tileBytes() + permanent.nodeBytes() + permanent.entryBytes();
-  }
-
   long tileBytes() {
     return permanent.tileBytes();
   }

@@ -10,17 +10,15 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * {@code spike bench replay}: a node's recovery without a network: Raft log replay, event log replay, snapshot and
+ * {@code bench.sh replay}: a node's recovery without a network: Raft log replay, event log replay, snapshot and
  * unseal. Each phase runs in its own process on the local disk.
  */
 public final class ReplayCommand extends BenchSubcommand {
@@ -32,8 +30,6 @@ public final class ReplayCommand extends BenchSubcommand {
   private int secrets;
   private int valueBytes;
   private int heap;
-
-  private Map<String, String> lastMetrics = Map.of();
 
   /** Measures in directories of {@code workDirectory}. */
   public ReplayCommand(WorkDirectory workDirectory) {
@@ -74,21 +70,10 @@ public final class ReplayCommand extends BenchSubcommand {
     } finally {
       workDirectory.delete(directory);
     }
-    lastMetrics = metrics;
     PrintWriter out = out();
     report(out, metrics);
     out.flush();
     return 0;
-  }
-
-  /** The last run's unseal time; empty if there was no unseal. */
-  public Optional<Duration> unsealTime() {
-    return Optional.ofNullable(lastMetrics.get("unseal-nanos")).map(nanos -> Duration.ofNanos(Long.parseLong(nanos)));
-  }
-
-  /** Resident bytes of the process that held the unsealed store; 0 if none. */
-  public long residentBytes() {
-    return number(lastMetrics, "rss-bytes");
   }
 
   private void runPhase(String phase, Path directory, Map<String, String> metrics)
@@ -131,20 +116,8 @@ public final class ReplayCommand extends BenchSubcommand {
         number(metrics, "rss-bytes") / GIB, number(metrics, "peak-bytes") / GIB);
     print(out, "%-52s %.0f bytes of heap%n", "memory per secret",
         (double) number(metrics, "index-bytes") / secrets);
-    printHistoricalRead(out, metrics, "position", "read of a value, as of 1000 entries ago");
-    printHistoricalRead(out, metrics, "instant", "the same, as of a timestamp");
-    printHistoricalRead(out, metrics, "changed", "as of 1000 entries ago, of secrets written since");
-    printHistoricalRead(out, metrics, "changed-instant", "as of a timestamp, of secrets written since");
-    printHistoricalRead(out, metrics, "any-instant", "the same, with a different timestamp each time");
     print(out, "%-52s %.0f bytes in the store, %.0f in the Raft log%n", "disk space per entry",
         (double) number(metrics, "store-bytes") / entries, (double) number(metrics, "raft-bytes") / entries);
-  }
-
-  private static void printHistoricalRead(PrintWriter out, Map<String, String> metrics, String kind,
-      String description) {
-    long live = number(metrics, kind + "-live-nanos");
-    long past = number(metrics, kind + "-past-nanos");
-    print(out, "%-52s %.1f us, live %.1f us: %.2f times%n", description, past / 1e3, live / 1e3, (double) past / live);
   }
 
   private static String rate(long entries, Map<String, String> metrics, String phase) {

@@ -2,8 +2,6 @@ package io.spike.bench.replay;
 
 import io.spike.bench.alone.InProcessStore;
 import io.spike.store.EventStore;
-import io.spike.store.PointInTimeView;
-import io.spike.store.SecretValueAccess;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -16,20 +14,17 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HexFormat;
-import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One phase of {@code spike bench replay}, in a separate process so that its memory can be measured. Prints {@code name
+ * One phase of {@code bench.sh replay}, in a separate process so that its memory can be measured. Prints {@code name
  * value} lines. Arguments: phase, directory, number of secrets, size of a value.
  */
 public final class ReplayPhase {
 
   private static final String STORE = "store";
   private static final int BATCHES_DURING_SNAPSHOT = 32;
-  private static final int READS = 20_000;
 
   private ReplayPhase() {}
 
@@ -122,59 +117,7 @@ public final class ReplayPhase {
       print("index-bytes", usedHeapBytes() - heap);
       print("rss-bytes", procStatusBytes("VmRSS:"));
       print("peak-bytes", procStatusBytes("VmHWM:"));
-      measureHistoricalReads(store, secrets);
     }
-  }
-
-  /** A way to read a value. */
-  @FunctionalInterface
-  private interface Read {
-    Optional<byte[]> read(int secret);
-  }
-
-  /** Compares current reads with reads up to 1000 entries back: by position, by time, and of since-changed secrets. */
-  private static void measureHistoricalReads(EventStore store, int secrets) {
-    int recent = Math.min(1000, secrets / 4);
-    int changed = SyntheticRaftLog.rewrittenCount(secrets);
-    PointInTimeView past = store.history().asOf(store.state().sequence() - recent);
-    long instant = store.state().logTime() - SyntheticRaftLog.logDurationNanos(recent);
-    Read live = i -> store.secrets().find(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i))
-        .flatMap(s -> s.live(0))
-        .flatMap(SecretValueAccess.of(store)::value);
-    Read readAtPosition = i -> past.version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0)
-        .flatMap(SecretValueAccess.of(store)::value);
-    Read readAtTimestamp = i -> store.history().asOf(store.history().sequenceAt(instant, store.state()))
-        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(SecretValueAccess.of(store)::value);
-    compare("position", live, readAtPosition, changed, secrets - recent);
-    compare("instant", live, readAtTimestamp, changed, secrets - recent);
-    compare("changed", live, readAtPosition, 0, changed);
-    compare("changed-instant", live, readAtTimestamp, 0, changed);
-    SplittableRandom random = new SplittableRandom(2);
-    long half = Math.max(1, SyntheticRaftLog.logDurationNanos(secrets / 2));
-    Read readAtRandomTimestamp = i -> store.history()
-        .asOf(store.history().sequenceAt(instant - random.nextLong(half), store.state()))
-        .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(SecretValueAccess.of(store)::value);
-    compare("any-instant", live, readAtRandomTimestamp, 0, changed);
-  }
-
-  /** The first half is warm-up. The order alternates, because the second read of a secret hits the cache. */
-  private static void compare(String name, Read live, Read past, int from, int to) {
-    SplittableRandom random = new SplittableRandom(1);
-    long[] elapsedNanos = {0, 0};
-    for (int i = 0; i < 2 * READS; i++) {
-      int secret = from + random.nextInt(to - from);
-      for (int turn = 0; turn < 2; turn++) {
-        int which = (i + turn) % 2;
-        long startNanos = System.nanoTime();
-        Optional<byte[]> value = (which == 0 ? live : past).read(secret);
-        elapsedNanos[which] += i < READS ? 0 : System.nanoTime() - startNanos;
-        if (value.isEmpty()) {
-          throw new IllegalStateException("a secret is missing");
-        }
-      }
-    }
-    print(name + "-live-nanos", elapsedNanos[0] / READS);
-    print(name + "-past-nanos", elapsedNanos[1] / READS);
   }
 
   private static long cpuNanos() {

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * The input of {@code spike bench replay}: Raft entries in a file, as a leader would have batched them: a cluster's
+ * The input of {@code bench.sh replay}: Raft entries in a file, as a leader would have batched them: a cluster's
  * first entries, then secrets with one version each.
  */
 final class SyntheticRaftLog {
@@ -75,11 +75,6 @@ final class SyntheticRaftLog {
   /** The number of leading secrets that are rewritten at the end. */
   static int rewrittenCount(int secrets) {
     return Math.min(500, secrets / 8);
-  }
-
-  /** The log time taken to write this many secrets, in nanoseconds. */
-  static long logDurationNanos(int secrets) {
-    return secrets / BATCH_SIZE * BATCH_INTERVAL_NANOS;
   }
 
   private static final class Writer {

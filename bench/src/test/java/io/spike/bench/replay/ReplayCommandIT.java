@@ -32,7 +32,7 @@ class ReplayCommandIT {
     assertThat(replay.call()).isZero();
     assertThat(out.toString()).contains("300 secrets of 64 bytes in 16 tenants, 354 entries")
         .contains("Raft log replay (decide", "event log replay (evolve", "snapshot", "unseal", "resident",
-            "bytes in the store", "as of a timestamp", "written since")
+            "bytes in the store")
         .doesNotContain(" 0 entries/s", "NaN", " 0 bytes", "0.00 GiB");
     try (Stream<Path> left = Files.list(directory)) {
       assertThat(left).isEmpty();

@@ -46,7 +46,7 @@ class CompletionTest {
 
   @ParameterizedTest(name = "spike {0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      ''                    | secret access policy auth cipher audit incident tenant tenancy mount config operator context init login logout whoami apply export run watch why status ui bootstrap completion version dev bench nexus keeper sync rotator
+      ''                    | secret access policy auth cipher audit incident tenant tenancy mount config operator context init login logout whoami apply export run watch why status ui bootstrap completion version dev nexus keeper sync rotator
       se                    | secret
       secret ''             | put patch get list find search diff rollback copy move delete undelete destroy rotate rotation metadata
       secret un             | undelete

@@ -36,11 +36,8 @@ final class PatchedGrpc implements RpcType {
 
       @Override
       public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        // The benchmark's baseline runs plain Ratis with the same settings and a state machine of its own.
-        return server.getStateMachine() instanceof ReplicaStateMachine
-            ? new FollowerAppender(server, state, follower,
-                parameters.getNonNull(COMMIT_DEMAND_KEY, CommitDemand.class), Transport.history(parameters))
-            : super.newLogAppender(server, state, follower);
+        return new FollowerAppender(server, state, follower,
+            parameters.getNonNull(COMMIT_DEMAND_KEY, CommitDemand.class), Transport.history(parameters));
       }
     };
   }
