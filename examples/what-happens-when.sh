@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Injects a failure into a temporary cluster while clients write, and reports failed writes and the longest pause.
-# Each scenario takes a minute or two. See "Failure scenarios" in docs/operations/troubleshooting.md.
+# Each scenario takes a minute or two. See "Failure handling" in docs/reference/cluster.md.
 #
 # Usage: examples/what-happens-when.sh SCENARIO...      or 'all'
 #   leader-killed      Send SIGKILL to the leader.

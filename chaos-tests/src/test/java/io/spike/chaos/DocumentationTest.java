@@ -70,8 +70,8 @@ class DocumentationTest {
 
   @Test
   void recoveryPagesDoNotAdviseBootstrap() {
-    assertThat(List.of("operations/outage.md", "operations/troubleshooting.md", "operations/runbooks.md",
-        "operations/backups.md", "operations/members.md"))
+    assertThat(List.of("operations/outage.md", "operations/runbooks.md", "operations/backups.md",
+        "operations/members.md"))
         .allSatisfy(page -> assertThat(ROOT.resolve("docs").resolve(page)).content().doesNotContain("spike bootstrap",
             "bootstrap.force"));
   }

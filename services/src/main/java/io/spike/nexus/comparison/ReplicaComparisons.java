@@ -289,7 +289,7 @@ public final class ReplicaComparisons {
     Dispute before = disputes.get(comparedItem);
     disputes.put(comparedItem, new Dispute(point.index(), before == null ? message : before.message));
     if (before == null) {
-      LOG.error("{}; no node will be fenced, see docs/operations/troubleshooting.md", message);
+      LOG.error("{}; no node will be fenced, see docs/operations/outage.md#replicas-differ", message);
     }
   }
 
