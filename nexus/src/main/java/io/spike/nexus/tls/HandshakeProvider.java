@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A security provider for the steps of a TLS handshake that use no long-term private key: key exchange with X25519 or
- * P-256, and verification of P-256 signatures. Signing, other curves and the algorithm name {@code X25519}, which HPKE
- * uses, stay with the JDK.
+ * P-256, and verification of P-256 signatures. Signing, other curves and the algorithm name {@code X25519} stay with
+ * the JDK.
  */
 public final class HandshakeProvider extends Provider {
 
