@@ -73,52 +73,27 @@ final class SvidResponse {
   }
 
   private void parse(byte[] message) throws IOException {
-    ProtoReader in = new ProtoReader(message, 0, message.length);
-    while (in.next()) {
-      if (in.field() == 1) {
-        if (offers.size() == MAX_SVIDS) {
-          throw new IOException("the response contains more than " + MAX_SVIDS + " SVIDs");
-        }
-        offers.add(parseOfferedSvid(in.message()));
-      } else if (in.field() == 3) {
-        parseFederatedBundle(in.message());
+    ProtobufFields<IOException> fields = ProtobufFields.read(message, WorkloadApi::malformedResponse);
+    for (ProtobufFields<IOException> svid : fields.messages(1)) {
+      if (offers.size() == MAX_SVIDS) {
+        throw new IOException("the response contains more than " + MAX_SVIDS + " SVIDs");
       }
+      offers.add(parseOfferedSvid(svid));
+    }
+    for (ProtobufFields<IOException> entry : fields.messages(3)) {
+      addFederatedBundle(entry.text(1), entry.content(2));
     }
   }
 
-  private static OfferedSvid parseOfferedSvid(ProtoReader in) throws IOException {
-    String id = "";
-    byte[] chain = new byte[0];
-    byte[] key = chain;
-    byte[] bundle = chain;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> id = in.string();
-        case 2 -> chain = in.bytes();
-        case 3 -> key = in.bytes();
-        case 4 -> bundle = in.bytes();
-        default -> {
-          // A hint, or a field from a later release.
-        }
-      }
-    }
+  private static OfferedSvid parseOfferedSvid(ProtobufFields<IOException> svid) throws IOException {
     try {
-      return new OfferedSvid(SpiffeId.parse(id), chain, key, bundle);
+      return new OfferedSvid(SpiffeId.parse(svid.text(1)), svid.content(2), svid.content(3), svid.content(4));
     } catch (IllegalArgumentException e) {
       throw new IOException("the response contains a malformed SPIFFE ID: " + e.getMessage(), e);
     }
   }
 
-  private void parseFederatedBundle(ProtoReader in) throws IOException {
-    String trustDomain = "";
-    byte[] bundle = new byte[0];
-    while (in.next()) {
-      if (in.field() == 1) {
-        trustDomain = in.string();
-      } else if (in.field() == 2) {
-        bundle = in.bytes();
-      }
-    }
+  private void addFederatedBundle(String trustDomain, byte[] bundle) throws IOException {
     String name = trustDomain.startsWith("spiffe://") ? trustDomain.substring("spiffe://".length()) : trustDomain;
     if (!SpiffeId.isTrustDomain(name)) {
       throw new IOException("the response contains a bundle for the malformed trust domain '" + name + "'");

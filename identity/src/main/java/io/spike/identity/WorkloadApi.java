@@ -113,14 +113,11 @@ public final class WorkloadApi {
     writeStringField(request, 1, audience);
     writeStringField(request, 2, svid);
     try (GrpcCall call = GrpcCall.open(socket, VALIDATE_JWT_SVID, SECURITY_HEADER, request.toByteArray(), deadline)) {
-      byte[] response = nextMessage(call, deadline);
-      ProtoReader in = new ProtoReader(response, 0, response.length);
-      while (in.next()) {
-        if (in.field() == 1) {
-          return SpiffeId.parse(in.string());
-        }
+      String id = ProtobufFields.read(nextMessage(call, deadline), WorkloadApi::malformedResponse).text(1);
+      if (id.isEmpty()) {
+        throw new PeerRefusedException("the Workload API returned no SPIFFE ID for the JWT-SVID");
       }
-      throw new PeerRefusedException("the Workload API returned no SPIFFE ID for the JWT-SVID");
+      return SpiffeId.parse(id);
     } catch (GrpcStatusException e) {
       if (e.status() == GrpcStatusException.INVALID_ARGUMENT) {
         throw new PeerRefusedException("the JWT-SVID is invalid", e);
@@ -129,6 +126,10 @@ public final class WorkloadApi {
     } catch (IllegalArgumentException e) {
       throw new PeerRefusedException("the Workload API returned a malformed SPIFFE ID for the JWT-SVID", e);
     }
+  }
+
+  static IOException malformedResponse() {
+    return new IOException("the response is not a valid protobuf message");
   }
 
   /** Writes a protobuf string field. */

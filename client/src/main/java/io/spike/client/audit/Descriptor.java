@@ -1,5 +1,7 @@
 package io.spike.client.audit;
 
+import io.spike.identity.ProtobufFields;
+
 /**
  * The payload of a log entry that records who did what and why (payload number 1). Absent fields are empty.
  *
@@ -17,7 +19,7 @@ record Descriptor(String actor, String path, String policy, String reason, Strin
 
   /** Parses the protobuf message, skipping unknown fields. */
   static Descriptor read(byte[] message) throws UnprovenException {
-    ProtobufFields fields = ProtobufFields.read(message);
+    ProtobufFields<UnprovenException> fields = ProtobufFields.read(message, UnprovenException::malformedPayload);
     return new Descriptor(fields.text(1), fields.text(2), fields.text(3), fields.text(4), fields.text(5),
         fields.text(6), fields.text(7), fields.text(8));
   }

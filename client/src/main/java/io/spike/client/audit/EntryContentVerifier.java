@@ -4,6 +4,7 @@ import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditBundle.OpenedPart;
 import io.spike.api.AuditSpan;
 import io.spike.client.audit.SpanVerifier.Numbered;
+import io.spike.identity.ProtobufFields;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +116,8 @@ final class EntryContentVerifier {
           "the access records do not match entry " + sequence + ": one is missing or was modified");
     }
     for (int i = 0; i < section.records().size(); i++) {
-      ProtobufFields fields = ProtobufFields.read(section.records().get(i));
+      ProtobufFields<UnprovenException> fields = ProtobufFields.read(section.records().get(i),
+          UnprovenException::malformedPayload);
       records.add(new Numbered(sequence, section.ordinal(i),
           new AuditRecord(entryRecord.time(), section.tenant(), entryRecord.kind(), 0, fields.text(1), fields.text(3),
               fields.text(4), fields.text(8), fields.text(5), fields.text(2)),

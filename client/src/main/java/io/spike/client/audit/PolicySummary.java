@@ -1,5 +1,6 @@
 package io.spike.client.audit;
 
+import io.spike.identity.ProtobufFields;
 import java.util.List;
 
 /** Renders a policy as readable text from the value payload of its entry; see docs/reference/verify.md, section "Parts". */
@@ -16,10 +17,10 @@ final class PolicySummary {
   private PolicySummary() {}
 
   static String of(byte[] value) throws UnprovenException {
-    ProtobufFields outer = ProtobufFields.read(value);
-    ProtobufFields text = ProtobufFields.read(outer.content(2));
+    ProtobufFields<UnprovenException> outer = ProtobufFields.read(value, UnprovenException::malformedPayload);
+    ProtobufFields<UnprovenException> text = ProtobufFields.read(outer.content(2), UnprovenException::malformedPayload);
     byte[] permissions = text.content(3);
-    if (outer.numbers().getOrDefault(1L, 0L) != POLICY_ENCODING || permissions.length == 0) {
+    if (outer.number(1) != POLICY_ENCODING || permissions.length == 0) {
       throw new UnprovenException("a policy's text is malformed");
     }
     List<String> exclusions = text.texts(5);
@@ -35,6 +36,6 @@ final class PolicySummary {
     }
     return "lets " + text.text(1) + " " + permissionNames + " at " + text.text(2)
         + (exclusions.isEmpty() ? "" : " except " + String.join(" and ", exclusions))
-        + (text.numbers().getOrDefault(4L, 0L) == TENANT_RELATIVE ? " inside the tenant" : "");
+        + (text.number(4) == TENANT_RELATIVE ? " inside the tenant" : "");
   }
 }

@@ -3,6 +3,7 @@ package io.spike.client.audit;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
 import io.spike.api.AuditTarget;
+import io.spike.identity.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +69,9 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     List<SpanRecord> records = new ArrayList<>();
     for (int i = 0; i < section.records().size(); i++) {
       if (section.records().get(i).length > 0) {
-        ProtobufFields fields = ProtobufFields.read(section.records().get(i));
-        long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
+        ProtobufFields<UnprovenException> fields = ProtobufFields.read(section.records().get(i),
+            UnprovenException::malformedPayload);
+        long lastRequestTime = fields.number(11);
         String target = isFormat3 && section.tenant() == 0
             ? AuditTarget.ofAccess(fields.text(1), fields.text(13), fields.text(4), fields.text(2), fields.text(3))
             : targetTenantOf(section.tenant(), fields.text(2), fields.text(3));
@@ -79,7 +81,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
             false,
             fields.text(4),
             fields.text(8), section.node(), fields.text(6).isEmpty() ? null : fields.text(6),
-            lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12),
+            lastRequestTime == 0 ? fields.number(7) : lastRequestTime, fields.text(12),
             fields.text(13)));
       }
     }

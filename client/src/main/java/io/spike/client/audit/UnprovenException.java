@@ -11,4 +11,8 @@ public final class UnprovenException extends Exception {
   UnprovenException(String message) {
     super(message, null, false, false);
   }
+
+  static UnprovenException malformedPayload() {
+    return new UnprovenException("the entry's disclosed payload is malformed");
+  }
 }
