@@ -11,7 +11,7 @@ const { readEnvFile } = await import(`data:text/javascript;base64,${source.toStr
 /** @param {string} text */
 function read(text, encoding = "UTF-8") {
   const bytes = Buffer.from(text, encoding === "UTF-8" ? "utf8" : encoding === "ISO-8859-1" ? "latin1" : "utf16le");
-  return readEnvFile(new File([encoding === "UTF-16BE" ? bytes.swap16() : bytes], "-"));
+  return readEnvFile(new File([bytes], "-"));
 }
 
 test("results match the CLI's parser", async () => {

@@ -44,11 +44,9 @@ export async function readEnvFile(file: File): Promise<EnvFile> {
 }
 
 function decode(name: string, bytes: Uint8Array): string {
-  const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
-  const encoding = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8";
   let text: string;
   try {
-    text = new TextDecoder(encoding, { fatal: encoding === "utf-8" }).decode(bytes);
+    text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
     const repaired = new TextDecoder().decode(bytes);
     throw syntaxError(name, repaired, repaired.indexOf("\ufffd"), "invalid UTF-8; save the file as UTF-8");

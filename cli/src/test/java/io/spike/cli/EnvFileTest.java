@@ -95,9 +95,7 @@ class EnvFileTest {
     assertThat(read(ORDINARY.replace("\n", "\r\n"))).isEqualTo(expected);
     assertThat(read(ORDINARY.replace("\n", "\r"))).isEqualTo(expected);
     assertThat(read(ORDINARY.strip())).isEqualTo(expected);
-    for (Charset charset : new Charset[]{UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
-      assertThat(read(("\ufeff" + ORDINARY).getBytes(charset))).isEqualTo(expected);
-    }
+    assertThat(read("\ufeff" + ORDINARY.replace("\n", "\r\n"))).isEqualTo(expected);
   }
 
   @Test

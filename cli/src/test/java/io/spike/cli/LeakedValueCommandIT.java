@@ -1,7 +1,7 @@
 package io.spike.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +14,6 @@ import io.spike.cli.line.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -272,13 +271,11 @@ class LeakedValueCommandIT {
   @Test
   void readsFilesAsEditorsSaveThem(@TempDir Path directory) throws IOException {
     pilot.directory = directory;
-    for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-      Files.writeString(directory.resolve("leak.txt"), "\ufeff" + key + "\r\nPORT=5432\r\nTOKEN=" + newKey() + "\r\n",
-          charset);
-      Shell.Result result = run("incident open --value @leak.txt --dry-run", ExitCode.OK);
-      assertThat(result.out()).contains(root + "stripe");
-      assertThat(result.err()).contains("1 possible credential without a match");
-    }
+    Files.writeString(directory.resolve("leak.txt"), "\ufeff" + key + "\r\nPORT=5432\r\nTOKEN=" + newKey() + "\r\n");
+    Shell.Result result = run("incident open --value @leak.txt --dry-run", ExitCode.OK);
+    assertThat(result.out()).contains(root + "stripe");
+    assertThat(result.err()).contains("1 possible credential without a match");
+    assertThat(search(key.getBytes(UTF_16), "", ExitCode.USAGE).err()).contains("save the file as UTF-8");
     assertThat(search(key.getBytes(UTF_16LE), "", ExitCode.USAGE).err()).contains("UTF-8");
     assertThat(search((key + " é").getBytes(ISO_8859_1), "", ExitCode.USAGE).err()).contains("UTF-8");
   }

@@ -1,6 +1,5 @@
 package io.spike.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +39,7 @@ class SopsFileTest {
       "secret put a -", "apply -f -", "policy apply -f -"})
   void encryptedFileIsRejectedBeforeConnecting(String command) {
     for (String file : List.of(DOTENV, JSON, YAML, JSON.replaceAll("\\s", ""))) {
-      for (byte[] saved : List.of(file.getBytes(UTF_8), ("\ufeff" + file.replace("\n", "\r\n")).getBytes(UTF_16LE))) {
+      for (byte[] saved : List.of(file.getBytes(UTF_8), ("\ufeff" + file.replace("\n", "\r\n")).getBytes(UTF_8))) {
         Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
         shell.input = saved;
         Shell.Result result = shell.run(command);

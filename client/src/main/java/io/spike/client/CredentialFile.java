@@ -1,15 +1,12 @@
 package io.spike.client;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.spike.api.platform.Utf8Text;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Reads a JWT or a secret ID from a UTF-8 or UTF-16 file. */
+/** Reads a JWT or a secret ID from a file. */
 final class CredentialFile {
 
   private static final Pattern JWT_OR_SECRET_ID = Pattern
@@ -20,9 +17,11 @@ final class CredentialFile {
   /** @param kind what errors call the content */
   static String read(Path file, String kind) {
     String subject = "the " + kind + " file '" + file + "'";
-    byte[] bytes;
+    String text;
     try {
-      bytes = Files.readAllBytes(file);
+      text = Utf8Text.read(file).strip();
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw SpikeException.unavailable(subject + ", " + e.getMessage(), e);
     } catch (IOException e) {
       // The cause would reveal the name too.
       if (JWT_OR_SECRET_ID.matcher(file.toString()).matches())
@@ -30,8 +29,6 @@ final class CredentialFile {
             new IOException(e.getClass().getSimpleName()));
       throw SpikeException.unavailable(subject + " cannot be read (" + e.getClass().getSimpleName() + ")", e);
     }
-    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xff) >= 0xfe;
-    String text = new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\ufeff", "").strip();
     if (text.isEmpty())
       throw SpikeException.unavailable(subject + " is empty", new EOFException());
     return text;

@@ -1,7 +1,6 @@
 package io.spike.client;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -205,7 +204,7 @@ class TokenClientTest {
     for (Reply refusal : List.of(renewedUntil(now.plusSeconds(900)), INVALID_TOKEN, Reply.error(400, "api_bad_request"),
         Reply.notReady(Reason.FROZEN))) {
       int next = logins.get() + 1;
-      Files.writeString(directory.resolve("secret-id"), "\ufeffid-" + next + "\r\n", next % 2 == 0 ? UTF_8 : UTF_16LE);
+      Files.writeString(directory.resolve("secret-id"), "\ufeffid-" + next + "\r\n");
       node.script(seen -> isRenewal(seen) ? refusal : newToken());
       now = now.plusSeconds(900);
 
@@ -213,6 +212,12 @@ class TokenClientTest {
       assertThat(node.seen.getLast().body()).contains("\"id-" + next + "\"");
       assertThat(node.seen.getLast().authorization()).isEqualTo("null");
     }
+  }
+
+  @Test
+  void credentialFileInUtf16IsRejected() throws IOException {
+    Path file = Files.writeString(directory.resolve("secret-id"), "\ufeffid-1", UTF_16LE);
+    assertThatThrownBy(() -> CredentialFile.read(file, "secret ID")).hasMessageContaining("save the file as UTF-8");
   }
 
   @Test

@@ -4,10 +4,8 @@ import io.spike.api.GoDuration;
 import io.spike.api.RotationRule;
 import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
-import java.io.ByteArrayInputStream;
+import io.spike.api.platform.Utf8Text;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,9 +35,9 @@ final class TargetsFile {
 
   /** The targets by name. */
   static Map<String, TargetConfig> read(Path file) throws ConfigException {
-    // One read, because a slow parser could join the start of the old file to the end of one that is being saved.
-    try (InputStream in = new ByteArrayInputStream(Files.readAllBytes(file))) {
-      Map<String, Object> root = map(new Load(LoadSettings.builder().build()).loadFromInputStream(in), "the file");
+    try {
+      Map<String, Object> root = map(new Load(LoadSettings.builder().build()).loadFromString(Utf8Text.read(file)),
+          "the file");
       requireOnly(root, "the file", "targets");
       Map<String, TargetConfig> targets = new TreeMap<>();
       for (Map.Entry<String, Object> each : map(root.get("targets"), "targets").entrySet()) {
@@ -55,7 +53,9 @@ final class TargetsFile {
           file + e.getProblemMark().map(mark -> ", line " + (mark.getLine() + 1)).orElse("") + ": "
               + e.getProblem());
     } catch (YamlEngineException _) {
-      throw new ConfigException(file + " is not YAML text; save it as UTF-8");
+      throw new ConfigException(file + " is not YAML text; remove its control characters");
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw new ConfigException(file + ", " + e.getMessage());
     } catch (IOException e) {
       throw new ConfigException("cannot read " + file + " (" + e.getClass().getSimpleName() + ")");
     } catch (ConfigException e) {

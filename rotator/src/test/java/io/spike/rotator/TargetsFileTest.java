@@ -3,15 +3,15 @@ package io.spike.rotator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TargetsFileTest {
 
@@ -25,11 +25,16 @@ class TargetsFileTest {
             shop/db: [shop_a, shop_b] # alternating
       """;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-  void byteOrderMarkAndCrlfAreAccepted(String charset, @TempDir Path home) throws Exception {
-    Path file = Files.writeString(home.resolve("targets.yaml"), "\uFEFF" + VALID.replace("\n", "\r\n"),
-        Charset.forName(charset));
+  @Test
+  void utf16IsRejected(@TempDir Path home) throws Exception {
+    Path file = Files.writeString(home.resolve("targets.yaml"), VALID, StandardCharsets.UTF_16);
+
+    assertThatThrownBy(() -> TargetsFile.read(file)).hasMessageContaining("save the file as UTF-8");
+  }
+
+  @Test
+  void byteOrderMarkAndCrlfAreAccepted(@TempDir Path home) throws Exception {
+    Path file = Files.writeString(home.resolve("targets.yaml"), "\uFEFF" + VALID.replace("\n", "\r\n"));
 
     assertThat(TargetsFile.read(file).get("shop")).isInstanceOfSatisfying(TargetConfig.OfDatabase.class,
         shop -> assertThat(shop.usersByPath()).isEqualTo(Map.of("shop/db", List.of("shop_a", "shop_b"))));

@@ -1,8 +1,8 @@
 package io.spike.api.config;
 
 import io.spike.api.GoDuration;
+import io.spike.api.platform.Utf8Text;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -193,14 +193,15 @@ public final class Sources {
   private static Map<String, String> parseFile(Known known, String file) throws ConfigException {
     List<String> lines;
     try {
-      lines = Files.readAllLines(Path.of(file));
+      lines = Utf8Text.read(Path.of(file)).lines().toList();
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw new ConfigException(file + ", " + e.getMessage());
     } catch (IOException e) {
       throw new ConfigException("cannot read " + FILE_FLAG + " file " + file + ": " + e);
     }
     Map<String, String> values = new HashMap<>();
     for (int number = 1; number <= lines.size(); number++) {
-      // Some editors start a file with a byte order mark.
-      String line = lines.get(number - 1).replaceFirst("^\ufeff", "").strip();
+      String line = lines.get(number - 1).strip();
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }

@@ -1,8 +1,8 @@
 package io.spike.nexus.backup;
 
+import io.spike.api.platform.Utf8Text;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -123,7 +123,9 @@ final class BucketClient {
   private static AwsCredentials readCredentials(Path file) {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file).stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
+      lines = Utf8Text.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw SdkClientException.create("the credentials file " + file + ", " + e.getMessage(), e);
     } catch (IOException e) {
       throw SdkClientException.create("the credentials file " + file + " is missing or unreadable", e);
     }

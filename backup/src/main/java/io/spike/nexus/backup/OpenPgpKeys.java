@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import io.spike.store.metadata.HolderKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -167,8 +166,8 @@ public final class OpenPgpKeys {
     if (file.length > MAX_BYTES) {
       throw new IllegalArgumentException("the key is larger than " + MAX_BYTES + " bytes; use the output of " + EXPORT);
     }
-    // Windows PowerShell saves a command's output as UTF-16.
-    String text = new String(file, file.length > 0 && (file[0] & 0xfe) == 0xfe ? StandardCharsets.UTF_16 : UTF_8);
+    // The file may be binary, so this cannot be strict.
+    String text = new String(file, UTF_8);
     if (text.contains("PRIVATE KEY")) {
       throw new IllegalArgumentException(PRIVATE);
     }
@@ -182,7 +181,7 @@ public final class OpenPgpKeys {
     if (keys.size() != 1 || start != text.lastIndexOf(ARMOR)) {
       throw new IllegalArgumentException(
           (keys.isEmpty() ? "this is not an intact OpenPGP public key" : "there are several keys")
-              + "; use the output of " + EXPORT);
+              + "; use the output of " + EXPORT + ", saved as UTF-8");
     }
     return keys.getFirst();
   }

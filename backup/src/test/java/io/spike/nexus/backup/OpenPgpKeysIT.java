@@ -58,7 +58,8 @@ class OpenPgpKeysIT {
         "Here is my key:\n\n" + armored.indent(2) + "\nRegards,\nAlice\n")) {
       assertThat(read(text.getBytes(UTF_8))).isEqualTo(key);
     }
-    assertThat(read(("\ufeff" + armored).getBytes(StandardCharsets.UTF_16LE))).isEqualTo(key);
+    assertThatThrownBy(() -> read(("\ufeff" + armored).getBytes(StandardCharsets.UTF_16LE)))
+        .hasMessageContaining("saved as UTF-8");
 
     byte[] message = OpenPgpMessages.encrypt(key, "text\n".getBytes(UTF_8));
     assertThat(gpg.decrypt(new String(message, UTF_8))).isEqualTo("text\n");

@@ -1,20 +1,18 @@
 package io.spike.cli.io;
 
 import io.spike.api.Limits;
-import io.spike.api.Utf8;
+import io.spike.api.platform.Utf8Text;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Reads user-written text files: UTF-8 or UTF-16, with any line endings. */
+/** Reads user-written text files: UTF-8, with any line endings. */
 public final class TextFile {
 
   private static final int MAX_BYTES = 2 * Limits.MAX_VALUE_BYTES;
@@ -87,20 +85,14 @@ public final class TextFile {
     return CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
   }
 
-  /** The byte order mark selects the encoding. CR-only line endings become newlines. */
+  /** CR-only line endings become newlines. */
   private static String decode(String name, byte[] bytes) throws CommandException {
-    int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-    Charset charset = first == 0xfffe
-        ? StandardCharsets.UTF_16LE
-        : first == 0xfeff ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
-    String text = new String(bytes, charset);
-    if (charset.equals(StandardCharsets.UTF_8) && Utf8.repair(bytes) != bytes) {
-      int bad = text.indexOf('\ufffd');
-      throw syntaxError(name, text, bad, "invalid UTF-8; save the file as UTF-8");
+    try {
+      String text = Utf8Text.decode(bytes);
+      return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw CommandException.usage(name + ", " + e.getMessage() + ".");
     }
-    if (text.startsWith("\ufeff"))
-      text = text.substring(1);
-    return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
   }
 
   /** An error at a position, with its line number. */

@@ -1,7 +1,7 @@
 package io.spike.cli.line;
 
+import io.spike.api.platform.Utf8Text;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public record ParsedArguments(Command command, Map<Flag, List<String>> values, L
     if (!value.startsWith("@"))
       return value.strip();
     try {
-      return Files.readString(directory.resolve(value.substring(1))).strip();
+      return Utf8Text.read(directory.resolve(value.substring(1))).strip();
     } catch (IOException | InvalidPathException e) {
       throw CommandException
           .usage(name + ": the file '" + value.substring(1) + "' cannot be read: " + e.getMessage() + ".");

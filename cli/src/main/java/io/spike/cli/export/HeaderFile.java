@@ -1,8 +1,8 @@
 package io.spike.cli.export;
 
+import io.spike.api.platform.Utf8Text;
 import java.io.IOException;
 import java.net.http.HttpRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,7 +16,9 @@ record HeaderFile(Path file) {
   void addTo(HttpRequest.Builder request) throws IOException {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file);
+      lines = Utf8Text.read(file).lines().toList();
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw new IOException("the header file '" + file + "', " + e.getMessage(), e);
     } catch (IOException e) {
       throw new IOException("the header file '" + file + "' cannot be read", e);
     }

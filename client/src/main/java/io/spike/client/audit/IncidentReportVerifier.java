@@ -8,6 +8,7 @@ import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentReport;
 import io.spike.api.Position;
+import io.spike.api.platform.Utf8Text;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import java.nio.ByteBuffer;
@@ -30,7 +31,6 @@ public final class IncidentReportVerifier {
 
   private static final byte[] LABEL = "spike/v1/incident-report".getBytes(UTF_8);
   private static final Pattern SIGNATURE = Pattern.compile("<!-- signature ([A-Za-z0-9+/]{86}==) -->\\s*");
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private IncidentReportVerifier() {}
 
@@ -42,7 +42,12 @@ public final class IncidentReportVerifier {
 
   /** Accepts a file whose line ends were converted, or that got a byte order mark, since neither changes what it shows. */
   public static Proven verify(byte[] file, VerifierKey key) throws UnprovenException {
-    String text = new String(file, UTF_8).replaceFirst("^" + BYTE_ORDER_MARK, "").replace("\r\n", "\n");
+    String text;
+    try {
+      text = Utf8Text.decode(file).replace("\r\n", "\n");
+    } catch (Utf8Text.NotUtf8Exception e) {
+      throw new UnprovenException(e.getMessage());
+    }
     int end = text.lastIndexOf("<!-- signature ");
     Matcher signature = SIGNATURE.matcher(text.substring(Math.max(0, end)));
     if (!signature.matches()) {
