@@ -56,7 +56,7 @@ final class Status extends ClusterVerb {
     return client -> {
       ClusterAnswer cluster = client.cluster();
       StatusProblems problems = StatusProblems.of(cluster, client.credentials(), Instant.now()).withPolicyNames(client);
-      new Renderer(console.out(), format, Renderer.Style.GO)
+      new Renderer(console.out(), format)
           .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster.withProblems(problems.all()))), () -> {
             problems.print(console.out());
             printTable(console.out(), cluster);

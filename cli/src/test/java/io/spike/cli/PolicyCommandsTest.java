@@ -124,8 +124,8 @@ class PolicyCommandsTest {
         spiffeidpattern: ^spiffe://a/.*$
         pathpattern: ^db/.*$
         permissions:
-            - read
-            - write
+        - read
+        - write
         createdat: 2026-01-02T03:04:05.6Z
         updatedat: 2026-01-02T03:05:00Z
         idregex: null

@@ -34,16 +34,12 @@ class RendererTest {
       "\u00e4", "\033", "{", "|");
 
   @Test
-  void yamlIndentationFollowsStyle() {
+  void yamlIsIndentedByTwoSpaces() {
     Fields document = new Fields().add("at", Instant.EPOCH).add("nodes",
         List.of(new Fields().add("use", Map.of("n", 1)).add("none", null)));
 
     assertThat(print(Format.YAML, Style.DEFAULT, document))
         .isEqualTo("at: 1970-01-01T00:00:00Z\nnodes:\n- use:\n    \"n\": 1\n  none: null\n");
-    assertThat(print(Format.YAML, Style.INDENTED_LISTS, document))
-        .endsWith("nodes:\n  - use:\n      \"n\": 1\n    none: null\n");
-    assertThat(print(Format.YAML, Style.GO, document))
-        .endsWith("nodes:\n    - use:\n          \"n\": 1\n      none: null\n");
   }
 
   @ParameterizedTest

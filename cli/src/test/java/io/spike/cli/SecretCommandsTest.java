@@ -123,32 +123,32 @@ class SecretCommandsTest {
                 """, "{'path':'a'}"),
         arguments("secret metadata get a -f yaml", DETAILS, TWO_VERSIONS, """
             versions:
-                1:
-                    createdtime: 2026-01-02T03:04:05.6Z
-                    version: 1
-                    deletedtime: 2026-01-02T03:05:00Z
-                    state: deleted
-                    restorable: true
-                    writtenby: spiffe://a/b
-                    keys:
-                        - k
-                        - x y
-                2:
-                    createdtime: 2026-01-02T03:04:06Z
-                    version: 2
-                    deletedtime: null
-                    state: live
-                    restorable: false
-                    writtenby: spiffe://a/b
-                    keys:
-                        - k
+              1:
+                createdtime: 2026-01-02T03:04:05.6Z
+                version: 1
+                deletedtime: 2026-01-02T03:05:00Z
+                state: deleted
+                restorable: true
+                writtenby: spiffe://a/b
+                keys:
+                - k
+                - x y
+              2:
+                createdtime: 2026-01-02T03:04:06Z
+                version: 2
+                deletedtime: null
+                state: live
+                restorable: false
+                writtenby: spiffe://a/b
+                keys:
+                - k
             metadata:
-                currentversion: 2
-                oldestversion: 2
-                createdtime: 2026-01-02T03:04:05Z
-                updatedtime: 2026-01-02T03:04:06Z
-                maxversions: 10
-                readtime: 2026-01-02T03:04:07Z
+              currentversion: 2
+              oldestversion: 2
+              createdtime: 2026-01-02T03:04:05Z
+              updatedtime: 2026-01-02T03:04:06Z
+              maxversions: 10
+              readtime: 2026-01-02T03:04:07Z
             """, "{'path':'a'}"));
   }
 
@@ -179,8 +179,8 @@ class SecretCommandsTest {
         "  Expires: 2026-01-02 04:04:06 UTC\n");
     assertThat(shell.run("secret metadata get a -f json").out()).contains("\"casRequired\": true",
         "\"deleteVersionAfter\": \"1h0m0s\"", "\"owner\": \"web\"", "\"expiryTime\": \"2026-01-02T04:04:06Z\"");
-    assertThat(shell.run("secret metadata get a -f yaml").out()).contains("    casrequired: true\n", "1h0m0s",
-        "    custommetadata:\n        owner: web\n", "        expirytime: 2026-01-02T04:04:06Z\n");
+    assertThat(shell.run("secret metadata get a -f yaml").out()).contains("  casrequired: true\n", "1h0m0s",
+        "  custommetadata:\n    owner: web\n", "    expirytime: 2026-01-02T04:04:06Z\n");
   }
 
   @ParameterizedTest(name = "{0} with {1}")
@@ -573,7 +573,7 @@ class SecretCommandsTest {
     assertThat(shell.run("secret get --paths b a -k user -f json").out())
         .isEqualTo("{\n    \"b\": \"x\\ny\",\n    \"a\": \"app\"\n}\n");
     assertThat(shell.run("secret get --paths b a -f yaml").out())
-        .isEqualTo("b:\n    user: |-\n        x\n        y\na:\n    password: <s&c>\n    user: app\n");
+        .isEqualTo("b:\n  user: |-\n    x\n    y\na:\n  password: <s&c>\n  user: app\n");
     assertThat(shell.run("secret get --paths a c"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: Resource not found: c.\n"));
   }

@@ -153,7 +153,7 @@ class StatusCommandTest {
   @Test
   void yamlUsesJsonFieldNames() {
     assertThat(status(" -f yaml", HEALTHY).out()).startsWith("clusterId: 00ff\ninitialized: true\nnodes:\n")
-        .contains("    - name: nexus-2\n", "      reason: no answer within 1 s\n", "position: \"1.42\"\n",
+        .contains("\n- name: nexus-2\n", "\n  reason: no answer within 1 s\n", "position: \"1.42\"\n",
             "leader: nexus-1\n");
   }
 

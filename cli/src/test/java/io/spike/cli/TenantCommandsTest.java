@@ -109,14 +109,14 @@ class TenantCommandsTest {
     assertThat(shell.run("tenant usage acme").out()).endsWith("policies  0\n\n" + table);
     assertDone(shell.run("tenant usage acme --parts -f yaml"), """
         parts:
-          - part: team-a
-            limits:
-              secrets: 10
-              value-bytes: 99
-            use:
-              bytes: 640
-              secrets: 4
-              versions: 5
+        - part: team-a
+          limits:
+            secrets: 10
+            value-bytes: 99
+          use:
+            bytes: 640
+            secrets: 4
+            versions: 5
         """);
     assertThat(shell.run("tenant usage acme --parts -f json").out()).startsWith("{\n  \"parts\": [\n");
   }

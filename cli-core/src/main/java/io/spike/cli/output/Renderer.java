@@ -27,26 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Renderer {
 
-  /** Indentation. New commands use the default; the others preserve released output. */
+  /** The layout of JSON. */
   public enum Style {
-    DEFAULT(2, 2, 0),
-    /** YAML as Go's yaml.v3 indents it. */
-    GO(2, 4, 4),
-    /** Go SPIKE's layout for secret values. JSON is written as bytes, so that no value becomes a string. */
-    SECRET(4, 4, 4),
-    /** YAML lists are indented below their key. */
-    INDENTED_LISTS(2, 2, 2),
-    /** JSON on one line. */
-    COMPACT(0, 2, 0);
+    DEFAULT(2),
+    /** Go SPIKE's layout for secret values. It is written as bytes, so that no value becomes a string. */
+    SECRET(4),
+    /** On one line. */
+    COMPACT(0);
 
-    private final int json;
-    private final int yamlMap;
-    private final int yamlList;
+    private final int indent;
 
-    Style(int json, int yamlMap, int yamlList) {
-      this.json = json;
-      this.yamlMap = yamlMap;
-      this.yamlList = yamlList;
+    Style(int indent) {
+      this.indent = indent;
     }
   }
 
@@ -74,8 +66,8 @@ public final class Renderer {
   /** Prints a complete result whose JSON and YAML forms have different fields. */
   public void print(Object json, Object yaml, Runnable text) {
     switch (format) {
-      case JSON -> printJson(json, style.json);
-      case YAML -> out.print(new YamlText(style.yamlMap, style.yamlList).document(yaml));
+      case JSON -> printJson(json, style.indent);
+      case YAML -> out.print(YamlText.of(yaml));
       case HUMAN, CSV -> text.run();
     }
   }
@@ -92,8 +84,8 @@ public final class Renderer {
   /** Prints one element of a list as it arrives; {@link #endList} completes the list. */
   public void printListElement(Object document, Runnable text) {
     if (format == Format.JSON) {
-      String json = "\n" + new String(JsonText.indented(json(document), style.json), UTF_8);
-      out.print((listStarted ? "," : "[") + json.replace("\n", "\n" + " ".repeat(style.json)));
+      String json = "\n" + new String(JsonText.indented(json(document), style.indent), UTF_8);
+      out.print((listStarted ? "," : "[") + json.replace("\n", "\n" + " ".repeat(style.indent)));
     } else {
       print(List.of(document), text);
     }
@@ -130,9 +122,8 @@ public final class Renderer {
     return write(new JsonOutput(), document).finish();
   }
 
-  /** Returns a document as YAML in the default style. */
   public static String yaml(Object document) {
-    return new YamlText(Style.DEFAULT.yamlMap, Style.DEFAULT.yamlList).document(document);
+    return YamlText.of(document);
   }
 
   private void printJson(Object document, int indent) {

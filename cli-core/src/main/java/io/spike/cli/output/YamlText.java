@@ -5,60 +5,80 @@ import io.spike.api.SecretValues;
 import io.spike.api.wire.RawJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Present;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.DocumentEndEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceEndEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.events.StreamStartEvent;
+import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Writes the documents of {@link Renderer} as YAML. Strings are quoted as by Go's {@code yaml.v3}: only where needed. */
+/** Writes the documents of {@link Renderer} as YAML that readers of versions 1.1 and 1.2 agree on. */
 final class YamlText {
 
-  private static final Pattern PLAIN = Pattern
-      .compile("[A-Za-z0-9_./$^()+<;][A-Za-z0-9_./$^()+ @=~;<>!%&*|?\\\\:-]*+");
-  /** Plain scalars that would be parsed as another type. */
+  /** Has no comma or bracket, so that the result is also safe inside a flow collection. */
+  private static final Pattern PLAIN = Pattern.compile("[\\w./$^()+<;][\\w./$^()+ @=~;<>!%&*|?\\\\:-]*+");
+  /** What YAML 1.1 or 1.2 reads as another type. The library knows only 1.2. */
   private static final Pattern NON_STRING_SCALAR = Pattern
-      .compile("(?i)<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|[-+]?\\.inf"
-          + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?|0b[01_]+|0o?[0-7_]+|0x[0-9a-f_]+"
-          + "|[0-9]+(:[0-5]?[0-9])+(\\.[0-9]*)?|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?");
+      .compile("(?i)|<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?"
+          + "|[-+]?(\\.inf|(\\d[\\d_]*(\\.[\\d_]*)?|\\.[\\d_]+)(e[-+]?\\d+)?|0b[01_]+|0o?[0-7_]+|0x[\\da-f_]+"
+          + "|\\d+(:[0-5]?\\d)+(\\.\\d*)?)");
+  /** Lines of printable ASCII that start with text; sops corrupts other literal blocks. */
+  private static final Pattern BLOCK = Pattern.compile("[!-~][ -~]*+\\n[ -~\\n]*+");
 
-  private static final int MIN_BLOCK_INDENT = 4;
+  private YamlText() {}
 
-  private final StringBuilder yaml = new StringBuilder();
-  private final int mapIndent;
-  private final int listIndent;
-
-  /** For one document. The indents are those of a map and of a list below a key. */
-  YamlText(int mapIndent, int listIndent) {
-    this.mapIndent = mapIndent;
-    this.listIndent = listIndent;
+  static String of(Object document) {
+    List<Event> events = new ArrayList<>();
+    events.add(new StreamStartEvent());
+    events.add(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+    addEvents(document, events);
+    events.add(new DocumentEndEvent(false));
+    events.add(new StreamEndEvent());
+    String yaml = emit(events, true);
+    // The library escapes invisible characters, such as bidirectional controls, only together with all other Unicode.
+    return Printable.lines(yaml).equals(yaml) ? yaml : emit(events, false);
   }
 
-  String document(Object document) {
-    write(unwrap(document), 0, 0);
-    return yaml.toString();
+  private static String emit(List<Event> events, boolean allowsUnicode) {
+    return new Present(DumpSettings.builder().setSplitLines(false).setUseUnicodeEncoding(allowsUnicode).build())
+        .emitToString(events.iterator());
   }
 
-  /** Continues the current line. A map or list is aligned at {@code column}; a scalar belongs to the key or hyphen at {@code parentColumn}. */
-  private void write(@Nullable Object value, int column, int parentColumn) {
-    String indent = "";
-    if (value instanceof Map<?, ?> map && !map.isEmpty()) {
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        Object field = unwrap(entry.getValue());
-        boolean list = field instanceof List<?> elements && !elements.isEmpty();
-        boolean nested = list || (field instanceof Map<?, ?> fields && !fields.isEmpty());
-        int childColumn = column + (list ? listIndent : mapIndent);
-        yaml.append(indent).append(key(entry.getKey())).append(nested ? ":\n" + " ".repeat(childColumn) : ": ");
-        write(field, childColumn, column);
-        indent = " ".repeat(column);
+  private static void addEvents(@Nullable Object value, List<Event> events) {
+    switch (unwrap(value)) {
+      case Map<?, ?> map -> {
+        events.add(new MappingStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+        map.forEach((key, member) -> {
+          addEvents(key, events);
+          addEvents(member, events);
+        });
+        events.add(new MappingEndEvent());
       }
-    } else if (value instanceof List<?> list && !list.isEmpty()) {
-      for (Object element : list) {
-        yaml.append(indent).append("- ");
-        write(unwrap(element), column + 2, column);
-        indent = " ".repeat(column);
+      case List<?> list -> {
+        events.add(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+        list.forEach(element -> addEvents(element, events));
+        events.add(new SequenceEndEvent());
       }
-    } else {
-      yaml.append(scalar(value, Math.max(MIN_BLOCK_INDENT, parentColumn + mapIndent))).append('\n');
+      case null -> events.add(scalar("null", ScalarStyle.PLAIN));
+      case RawJson literal -> events.add(scalar(literal.text(), ScalarStyle.PLAIN));
+      case Number _,Boolean _,Instant _ -> events.add(scalar(Renderer.text(value), ScalarStyle.PLAIN));
+      case Object text -> events.add(scalar(text.toString(), styleOf(text.toString())));
     }
   }
 
@@ -75,75 +95,18 @@ final class YamlText {
     };
   }
 
-  /** A block scalar cannot be a key. */
-  private static String key(@Nullable Object key) {
-    return key instanceof String text && isBlock(text) ? doubleQuoted(text) : scalar(key, 0);
+  /** The library falls back to quotes if the text does not fit the style. */
+  private static ScalarStyle styleOf(String text) {
+    if (BLOCK.matcher(text).matches())
+      return ScalarStyle.LITERAL;
+    if (NON_STRING_SCALAR.matcher(text).matches() || text.codePoints().anyMatch(Printable::needsEscape))
+      return ScalarStyle.DOUBLE_QUOTED;
+    return PLAIN.matcher(text).matches() ? ScalarStyle.PLAIN : ScalarStyle.SINGLE_QUOTED;
   }
 
-  private static String scalar(@Nullable Object value, int blockIndent) {
-    return switch (value) {
-      case null -> "null";
-      case Map<?, ?> _ -> "{}";
-      case List<?> _ -> "[]";
-      case RawJson literal -> literal.text();
-      case Number _,Boolean _,Instant _ -> Renderer.text(value);
-      default -> string(value.toString(), blockIndent);
-    };
-  }
-
-  private static String string(String value, int blockIndent) {
-    if (NON_STRING_SCALAR.matcher(value).matches())
-      return doubleQuoted(value);
-    if (PLAIN.matcher(value).matches() && !value.endsWith(" ") && !value.endsWith(":") && !value.contains(": "))
-      return value;
-    if (isBlock(value))
-      return block(value, " ".repeat(blockIndent));
-    boolean printable = value.codePoints().allMatch(c -> c < 0xd800 && !Printable.needsEscape(c));
-    return printable && !value.isEmpty() ? "'" + value.replace("'", "''") + "'" : doubleQuoted(value);
-  }
-
-  /** Whether this is multi-line printable text that a literal block preserves. */
-  private static boolean isBlock(String value) {
-    return value.indexOf('\n') > 0 && value.charAt(0) != ' '
-        && value.chars().allMatch(c -> c == '\n' || c >= 0x20 && c < 0x7f) && !value.contains(" \n");
-  }
-
-  private static String block(String value, String indent) {
-    String body = value;
-    String chomping = "-";
-    if (value.endsWith("\n\n")) {
-      chomping = "+";
-      body = value.substring(0, value.length() - 1);
-    } else if (value.endsWith("\n")) {
-      chomping = "";
-      body = value.substring(0, value.length() - 1);
-    }
-    StringBuilder text = new StringBuilder("|").append(chomping);
-    for (String line : body.split("\n", -1)) {
-      text.append('\n');
-      if (!line.isEmpty())
-        text.append(indent).append(line);
-    }
-    return text.toString();
-  }
-
-  private static String doubleQuoted(String value) {
-    StringBuilder text = new StringBuilder("\"");
-    for (int c : value.codePoints().toArray()) {
-      switch (c) {
-        case '"', '\\' -> text.append('\\').append((char) c);
-        case '\n' -> text.append("\\n");
-        case '\r' -> text.append("\\r");
-        case '\t' -> text.append("\\t");
-        default -> {
-          if (Printable.needsEscape(c) || c == 0xfffe || c == 0xffff) {
-            text.append(String.format(c > 0xffff ? "\\U%08x" : c > 0x9f || c == 0x85 ? "\\u%04x" : "\\x%02x", c));
-          } else {
-            text.appendCodePoint(c);
-          }
-        }
-      }
-    }
-    return text.append('"').toString();
+  /** The tag is never written, but without one an empty string would count as an empty document. */
+  private static Event scalar(String text, ScalarStyle style) {
+    return new ScalarEvent(Optional.empty(), Optional.of(Tag.STR.getValue()), new ImplicitTuple(true, true), text,
+        style);
   }
 }

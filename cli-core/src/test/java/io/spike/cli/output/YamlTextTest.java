@@ -17,7 +17,8 @@ class YamlTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"true", "No", "null", "123", "-1.5", "0x1f", "1e3", "2026-01-02", ".inf", "12:30:45", "y"})
+  @ValueSource(strings = {"true", "No", "null", "123", "-1.5", "0x1f", "1e3", "2026-01-02", ".inf", "12:30:45", "y",
+      "no", "off", "0123", "1_000", "+0x1f"})
   void textResemblingOtherTypesIsDoubleQuoted(String text) {
     assertThat(Renderer.yaml(text)).isEqualTo("\"" + text + "\"\n");
   }
@@ -30,6 +31,8 @@ class YamlTextTest {
       it's     | 'it''s'
       {a}      | '{a}'
       *a       | '*a'
+      a,b      | 'a,b'
+      ~        | '~'
       """)
   void yamlSyntaxIsSingleQuoted(String text, String yaml) {
     assertThat(Renderer.yaml(text)).isEqualTo(yaml + "\n");
@@ -46,7 +49,7 @@ class YamlTextTest {
 
   @Test
   void multiLineTextUsesBlockScalar() {
-    assertThat(Renderer.yaml("a\nb")).isEqualTo("|-\n    a\n    b\n");
-    assertThat(Renderer.yaml(Map.of("k", "a\n\nb\n"))).isEqualTo("k: |\n    a\n\n    b\n");
+    assertThat(Renderer.yaml("a\nb")).isEqualTo("|-\n  a\n  b\n");
+    assertThat(Renderer.yaml(Map.of("k", "a\n\nb\n"))).isEqualTo("k: |\n  a\n\n  b\n");
   }
 }

@@ -62,7 +62,7 @@ public final class PolicyGet extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, PolicyDetails policy) {
     RawJson json = RawJson.of(PolicyCodecs.ANSWER.encode(new PolicyAnswer(policy, null)));
-    new Renderer(out, format, Renderer.Style.GO).print(json, yaml(policy), () -> {
+    new Renderer(out, format).print(json, yaml(policy), () -> {
       out.print("POLICY DETAILS\n=============\n\nName: " + policy.name() + "\n");
       out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
       policy.excludePatterns().forEach(pattern -> out.print("Exclude Pattern: " + pattern + "\n"));

@@ -53,7 +53,7 @@ public final class PolicyList extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, List<PolicyDetails> policies) {
     List<Fields> yaml = policies.stream().map(PolicyGet::yaml).toList();
-    new Renderer(out, format, Renderer.Style.GO).print(RawJson.of(PolicyCodecs.list(policies)), yaml, () -> {
+    new Renderer(out, format).print(RawJson.of(PolicyCodecs.list(policies)), yaml, () -> {
       if (policies.isEmpty()) {
         out.print("No policies found.\n");
         return;

@@ -97,7 +97,7 @@ public final class SecretMetadataGet extends ClusterVerb {
     List<Version> versions = details.versions().reversed();
     // Go's YAML package lowercases field names.
     Fields yaml = document(details, oldestVersion, name -> name.toLowerCase(Locale.ROOT));
-    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldestVersion, name -> name), yaml,
+    new Renderer(out, format).print(document(details, oldestVersion, name -> name), yaml,
         () -> printText(out, details, versions, oldestVersion, now));
   }
 

@@ -20,7 +20,7 @@ final class ScopeUsagePrinter {
 
   static void print(PrintStream out, Format format, List<Part> scopes) {
     RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(scopes, null)));
-    new Renderer(out, format, Renderer.Style.INDENTED_LISTS).print(json, () -> {
+    new Renderer(out, format).print(json, () -> {
       Table table = new Table("SCOPE", "RESOURCE", "USED", "LIMIT");
       for (Part scope : scopes) {
         for (TenantLimit limit : TenantLimit.values()) {
