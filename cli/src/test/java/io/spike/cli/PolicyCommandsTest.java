@@ -275,10 +275,12 @@ class PolicyCommandsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       name: p~name: q~           | -, line 2: invalid YAML: found duplicate key name
-      name: p~pathPattern: 'x~~  | that starts on line 2
+      name: p~pathPattern: 'x~~  | in what starts on line 2
       {"name": "p",~"a" "b"}     | -, line 2: invalid YAML
-      name: p~x: \1y~            | -, line 2: invalid YAML: control characters are not allowed
+      name: p~x: \1y~            | -, line 2: invalid YAML: a control character must be
       ~~name: p~effect: deny~    | -, line 3: unknown field 'effect'
+      - ~- {name: p,~  x: 1}~    | -, line 2: unknown field 'x'
+      ---~---~<<: {x: 1}~        | -, line 3: unknown field 'x'
       []                         | -: is empty; expected a policy
       """)
   void policyFileErrorNamesLine(String text, String message) {
@@ -291,7 +293,8 @@ class PolicyCommandsTest {
   void invalidFileFailsBeforeConnecting() throws IOException {
     file("p.yaml", "name: p\nspiffeidPattern: \"^spiffe://a\\.b$\"\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: invalid YAML: ");
+        .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: invalid YAML at column ")
+        .contains("backslash in single quotes");
     file("p.yaml", "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
         .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: permissions must be a non-empty list.\n");

@@ -2,18 +2,15 @@ package io.spike.cli.io;
 
 import io.spike.cli.line.CommandException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.constructor.StandardConstructor;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.ReaderException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads the mappings in a YAML or JSON text. Errors name the line and never quote it. */
 public final class YamlFile {
@@ -31,45 +28,57 @@ public final class YamlFile {
    */
   public static List<Mapping> mappings(String file, String text, String what) throws CommandException {
     TextFile.requireDecrypted(file, text);
-    LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(false).setCodePointLimit(Integer.MAX_VALUE)
-        .build();
     List<Mapping> mappings = new ArrayList<>();
-    try {
-      for (Node document : new Compose(settings).composeAllFromString(text)) {
-        for (Node node : document instanceof SequenceNode list ? list.getValue() : List.of(document)) {
-          Object value = new StandardConstructor(settings).constructSingleDocument(Optional.of(node));
-          String location = location(file, node.getStartMark());
-          if (value instanceof Map<?, ?> fields) {
-            mappings.add(new Mapping(location, fields));
-          } else if (value != null) {
-            throw CommandException.usage(location + ": " + what + " must be a map of fields.");
-          }
+    try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(),
+        YamlToJson.convertSettings(file, text))) {
+      while (json.nextToken() != null) {
+        boolean startsDocumentList = json.currentToken() == JsonToken.START_ARRAY
+            && json.streamReadContext().getParent().inRoot();
+        if (startsDocumentList || json.currentToken() == JsonToken.END_ARRAY)
+          continue;
+        String location = location(file, json);
+        Object value = readValue(file, json);
+        if (value instanceof Map<?, ?> fields) {
+          mappings.add(new Mapping(location, fields));
+        } else if (value != null) {
+          throw CommandException.usage(location + ": " + what + " must be a map of fields.");
         }
       }
-    } catch (MarkedYamlEngineException e) {
-      throw syntaxError(file, e);
-    } catch (ReaderException e) {
-      throw TextFile.syntaxError(file, text, text.indexOf(e.getCodePoint()),
-          "invalid YAML: control characters are not allowed");
-    } catch (YamlEngineException e) {
-      throw CommandException
-          .usage(file + ": invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse("") + ".");
+    } catch (StreamConstraintsException _) {
+      throw CommandException.usage(file + ": a name, string or number is too long, or the nesting is too deep.");
     }
     if (mappings.isEmpty())
       throw CommandException.usage(file + ": is empty; expected " + what + ".");
     return mappings;
   }
 
-  /** An unclosed quote or bracket is noticed far below the mistake, so the start of the construct is named too. */
-  private static CommandException syntaxError(String file, MarkedYamlEngineException e) {
-    int line = e.getProblemMark().map(Mark::getLine).orElse(-1);
-    String start = e.getContextMark().filter(mark -> mark.getLine() != line && e.getContext() != null)
-        .map(mark -> " (" + e.getContext() + " that starts on line " + (mark.getLine() + 1) + ")").orElse("");
-    return CommandException
-        .usage(location(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
+  private static @Nullable Object readValue(String file, JsonParser json) throws CommandException {
+    return switch (json.currentToken()) {
+      case START_OBJECT -> {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
+          if (fields.containsKey(name))
+            throw CommandException.usage(location(file, json) + ": invalid YAML: found duplicate key " + name + ".");
+          json.nextToken();
+          fields.put(name, readValue(file, json));
+        }
+        yield fields;
+      }
+      case START_ARRAY -> {
+        List<@Nullable Object> elements = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+          elements.add(readValue(file, json));
+        }
+        yield elements;
+      }
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getNumberValue();
+      case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
+      case VALUE_NULL -> null;
+      default -> json.getString();
+    };
   }
 
-  private static String location(String file, Optional<Mark> mark) {
-    return file + mark.map(at -> ", line " + (at.getLine() + 1)).orElse("");
+  private static String location(String file, JsonParser json) {
+    return file + ", line " + json.currentTokenLocation().getLineNr();
   }
 }

@@ -115,10 +115,6 @@ final class JsonWalker {
     return new CommandException(ExitCode.USAGE, "Nothing was changed: the file is invalid.", errors);
   }
 
-  static String atLine(String file, int line, String message) {
-    return file + ", line " + line + ": " + message + ".";
-  }
-
   /** What the file's syntax calls an object. */
   String objectTerm() {
     return isYaml ? "a mapping" : "a JSON object";
@@ -204,7 +200,7 @@ final class JsonWalker {
 
   private void error(int line, String message) {
     if (++errorCount <= MAX_REPORTED)
-      errorMessages.add(atLine(file, line, message));
+      errorMessages.add(file + ", line " + line + ": " + message + ".");
   }
 
   int errorCount() {

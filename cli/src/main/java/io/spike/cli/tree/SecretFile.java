@@ -1,7 +1,9 @@
 package io.spike.cli.tree;
 
 import io.spike.cli.io.TextFile;
+import io.spike.cli.io.YamlToJson;
 import io.spike.cli.line.CommandException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -17,7 +19,7 @@ final class SecretFile {
     if (content.isBlank())
       throw CommandException.usage("Nothing was changed: " + name + " is empty; check the command that produced it.");
     boolean isYaml = !JSON_START.matcher(content).lookingAt();
-    String text = isYaml ? YamlToJson.convert(name, content) : content;
+    String text = isYaml ? toJson(name, content) : content;
     // In JSON, a value that is itself a sops file cannot be taken for this file's metadata. A dotenv file is a scalar.
     TextFile.requireDecrypted(name, JSON_START.matcher(text).lookingAt() ? text : content);
     JsonWalker json = new JsonWalker(name, text, isYaml);
@@ -27,5 +29,13 @@ final class SecretFile {
     return isFolder
         ? new FolderReader(json, fields.getOrDefault(SecretTree.FOLDER, "")).read()
         : new TreeReader(json).read();
+  }
+
+  private static String toJson(String name, String yaml) throws CommandException {
+    try {
+      return YamlToJson.convertSecrets(name, yaml);
+    } catch (CommandException e) {
+      throw JsonWalker.invalidFileError(List.of(String.valueOf(e.getMessage())));
+    }
   }
 }

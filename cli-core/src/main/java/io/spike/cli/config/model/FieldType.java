@@ -68,9 +68,6 @@ public sealed interface FieldType
     public Object normalize(String path, @Nullable Object value) throws CommandException {
       if (value instanceof Boolean toggle)
         return toggle;
-      // Booleans in every version of YAML, but strings in the JSON schema that the parser uses.
-      if (value instanceof String text && text.matches("True|TRUE|False|FALSE"))
-        return Boolean.valueOf(text);
       throw CommandException.usage(path + " must be true or false.");
     }
 

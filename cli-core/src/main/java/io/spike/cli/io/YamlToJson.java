@@ -1,4 +1,4 @@
-package io.spike.cli.tree;
+package io.spike.cli.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,12 +30,13 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Converts a YAML document to JSON that has every key on its original line, so that one reader validates both. It works
+ * Converts YAML to JSON that has every key on its original line, so that one reader validates both. It works
  * on the parser's events, which keep the digits of numbers. The library's messages quote the input and are never shown.
  */
-final class YamlToJson {
+public final class YamlToJson {
 
   private static final int MAX_DEPTH = 200;
+  private static final int MAX_COPIED_MIB = 64;
   /** The library copies the scalar that it is scanning each time it refills its buffer. */
   private static final int MAX_BUFFER_CHARS = 1 << 20;
   private static final String STANDARD_TAG = "tag:yaml.org,2002:";
@@ -49,6 +50,7 @@ final class YamlToJson {
 
   private final String file;
   private final String text;
+  private final boolean holdsSecrets;
   private final Iterator<Event> events;
   private final StringBuilder json = new StringBuilder();
   /** The JSON of each anchored node, on one line. */
@@ -58,16 +60,25 @@ final class YamlToJson {
   private int jsonLine = 1;
   private long copiedChars;
 
-  private YamlToJson(String file, String text) {
+  private YamlToJson(String file, String text, boolean holdsSecrets) {
     this.file = file;
     this.text = text;
+    this.holdsSecrets = holdsSecrets;
     this.events = new Parse(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE)
         .setBufferSize(Math.min(text.length() + 2, MAX_BUFFER_CHARS)).build()).parseString(text).iterator();
   }
 
-  /** Empty if there is no document. Throws at the first error, calling the text {@code file}. */
-  static String convert(String file, String text) throws CommandException {
-    return new YamlToJson(file, text).convertStream();
+  /**
+   * Converts at most one document, in which every key has a value. Throws at the first error, calling the text
+   * {@code file}.
+   */
+  public static String convertSecrets(String file, String text) throws CommandException {
+    return new YamlToJson(file, text, true).convertStream();
+  }
+
+  /** Returns one JSON value for each document that is not empty. A missing value is null. */
+  static String convertSettings(String file, String text) throws CommandException {
+    return new YamlToJson(file, text, false).convertStream();
   }
 
   private String convertStream() throws CommandException {
@@ -94,7 +105,7 @@ final class YamlToJson {
   private void writeDocument(Event root) throws CommandException {
     if (root instanceof ScalarEvent scalar && isMissing(scalar))
       return;
-    if (!json.isEmpty())
+    if (holdsSecrets && !json.isEmpty())
       throw error("a second YAML document starts here; apply each document as a file of its own");
     advanceLine();
     writeNode(root, 0);
@@ -127,8 +138,8 @@ final class YamlToJson {
   /** A few lines of nested aliases can expand to gigabytes. */
   private String countCopy(String copy) throws CommandException {
     copiedChars += copy.length();
-    if (copiedChars > SecretTree.MAX_BYTES)
-      throw error("anchors and aliases expand to more than " + SecretTree.MAX_MIB + " MiB");
+    if (copiedChars > MAX_COPIED_MIB << 20)
+      throw error("anchors and aliases expand to more than " + MAX_COPIED_MIB + " MiB");
     return copy;
   }
 
@@ -145,6 +156,7 @@ final class YamlToJson {
     for (Event element = next(); !(element instanceof CollectionEndEvent); element = next()) {
       json.append(separator);
       separator = ",";
+      advanceLine();
       writeNode(element, depth + 1);
     }
     json.append(']');
@@ -217,9 +229,9 @@ final class YamlToJson {
 
   private void writeScalar(ScalarEvent scalar) throws CommandException {
     // YAML reads it as null, but it is usually a password that was taken for a comment or an anchor.
-    if (isMissing(scalar))
+    if (holdsSecrets && isMissing(scalar))
       throw error("a value is missing; write \"\", {} or null, and " + QUOTE_ADVICE + "'#' or '&'");
-    String value = scalar.getValue();
+    String value = isMissing(scalar) ? "null" : scalar.getValue();
     String type = scalar.isPlain() || scalar.getTag().isPresent() ? typeOf(value) : "str";
     String tag = scalar.getTag().orElse(STANDARD_TAG + type);
     if (STRING_TAGS.contains(tag)) {
@@ -281,11 +293,16 @@ final class YamlToJson {
     int column = e.getProblemMark().map(Mark::getColumn).orElse(0) + 1;
     String start = e.getContextMark().map(mark -> mark.getLine() + 1).filter(first -> first != line)
         .map(first -> ", in what starts on line " + first).orElse("");
-    boolean hasTab = text.lines().skip(line - 1L).findFirst().orElse("").contains("\t");
-    return error("invalid YAML at column " + column + start
-        + (hasTab
-            ? "; use spaces instead of tabs"
-            : "; check the indentation, and quote text with special characters"));
+    return error("invalid YAML at column " + column + start + "; "
+        + adviceFor(text.lines().skip(line - 1L).findFirst().orElse("")));
+  }
+
+  private static String adviceFor(String invalidLine) {
+    if (invalidLine.contains("\t"))
+      return "use spaces instead of tabs";
+    return invalidLine.contains("\\")
+        ? "check the indentation, and put text with a backslash in single quotes"
+        : "check the indentation, and quote text with special characters";
   }
 
   private CommandException errorAt(int position, String message) {
@@ -294,6 +311,6 @@ final class YamlToJson {
   }
 
   private CommandException error(String message) {
-    return JsonWalker.invalidFileError(List.of(JsonWalker.atLine(file, line, message)));
+    return CommandException.usage(file + ", line " + line + ": " + message + ".");
   }
 }
