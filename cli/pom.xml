@@ -24,6 +24,8 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <!-- Tests run the development Workload API server, which needs the optional dependencies of identity. -->
     <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>test</scope></dependency>

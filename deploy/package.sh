@@ -115,9 +115,9 @@ make_client() {
   local stage=$to/$name
   rm -rf "$stage"
   mkdir -p "$stage"/{bin,lib}
-  jars=$(tr : '\n' < "$dist/lean.classpath" | grep -v '^lib/spike-dev-')
+  sed 's|:lib/spike-dev-[^:]*||' "$dist/lean.classpath" > "$stage/lean.classpath"
+  jars=$(tr : '\n' < "$stage/lean.classpath")
   (cd "$dist" && xargs -I {} cp {} "$stage/lib" <<< "$jars")
-  paste -s -d : - <<< "$jars" > "$stage/lean.classpath"
   cp "$dist/lean.flags" "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
   cp "$root/spike" "$stage/bin"
   add_notices "$stage"

@@ -20,6 +20,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,4 +1,3 @@
-// Follows LineDiff.java.
 import { isString, toText } from "./json";
 
 /** Bounds time and memory. Beyond it, equal lines between the first and the last difference may count as changed. */

@@ -73,4 +73,10 @@ class ArchitectureTest {
           "io.spike.identity.http..",
           "io.spike.identity.dev..", "org.eclipse..", "io.spiffe..", "io.grpc..", "org.bouncycastle..", "ch.qos..",
           "org.rocksdb..", "org.apache.ratis..");
+
+  /** The launcher adds these libraries only for login and secret diff. */
+  @ArchTest
+  static final ArchRule ONLY_LOGIN_AND_DIFF_NEED_THE_EXTRA_LIBRARIES = noClasses().that()
+      .haveNameNotMatching(".*\\.(OidcProvider|BrowserFlow|DeviceFlow|CallbackServer|LineDiff)(\\$.*)?").should()
+      .dependOnClassesThat().resideInAnyPackage("com.nimbusds..", "net.minidev..", "com.github.difflib..");
 }

@@ -20,12 +20,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class FinishDistribution {
 
-  /** The artifacts in {@code lean.classpath}, in order. */
+  /** The artifacts in the first line of {@code lean.classpath}, in order. */
   private static final List<String> CLI_ARTIFACTS = List.of("spike-cli", "spike-cli-core", "spike-client",
       "spike-identity",
       "spike-api", "jackson-core", "slf4j-api", "snakeyaml-engine", "re2j", "spike-importers", "spike-console",
       // Help and completion include the subcommands of spike dev.
       "spike-dev");
+
+  /**
+   * The second line of {@code lean.classpath}, which only {@code login} and {@code secret diff} get. Every jar on the
+   * class path slows a command down, because the JVM opens them all when it looks for service providers.
+   */
+  private static final List<String> EXTRA_ARTIFACTS = List.of("oauth2-oidc-sdk", "nimbus-jose-jwt", "content-type",
+      "lang-tag", "json-smart", "accessors-smart", "asm", "java-diff-utils");
 
   private static final String NO_CACHES = "--no-caches";
   private static final String DEFER_CACHES = "--defer-caches";
@@ -43,9 +50,10 @@ public final class FinishDistribution {
     Logger log = LoggerFactory.getLogger(FinishDistribution.class);
     Path dist = Path.of(args[0]).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    List<Path> jars = cliJars(dist);
+    List<Path> jars = findJars(CLI_ARTIFACTS, dist);
     Files.writeString(dist.resolve("java"), java + "\n");
-    Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n");
+    Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n"
+        + classPath(findJars(EXTRA_ARTIFACTS, dist).stream().map(dist::relativize)) + "\n");
     Path pending = dist.resolve("caches-pending");
     Files.deleteIfExists(pending);
     if (List.of(args).contains(DEFER_CACHES))
@@ -80,9 +88,9 @@ public final class FinishDistribution {
     }
   }
 
-  private static List<Path> cliJars(Path dist) throws IOException {
+  private static List<Path> findJars(List<String> artifacts, Path dist) throws IOException {
     List<Path> jars = new ArrayList<>();
-    for (String artifact : CLI_ARTIFACTS) {
+    for (String artifact : artifacts) {
       jars.add(findJar(artifact, dist.resolve("lib")));
     }
     return jars;

@@ -36,7 +36,7 @@ final class PodProgram {
         pod 'cat > /tmp/tests.jar' < '%s'
         pod 'cat > /tmp/assertj.jar' < '%s'
         pod 'cd /opt/spike && exec runtime/bin/java @lean.flags -XX:AOTCache=spike.aot \
-          -cp "$(< lean.classpath):/tmp/tests.jar:/tmp/assertj.jar" %s %s'
+          -cp "$(head -n 1 lean.classpath):/tmp/tests.jar:/tmp/assertj.jar" %s %s'
         """.formatted(pod, jarFile, sourceOf(Assertions.class), main.getName().replace("$", "\\$"), arguments));
   }
 

@@ -1,15 +1,19 @@
 package io.spike.cli.secret;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.patch.AbstractDelta;
 import io.spike.api.wire.RawJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the lines that differ between two texts. The console's {@code line-diff.ts} does the same. */
+/** Finds the lines that differ between two texts. */
 final class LineDiff {
 
-  /** Bounds time and memory. Beyond it, equal lines between the first and the last difference may count as changed. */
-  private static final long MAX_LINE_PAIRS = 4_000_000;
+  /** Bounds time and memory, which grow with its square. Beyond it, all lines count as changed. */
+  private static final int MAX_CHANGED_LINES = 4_000;
 
   private LineDiff() {}
 
@@ -32,46 +36,36 @@ final class LineDiff {
   }
 
   static List<ChangedLine> compare(List<String> before, List<String> after) {
-    int shorter = Math.min(before.size(), after.size());
-    int head = 0;
-    while (head < shorter && before.get(head).equals(after.get(head)))
-      head++;
-    int tail = 0;
-    while (head + tail < shorter && before.reversed().get(tail).equals(after.reversed().get(tail)))
-      tail++;
-    return align(before.subList(head, before.size() - tail), after.subList(head, after.size() - tail), head + 1);
-  }
-
-  private static List<ChangedLine> align(List<String> before, List<String> after, int firstNumber) {
-    int[][] common = (long) before.size() * after.size() > MAX_LINE_PAIRS ? null : commonLengths(before, after);
     List<ChangedLine> changed = new ArrayList<>();
-    int i = 0;
-    int j = 0;
-    while (i < before.size() || j < after.size()) {
-      if (i < before.size() && j < after.size() && before.get(i).equals(after.get(j))) {
-        i++;
-        j++;
-      } else if (i < before.size() && (j == after.size() || common == null || common[i + 1][j] >= common[i][j + 1])) {
-        changed.add(new ChangedLine(false, firstNumber + i, before.get(i)));
-        i++;
-      } else {
-        changed.add(new ChangedLine(true, firstNumber + j, after.get(j)));
-        j++;
+    try {
+      for (AbstractDelta<String> delta : DiffUtils.diff(before, after, new ChangeLimit()).getDeltas()) {
+        addLines(changed, false, delta.getSource().getPosition(), delta.getSource().getLines());
+        addLines(changed, true, delta.getTarget().getPosition(), delta.getTarget().getLines());
       }
+    } catch (CancellationException _) {
+      addLines(changed, false, 0, before);
+      addLines(changed, true, 0, after);
     }
     return changed;
   }
 
-  /** The length of the longest common subsequence for each pair of suffixes. */
-  private static int[][] commonLengths(List<String> before, List<String> after) {
-    int[][] lengths = new int[before.size() + 1][after.size() + 1];
-    for (int i = before.size() - 1; i >= 0; i--) {
-      for (int j = after.size() - 1; j >= 0; j--) {
-        lengths[i][j] = before.get(i).equals(after.get(j))
-            ? lengths[i + 1][j + 1] + 1
-            : Math.max(lengths[i + 1][j], lengths[i][j + 1]);
-      }
+  private static void addLines(List<ChangedLine> changed, boolean isAdded, int offset, List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      changed.add(new ChangedLine(isAdded, offset + i + 1, lines.get(i)));
     }
-    return lengths;
+  }
+
+  private static final class ChangeLimit implements DiffAlgorithmListener {
+    @Override
+    public void diffStart() {}
+
+    @Override
+    public void diffStep(int changedLines, int max) {
+      if (changedLines > MAX_CHANGED_LINES)
+        throw new CancellationException();
+    }
+
+    @Override
+    public void diffEnd() {}
   }
 }
