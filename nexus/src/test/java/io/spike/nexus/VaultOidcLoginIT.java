@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.spike.api.Pkce;
 import io.spike.api.Routes;
 import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
@@ -172,7 +174,8 @@ class VaultOidcLoginIT {
     Map<String, String> form = parse(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     Map<String, String> signIn = CODES.remove(form.getOrDefault("code", ""));
     if (signIn == null || !REDIRECT.equals(form.get("redirect_uri"))
-        || !Pkce.challenge(form.getOrDefault("code_verifier", "")).equals(signIn.get("code_challenge"))) {
+        || !CodeChallenge.compute(CodeChallengeMethod.S256, new CodeVerifier(form.get("code_verifier"))).getValue()
+            .equals(signIn.get("code_challenge"))) {
       respond(exchange, "{'error':'invalid_grant'}");
       return;
     }

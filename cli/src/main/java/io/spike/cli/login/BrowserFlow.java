@@ -1,21 +1,29 @@
 package io.spike.cli.login;
 
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import io.spike.api.MixUpDefense;
-import io.spike.api.Pkce;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import java.net.URI;
-import java.security.SecureRandom;
-import java.util.Base64;
-import java.util.Map;
+import java.text.ParseException;
 
 /**
  * Gets an ID token for {@code spike login} through the OAuth authorization code grant with PKCE (RFC 7636) and a
  * loopback redirect (RFC 8252).
  */
 final class BrowserFlow {
-
-  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
   private BrowserFlow() {}
 
@@ -33,10 +41,12 @@ final class BrowserFlow {
       throws CommandException, InterruptedException {
     URI tokenEndpoint = provider.endpoint("token_endpoint");
     Authorization granted = authorize(provider, port, openBrowser, console);
-    String idToken = provider.post(tokenEndpoint, Map.of("grant_type", "authorization_code", "code", granted.code,
-        "redirect_uri", granted.redirectUri.toString(), "code_verifier", granted.verifier)).requireSuccess()
-        .require("id_token");
-    if (!Pkce.challenge(granted.verifier).equals(nonceOf(idToken)))
+    CodeVerifier verifier = new CodeVerifier(granted.verifier);
+    AuthorizationGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(granted.code), granted.redirectUri,
+        verifier);
+    String idToken = provider
+        .post(new TokenRequest.Builder(tokenEndpoint, provider.clientId(), grant).build().toHTTPRequest()).idToken();
+    if (!hasNonce(idToken, nonceFor(verifier)))
       throw OidcProvider.providerError("its ID token does not have the nonce of this login");
     return idToken;
   }
@@ -44,20 +54,17 @@ final class BrowserFlow {
   static Authorization authorize(OidcProvider provider, int port, boolean openBrowser, Console console)
       throws CommandException, InterruptedException {
     URI authorizationEndpoint = provider.endpoint("authorization_endpoint");
-    String state = randomToken();
-    String verifier = randomToken();
-    // So that Nexus can check the nonce too, if it redeems the code.
-    String nonce = Pkce.challenge(verifier);
+    State state = new State();
+    CodeVerifier verifier = new CodeVerifier();
     boolean needsIssuerSpecificUri = provider.isUntrusted() && !provider.supportsIssParameter();
     String path = needsIssuerSpecificUri
         ? "/" + MixUpDefense.redirectSegment(provider.issuer())
         : CallbackServer.DEFAULT_PATH;
-    try (CallbackServer callback = CallbackServer.start(port, path, state)) {
-      String url = authorizationEndpoint + (authorizationEndpoint.getRawQuery() == null ? "?" : "&")
-          + provider.encodeForm(Map.of("response_type", "code",
-              "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce,
-              "code_challenge",
-              Pkce.challenge(verifier), "code_challenge_method", "S256"));
+    try (CallbackServer callback = CallbackServer.start(port, path, state.getValue())) {
+      URI redirectUri = URI.create(callback.uri());
+      String url = new AuthenticationRequest.Builder(ResponseType.CODE, provider.scope(), provider.clientId(),
+          redirectUri).endpointURI(authorizationEndpoint).state(state).nonce(nonceFor(verifier))
+          .codeChallenge(verifier, CodeChallengeMethod.S256).build().toURI().toString();
       console.err().println("To log in, open this URL in a browser on this machine"
           + (provider.isUntrusted() || provider.isConfidential()
               ? ":"
@@ -67,33 +74,31 @@ final class BrowserFlow {
         console.err().println("The provider must allow the redirect URI " + callback.uri() + ".");
       if (openBrowser)
         Browser.open(url, console);
-      CallbackServer.Redirect received = callback.await();
-      OAuthResponse redirect = received.response();
+      CallbackServer.Redirect redirect = callback.await();
       String iss = redirect.get("iss");
-      if (!MixUpDefense.accepts(provider.issuer(), provider.isUntrusted(), iss, received.path()))
+      if (!MixUpDefense.accepts(provider.issuer(), provider.isUntrusted(), iss, redirect.path()))
         throw OidcProvider.providerError((iss.isEmpty()
             ? "the redirect does not name its issuer and may be from another one"
             : "the redirect came from another issuer, '" + iss + "'")
             + ", so its code was not used; tell the cluster's administrator");
-      return new Authorization(redirect.requireSuccess().require("code"), verifier, iss, URI.create(callback.uri()));
+      OidcProvider.requireNoError("its redirect", ErrorObject.parse(redirect.parameters()));
+      if (redirect.get("code").isBlank())
+        throw OidcProvider.providerError("its redirect has no code");
+      return new Authorization(redirect.get("code"), verifier.getValue(), iss, redirectUri);
     }
   }
 
-  /** The ID token's nonce, unverified. The server verifies the signature and all other claims. */
-  private static String nonceOf(String idToken) {
-    String[] parts = idToken.split("\\.", -1);
+  /** The challenge, so that Nexus can check the nonce too if it redeems the code. */
+  private static Nonce nonceFor(CodeVerifier verifier) {
+    return new Nonce(CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue());
+  }
+
+  /** The server verifies the signature and all other claims. */
+  private static boolean hasNonce(String idToken, Nonce nonce) {
     try {
-      return parts.length == 3
-          ? OAuthResponse.fromJson("", 0, Base64.getUrlDecoder().decode(parts[1])).get("nonce")
-          : "";
-    } catch (IllegalArgumentException _) {
-      return "";
+      return nonce.getValue().equals(SignedJWT.parse(idToken).getJWTClaimsSet().getClaim("nonce"));
+    } catch (ParseException _) {
+      return false;
     }
-  }
-
-  static String randomToken() {
-    byte[] bytes = new byte[32];
-    new SecureRandom().nextBytes(bytes);
-    return BASE64.encodeToString(bytes);
   }
 }

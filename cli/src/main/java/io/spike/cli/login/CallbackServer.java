@@ -2,6 +2,7 @@ package io.spike.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.cli.line.CommandException;
@@ -9,9 +10,11 @@ import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +35,19 @@ final class CallbackServer implements AutoCloseable {
   private final BlockingQueue<Redirect> redirects = new ArrayBlockingQueue<>(1);
 
   /** @param path where it arrived, which need not be the path that was requested */
-  record Redirect(String path, OAuthResponse response) {}
+  record Redirect(String path, Map<String, List<String>> parameters) {
+
+    /** Empty if it is missing. A repeated one matches nothing, so an iss in the redirect URI cannot hide another. */
+    String get(String name) {
+      return String.join(" ", parameters.getOrDefault(name, List.of()));
+    }
+
+    /** Omits the code. */
+    @Override
+    public String toString() {
+      return "Redirect[" + path + "]";
+    }
+  }
 
   private CallbackServer(HttpServer server, String path, String state) {
     this.server = server;
@@ -67,8 +82,8 @@ final class CallbackServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    OAuthResponse redirect = OAuthResponse
-        .fromQuery(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
+    URI target = exchange.getRequestURI();
+    Redirect redirect = new Redirect(target.getRawPath(), URLUtils.parseParameters(target.getRawQuery()));
     boolean expected = MessageDigest.isEqual(state, redirect.get("state").getBytes(UTF_8));
     byte[] page = (expected
         ? "You can close this page. 'spike login' shows the result in your terminal.\n"
@@ -80,7 +95,7 @@ final class CallbackServer implements AutoCloseable {
       exchange.getResponseBody().write(page);
     } finally {
       if (expected) {
-        var _ = redirects.offer(new Redirect(exchange.getRequestURI().getRawPath(), redirect));
+        var _ = redirects.offer(redirect);
       }
     }
   }

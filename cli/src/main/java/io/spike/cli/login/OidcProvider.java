@@ -2,6 +2,15 @@ package io.spike.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.MixUpDefense;
 import io.spike.cli.command.Console;
@@ -12,21 +21,17 @@ import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import net.minidev.json.JSONObject;
 
 /** An OpenID Connect provider, as a public client sees it. Redirects are not followed. */
 final class OidcProvider implements AutoCloseable {
@@ -36,9 +41,39 @@ final class OidcProvider implements AutoCloseable {
 
   private final HttpClient client;
   private final LoginOptionsAnswer settings;
-  private final OAuthResponse metadata;
+  private final JSONObject metadata;
 
-  private OidcProvider(HttpClient client, LoginOptionsAnswer settings, OAuthResponse metadata) {
+  /** @param fields empty if the body is not a JSON object */
+  record Response(URI source, int status, JSONObject fields) {
+
+    /** The OAuth error code; empty if there is none. */
+    String errorCode() {
+      return Objects.toString(ErrorObject.parse(fields).getCode(), "");
+    }
+
+    /** Returns the fields, or throws the provider's error. */
+    JSONObject requireSuccess() throws CommandException {
+      requireNoError(source.toString(), ErrorObject.parse(fields));
+      if (status != 200)
+        throw providerError(source + " responded with status " + status);
+      return fields;
+    }
+
+    /** The library's token response would also require an access token, which Azure AD B2C omits. */
+    String idToken() throws CommandException {
+      if (requireSuccess().get("id_token") instanceof String token && !token.isEmpty())
+        return token;
+      throw providerError(source + " has no id_token");
+    }
+
+    /** Omits the tokens. */
+    @Override
+    public String toString() {
+      return "Response[" + source + "]";
+    }
+  }
+
+  private OidcProvider(HttpClient client, LoginOptionsAnswer settings, JSONObject metadata) {
     this.client = client;
     this.settings = settings;
     this.metadata = metadata;
@@ -59,8 +94,8 @@ final class OidcProvider implements AutoCloseable {
     }
     HttpClient client = builder.build();
     try {
-      OAuthResponse metadata = send(client, HttpRequest.newBuilder(url)).requireSuccess();
-      if (!metadata.get("issuer").equals(settings.issuer()))
+      JSONObject metadata = send(client, HttpRequest.newBuilder(url)).requireSuccess();
+      if (!settings.issuer().equals(metadata.get("issuer")))
         throw providerError(
             "its issuer is '" + metadata.get("issuer") + "', but Nexus expects '" + settings.issuer() + "'");
       return new OidcProvider(client, settings, metadata);
@@ -85,49 +120,48 @@ final class OidcProvider implements AutoCloseable {
   }
 
   boolean supportsIssParameter() {
-    return metadata.get(MixUpDefense.ISS_SUPPORTED).equals("true");
+    return "true".equals(metadata.getAsString(MixUpDefense.ISS_SUPPORTED));
   }
 
-  String scope() {
-    return Stream.concat(Stream.of("openid"), settings.scopes().stream()).distinct().collect(Collectors.joining(" "));
+  ClientID clientId() {
+    return new ClientID(settings.clientId());
   }
 
-  boolean hasEndpoint(String endpoint) {
-    return !metadata.get(endpoint).isEmpty();
+  Scope scope() {
+    Scope scope = new Scope("openid");
+    settings.scopes().forEach(scope::add);
+    return scope;
+  }
+
+  boolean hasEndpoint(String name) {
+    return metadata.get(name) instanceof String url && !url.isEmpty();
   }
 
   /** The URL of an endpoint in the discovery document. */
   URI endpoint(String name) throws CommandException {
-    return secureUrl(name, metadata.require(name));
-  }
-
-  /** Encodes the client ID and {@code parameters} for a query or a form. */
-  String encodeForm(Map<String, String> parameters) {
-    Map<String, String> all = new TreeMap<>(parameters);
-    all.put("client_id", settings.clientId());
-    return all.entrySet().stream().map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
-        .collect(Collectors.joining("&"));
+    if (!hasEndpoint(name))
+      throw providerError("its discovery document has no " + name);
+    return secureUrl(name, metadata.getAsString(name));
   }
 
   /** Returns the response, also if it is an error. */
-  OAuthResponse post(URI endpoint, Map<String, String> parameters) throws CommandException, InterruptedException {
-    Map<String, String> form = new TreeMap<>(parameters);
+  Response post(HTTPRequest request) throws CommandException, InterruptedException {
     if (!settings.clientSecret().isEmpty())
-      form.put("client_secret", settings.clientSecret());
-    return send(client, HttpRequest.newBuilder(endpoint).header("Content-Type", "application/x-www-form-urlencoded")
-        .POST(BodyPublishers.ofString(encodeForm(form))));
+      new ClientSecretPost(clientId(), new Secret(settings.clientSecret())).applyTo(request);
+    return send(client, HttpRequest.newBuilder(request.getURI())
+        .header("Content-Type", "application/x-www-form-urlencoded").POST(BodyPublishers.ofString(request.getBody())));
   }
 
-  private static OAuthResponse send(HttpClient client, HttpRequest.Builder builder)
+  private static Response send(HttpClient client, HttpRequest.Builder builder)
       throws CommandException, InterruptedException {
     HttpRequest request = builder.header("Accept", "application/json").build();
     String reason;
     try {
       // A request's own timeout would not cover the response body.
-      HttpResponse<byte[]> response = client
-          .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES))
+      HttpResponse<String> response = client
+          .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), MAX_RESPONSE_BYTES))
           .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      return OAuthResponse.fromJson(request.uri().toString(), response.statusCode(), response.body());
+      return new Response(request.uri(), response.statusCode(), parseFields(response.body()));
     } catch (ExecutionException e) {
       reason = Objects.requireNonNullElse(Objects.requireNonNullElse(e.getCause(), e).getMessage(), "cannot connect");
     } catch (TimeoutException _) {
@@ -135,6 +169,24 @@ final class OidcProvider implements AutoCloseable {
     }
     throw new CommandException(ExitCode.UNAVAILABLE,
         "The request to the identity provider at " + request.uri() + " failed: " + reason + ".");
+  }
+
+  private static JSONObject parseFields(String body) {
+    try {
+      return JSONObjectUtils.parse(body);
+    } catch (ParseException _) {
+      // Reported as the status or as a missing field. The parser's message could quote a token.
+      return new JSONObject();
+    }
+  }
+
+  static void requireNoError(String source, ErrorObject error) throws CommandException {
+    if (error.getCode() == null || error.getCode().isEmpty())
+      return;
+    String detail = error.getCode() + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")");
+    throw OAuth2Error.ACCESS_DENIED.equals(error)
+        ? new CommandException(ExitCode.DENIED, "The identity provider denied the login: " + detail + ".")
+        : providerError(source + " reported " + detail);
   }
 
   /** Accepts https, and http for a literal loopback host. A name that resolves to loopback now might not later. */

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.MixUpDefense;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.login.CallbackServer.Redirect;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,6 +98,7 @@ class OidcFlowsTest {
       400 {'error':'slow_down'}      | 4 | The code expired
       401 {'error':'invalid_client'} | 1 | reported invalid_client
       200 {'access_token':'s3cret'}  | 1 | has no id_token
+      200 {'id_token':s3cret}        | 1 | has no id_token
       503 down                       | 3 | responded with status 503
       """)
   void deviceFlowFailureReportsCause(String response, int polls, String message) {
@@ -108,7 +112,7 @@ class OidcFlowsTest {
   @Test
   void redirectWithWrongStateIsRejectedAndLoginContinues() throws Exception {
     FutureTask<String> login = browser();
-    OAuthResponse request = authorizationRequest();
+    Redirect request = authorizationRequest();
     String idToken = idToken(request.get("nonce"));
     responses.add("200 {'id_token':'" + idToken + "'}");
 
@@ -125,7 +129,7 @@ class OidcFlowsTest {
       "error=access_denied&error_description=not+today, denied the login: access_denied (not today)", "x, has no code"})
   void badRedirectOrNonceFailsLogin(String query, String message) throws Exception {
     FutureTask<String> login = browser();
-    OAuthResponse request = authorizationRequest();
+    Redirect request = authorizationRequest();
     responses.add("200 {'id_token':'" + idToken("other") + "'}");
 
     redirect(request, query + "&state=" + request.get("state"));
@@ -152,7 +156,7 @@ class OidcFlowsTest {
     sendsIss = claimsIss;
     distrust();
     FutureTask<String> login = browser();
-    OAuthResponse request = authorizationRequest();
+    Redirect request = authorizationRequest();
     responses.add("200 {'id_token':'" + idToken(request.get("nonce")) + "'}");
 
     open(URI.create(request.get("redirect_uri"))
@@ -168,7 +172,7 @@ class OidcFlowsTest {
     sendsIss = withIss;
     distrust();
     FutureTask<String> login = browser();
-    OAuthResponse request = authorizationRequest();
+    Redirect request = authorizationRequest();
     String idToken = idToken(request.get("nonce"));
     responses.add("200 {'id_token':'" + idToken + "'}");
 
@@ -210,13 +214,14 @@ class OidcFlowsTest {
     return login;
   }
 
-  private OAuthResponse authorizationRequest() {
+  private Redirect authorizationRequest() {
     String text = await().pollInterval(Duration.ofMillis(5)).until(() -> err.toString(UTF_8),
         printed -> printed.contains("/auth?") && printed.endsWith("\n"));
-    return OAuthResponse.fromQuery(text.substring(text.indexOf('?') + 1).lines().findFirst().orElseThrow());
+    return new Redirect("",
+        URLUtils.parseParameters(text.substring(text.indexOf('?') + 1).lines().findFirst().orElseThrow()));
   }
 
-  private static int redirect(OAuthResponse request, String query) throws Exception {
+  private static int redirect(Redirect request, String query) throws Exception {
     return open(URI.create(request.get("redirect_uri") + "?" + query));
   }
 
@@ -228,7 +233,7 @@ class OidcFlowsTest {
   }
 
   private static String idToken(String nonce) {
-    return "a."
+    return Base64URL.encode("{\"alg\":\"RS256\"}") + "."
         + Base64.getUrlEncoder().withoutPadding().encodeToString(("{\"nonce\":\"" + nonce + "\"}").getBytes(UTF_8))
         + ".c";
   }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Issuer;
 import io.spike.api.MixUpDefense;
-import io.spike.api.Pkce;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.issuer.IssuerNames;
@@ -73,7 +72,7 @@ public final class LoopbackLogins {
         + encode(role.getBytes(UTF_8)) + "." + encode(redirectUri.getBytes(UTF_8));
     return codeFlow.authorizationUrlFor(issuer, redirectUri,
         claims + "." + mac(Purpose.STATE, issuer, claims, clientNonce),
-        Pkce.challenge(mac(Purpose.VERIFIER, issuer, claims, clientNonce)));
+        mac(Purpose.VERIFIER, issuer, claims, clientNonce));
   }
 
   /** @param iss the redirect's parameter; empty if the client does not pass it on */

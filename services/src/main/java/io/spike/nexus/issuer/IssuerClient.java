@@ -3,6 +3,8 @@ package io.spike.nexus.issuer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import io.spike.api.platform.HttpsProxy;
 import java.io.IOException;
 import java.net.URI;
@@ -86,11 +88,14 @@ final class IssuerClient implements AutoCloseable {
     return response.body();
   }
 
-  /** Returns the response, whatever its status. {@code authorization} is that header's value, or empty. */
-  HttpResponse<String> post(URI url, String form, String authorization) throws IOException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Accept", "application/json")
-        .header("Content-Type", "application/x-www-form-urlencoded").POST(HttpRequest.BodyPublishers.ofString(form));
-    return send((authorization.isEmpty() ? request : request.header("Authorization", authorization)).build());
+  /** Returns the response, whatever its status. */
+  HttpResponse<String> post(TokenRequest tokenRequest) throws IOException {
+    HTTPRequest message = tokenRequest.toHTTPRequest();
+    HttpRequest.Builder request = HttpRequest.newBuilder(tokenRequest.getEndpointURI())
+        .header("Accept", "application/json").header("Content-Type", "application/x-www-form-urlencoded")
+        .POST(HttpRequest.BodyPublishers.ofString(message.getBody()));
+    String authorization = message.getAuthorization();
+    return send((authorization == null ? request : request.header("Authorization", authorization)).build());
   }
 
   private HttpResponse<String> send(HttpRequest request) throws IOException {

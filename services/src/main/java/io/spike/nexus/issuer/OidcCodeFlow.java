@@ -4,10 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
 import io.spike.api.MixUpDefense;
-import io.spike.api.Pkce;
 import io.spike.api.Printable;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
@@ -16,13 +31,9 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.text.ParseException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,20 +76,25 @@ public final class OidcCodeFlow {
     });
   }
 
-  /** The same for a redirect URI that the caller has checked, without a mix-up defense. */
-  public String authorizationUrlFor(Issuer issuer, String redirect, String state, String challenge) throws Failure {
-    return withProvider(issuer, provider -> signInPage(provider, issuer, redirect, state, challenge));
+  /** The same for a redirect URI that the caller has checked and a verifier that it keeps, without a mix-up defense. */
+  public String authorizationUrlFor(Issuer issuer, String redirect, String state, String verifier) throws Failure {
+    return withProvider(issuer,
+        provider -> signInPage(provider, issuer, redirect, state, challengeOf(new CodeVerifier(verifier))));
   }
 
   private static String signInPage(IssuerClient provider, Issuer issuer, String redirect, String state,
       String challenge) throws IOException {
-    URI page = provider.discover("authorization_endpoint");
-    String scope = Stream.concat(Stream.of("openid"), issuer.scopes().stream()).distinct()
-        .collect(Collectors.joining(" "));
-    return page + (page.getRawQuery() == null ? "?" : "&")
-        + formEncode(Map.of("response_type", "code", "client_id", issuer.clientId(), "scope", scope, "redirect_uri",
-            redirect, "state", state, "nonce", challenge, "code_challenge", challenge, "code_challenge_method",
-            "S256"));
+    Scope scope = new Scope("openid");
+    issuer.scopes().forEach(scope::add);
+    // The builder's own method for PKCE needs the verifier, which only the browser has at this point.
+    return new AuthenticationRequest.Builder(ResponseType.CODE, scope, new ClientID(issuer.clientId()),
+        URI.create(redirect)).endpointURI(provider.discover("authorization_endpoint")).state(new State(state))
+        .nonce(new Nonce(challenge)).customParameter("code_challenge", challenge)
+        .customParameter("code_challenge_method", CodeChallengeMethod.S256.getValue()).build().toURI().toString();
+  }
+
+  private static String challengeOf(CodeVerifier verifier) {
+    return CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue();
   }
 
   /** Redeems a code for an ID token, which the caller must verify. */
@@ -93,10 +109,10 @@ public final class OidcCodeFlow {
   /** The same for a login that {@link #authorizationUrlFor} started. */
   public String redeemFor(Issuer issuer, String redirect, String code, String verifier) throws Failure {
     return withProvider(issuer, provider -> {
+      CodeVerifier proof = new CodeVerifier(verifier);
+      AuthorizationGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(code), URI.create(redirect), proof);
       URI endpoint = provider.discover("token_endpoint");
-      HttpResponse<String> response = postAsClient(provider, endpoint, issuer,
-          Map.of("grant_type", "authorization_code", "code", code, "redirect_uri", redirect, "code_verifier",
-              verifier));
+      HttpResponse<String> response = provider.post(tokenRequest(provider, endpoint, issuer, grant).build());
       try {
         Map<String, Object> fields = JSONObjectUtils.parse(response.body());
         if (fields.get("error") instanceof String error && response.statusCode() < 500) {
@@ -105,10 +121,11 @@ public final class OidcCodeFlow {
               + (error.matches("[a-z_]{1,40}") ? " with " + error : "")
               + "; sign in again, and check that the client is public or the issuer has its current secret");
         }
+        // The library's token response would also require an access token, which Azure AD B2C omits.
         if (!(fields.get("id_token") instanceof String idToken)) {
           throw new IOException(endpoint + " responded with status " + response.statusCode() + " and no ID token");
         }
-        if (!Pkce.challenge(verifier).equals(JWTParser.parse(idToken).getJWTClaimsSet().getClaim("nonce"))) {
+        if (!challengeOf(proof).equals(JWTParser.parse(idToken).getJWTClaimsSet().getClaim("nonce"))) {
           throw Failure.badRequest("the ID token does not belong to this login; sign in again");
         }
         return idToken;
@@ -136,21 +153,17 @@ public final class OidcCodeFlow {
   }
 
   /** Uses HTTP Basic, the default of RFC 6749, unless the provider lists only other methods. */
-  private static HttpResponse<String> postAsClient(IssuerClient provider, URI endpoint, Issuer issuer,
-      Map<String, String> parameters) throws IOException {
-    Map<String, String> form = new TreeMap<>(parameters);
-    if (!issuer.clientSecret().isEmpty()) {
-      if (!(provider.metadata().get("token_endpoint_auth_methods_supported") instanceof List<?> methods)
-          || methods.contains("client_secret_basic")) {
-        String client = URLEncoder.encode(issuer.clientId(), UTF_8) + ":"
-            + URLEncoder.encode(issuer.clientSecret(), UTF_8);
-        return provider.post(endpoint, formEncode(form),
-            "Basic " + Base64.getEncoder().encodeToString(client.getBytes(UTF_8)));
-      }
-      form.put("client_secret", issuer.clientSecret());
+  private static TokenRequest.Builder tokenRequest(IssuerClient provider, URI endpoint, Issuer issuer,
+      AuthorizationGrant grant) throws IOException {
+    ClientID client = new ClientID(issuer.clientId());
+    if (issuer.clientSecret().isEmpty()) {
+      return new TokenRequest.Builder(endpoint, client, grant);
     }
-    form.put("client_id", issuer.clientId());
-    return provider.post(endpoint, formEncode(form), "");
+    Secret secret = new Secret(issuer.clientSecret());
+    boolean acceptsBasic = !(provider.metadata().get("token_endpoint_auth_methods_supported") instanceof List<?> methods)
+        || methods.contains("client_secret_basic");
+    return new TokenRequest.Builder(endpoint,
+        acceptsBasic ? new ClientSecretBasic(client, secret) : new ClientSecretPost(client, secret), grant);
   }
 
   /** The description names a wrong registration, but some providers repeat the request's credentials in it. */
@@ -184,16 +197,14 @@ public final class OidcCodeFlow {
     }
     try (IssuerClient provider = new IssuerClient(location)) {
       return step.run(provider);
+    } catch (IllegalArgumentException _) {
+      throw Failure.badRequest("the state, code challenge and code must not be blank, and a code verifier needs 43 to"
+          + " 128 of the characters that RFC 7636 allows; correct the request and sign in again");
     } catch (IOException e) {
       LOG.warn("an interactive login failed: {}", e.getMessage());
       throw Failure.notReady(Reason.TIMEOUT, "cannot reach the identity provider; this node's log has the cause");
     } finally {
       permits.release();
     }
-  }
-
-  private static String formEncode(Map<String, String> parameters) {
-    return new TreeMap<>(parameters).entrySet().stream()
-        .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8)).collect(Collectors.joining("&"));
   }
 }

@@ -11,7 +11,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
 import io.spike.api.MixUpDefense;
-import io.spike.api.Pkce;
 import io.spike.nexus.call.Failure;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +23,10 @@ import org.junit.jupiter.api.Test;
 
 /** Responses that a real provider does not give on request. ConsoleIT logs in at a real one. */
 class OidcCodeFlowTest {
+
+  /** The example of RFC 7636, appendix B. */
+  private static final String VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
+  private static final String CHALLENGE = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
 
   private final OidcCodeFlow flow = new OidcCodeFlow("https://spike.example.org/ui/");
   private final HttpServer provider;
@@ -54,36 +57,45 @@ class OidcCodeFlowTest {
 
   @Test
   void callerCannotInjectAuthorizationUrlParameters() throws Failure {
-    assertThat(flow.authorizationUrl(issuer(url, ""), false, "x&redirect_uri=y", "c")).startsWith(url + "/auth?a=b&")
-        .containsOnlyOnce("&redirect_uri=").contains("redirect_uri=https%3A%2F%2Fspike.example.org%2Fui%2F");
+    assertThat(flow.authorizationUrl(issuer(url, ""), false, "x&redirect_uri=y", "c")).startsWith(url + "/auth?")
+        .contains("a=b", "code_challenge=c", "code_challenge_method=S256", "nonce=c").containsOnlyOnce("redirect_uri=")
+        .contains("redirect_uri=https%3A%2F%2Fspike.example.org%2Fui%2F");
   }
 
   @Test
   void idTokenNonceMustMatchPkceVerifier() throws Failure {
-    String idToken = new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("mine")).build())
+    String idToken = new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", CHALLENGE).build())
         .serialize();
     tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
 
-    assertThat(flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "mine")))
+    assertThat(flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER)))
         .isEqualTo(idToken);
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "other")))
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "x".repeat(43))))
         .hasMessageContaining("does not belong");
+  }
+
+  @Test
+  void shortVerifierIsRejectedWithoutTokenRequest() {
+    assertThatThrownBy(() -> flow.redeemFor(issuer(url, ""), "http://localhost/", "code", "hunter2"))
+        .isInstanceOfSatisfying(Failure.class, failure -> assertThat(failure.code().status()).isEqualTo(400))
+        .hasMessageNotContaining("hunter2");
+    assertThat(tokenRequests).isEmpty();
   }
 
   @Test
   void untrustedProviderWithoutIssuerParameterGetsDedicatedRedirectUri() throws Failure {
     String segment = MixUpDefense.redirectSegment(url);
-    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).contains("%2Fui%2F" + segment + "&");
+    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).containsPattern("%2Fui%2F" + segment + "(&|$)");
 
     sendsIss = true;
-    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).contains("%2Fui%2F&");
+    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).containsPattern("%2Fui%2F(&|$)");
   }
 
   @Test
   void authorizationCodeOfAnotherProviderIsNotSentToUntrustedProvider() throws Failure {
     tokenResponse = "{\"id_token\":\""
-        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("v")).build()).serialize() + "\"}";
+        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", CHALLENGE).build()).serialize() + "\"}";
     String own = MixUpDefense.redirectSegment(url);
     String other = "https://sso.example.org";
 
@@ -96,16 +108,16 @@ class OidcCodeFlowTest {
 
     redeemUntrusted(url, "/ui/");
     redeemUntrusted("", "/ui/" + own);
-    assertThat(tokenRequests).satisfiesExactly(first -> assertThat(first).endsWith("%2Fui%2F"),
-        second -> assertThat(second).endsWith("%2Fui%2F" + own));
+    assertThat(tokenRequests).satisfiesExactly(first -> assertThat(first).containsPattern("%2Fui%2F(&|$)"),
+        second -> assertThat(second).containsPattern("%2Fui%2F" + own + "(&|$)"));
   }
 
   @Test
   void nodeRedeemsLoopbackCodeOnlyForConfidentialClient() throws Failure {
     tokenResponse = "{\"id_token\":\""
-        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("v")).build()).serialize() + "\"}";
+        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", CHALLENGE).build()).serialize() + "\"}";
     OidcCodeFlow withoutConsole = new OidcCodeFlow(null);
-    CodeLoginRequest login = new CodeLoginRequest("", "sso", "", "code", "v", "", "/callback", 8250);
+    CodeLoginRequest login = new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "/callback", 8250);
     assertThatThrownBy(() -> withoutConsole.redeemForIdToken(issuer(url, ""), false, login))
         .hasMessageContaining("confidential");
     withoutConsole.redeemForIdToken(issuer(url, "").withClientSecret("s3cret"), false, login);
@@ -114,7 +126,7 @@ class OidcCodeFlowTest {
   }
 
   private void redeemUntrusted(String iss, String path) throws Failure {
-    flow.redeemForIdToken(issuer(url, ""), true, new CodeLoginRequest("acme", "sso", "", "code", "v", iss, path));
+    flow.redeemForIdToken(issuer(url, ""), true, new CodeLoginRequest("acme", "sso", "", "code", VERIFIER, iss, path));
   }
 
   @Test
@@ -122,14 +134,14 @@ class OidcCodeFlowTest {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER)))
         .hasMessageContaining("invalid_grant")
         .hasMessageNotContaining("private");
 
     tokenStatus = 502;
     tokenResponse = "<html>";
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER)))
         .isInstanceOfSatisfying(Failure.class,
             failure -> assertThat(failure.code().status()).isEqualTo(503));
   }
