@@ -1,6 +1,8 @@
 package io.spike.cli;
 
 import io.spike.cli.command.CommandTable;
+import io.spike.cli.output.Renderer;
+import java.util.Map;
 
 /**
  * The main class of the training run that records the JVM's ahead-of-time (AOT) cache. It loads every command group's
@@ -12,6 +14,8 @@ public final class StartupTraining {
 
   public static void main(String[] arguments) {
     loadAllGroups(CommandTree.TOP_LEVEL);
+    // A read with -f yaml would otherwise load the YAML library from its jar.
+    var _ = Renderer.yaml(Map.of("key", "value"));
     Spike.main(arguments);
   }
 
