@@ -21,7 +21,7 @@ self=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/${BASH_SOURCE[0]##*/}
 root=${self%/examples/*}
 
 spike() { "$root/spike" "$@"; }
-dev() { "$root/spike" dev "$1" --data "$WORK/data" "${@:2}"; }
+dev() { "$root/spike" dev "$1" --data-dir "$WORK/data" "${@:2}"; }
 say() { echo "$(date +%T) $*" >&2; }
 
 await() { # SECONDS COMMAND...: retry the command until it succeeds
@@ -50,7 +50,7 @@ by_hand() { # name, launcher, VARIABLE=value...
   dev stop "$name"
   stop_by_hand "$name"
   # shellcheck disable=SC2016 # expanded by the inner shell
-  setsid "$root/spike" dev as --data "$WORK/data" "spiffe://spike.ist/spike/$role/$name" -- \
+  setsid "$root/spike" dev as --data-dir "$WORK/data" "spiffe://spike.ist/spike/$role/$name" -- \
     bash -c 'echo $$ > "$1"; mapfile -t set < "$2"; exec env -u SPIKE_ADDR -u SPIKE_NEXUS_API_URL "${set[@]}" "${@:5}" "$3" "$4"' \
     - "$WORK/$name.pid" "$WORK/$name.env" "$launcher" "$role" "${@:3}" >> "$WORK/$name.log" 2>&1 &
   await 300 unsealed "$nodes"
@@ -121,7 +121,7 @@ power_gone() {
   for name in "${all[@]}"; do dev start "$name"; done
   say 'all servers restarted without keys'
   for shard in 1 3; do
-    spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/restore -- "$root/spike" operator shards submit < "$WORK/shards/spike.recovery.$shard.txt" >&2
+    spike dev as --data-dir "$WORK/data" spiffe://spike.ist/spike/pilot/role/restore -- "$root/spike" operator shards submit < "$WORK/shards/spike.recovery.$shard.txt" >&2
   done
 }
 
@@ -232,7 +232,7 @@ faketime() { # prints the path of libfaketime
 
 start() { # launcher, flags of 'spike dev'...
   : > "$WORK/out"
-  "$1" dev --data "$WORK/data" "${@:2}" > "$WORK/out" 2>> "$WORK/err" &
+  "$1" dev --data-dir "$WORK/data" "${@:2}" > "$WORK/out" 2>> "$WORK/err" &
   running=$!
   until grep -qx ready "$WORK/out"; do
     kill -0 "$running" 2> /dev/null || { cat "$WORK/err" >&2; exit 2; }
@@ -300,7 +300,7 @@ prepare() {
   eval "$(dev env)"
   await 300 unsealed "$nodes"
   case $1 in
-    power-gone) spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/recover -- "$root/spike" operator shards export --dir "$WORK/shards" >&2 ;;
+    power-gone) spike dev as --data-dir "$WORK/data" spiffe://spike.ist/spike/pilot/role/recover -- "$root/spike" operator shards export --dir "$WORK/shards" >&2 ;;
     clock-ahead)
       echo '+0' > "$WORK/clock"
       # Without the last two variables, every timed wait in the JVM returns at once.

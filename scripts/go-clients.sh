@@ -29,14 +29,14 @@ if [ "${SDK:-}" ]; then
   go mod edit -replace "github.com/spiffe/spike-sdk-go=$(readlink -f "$SDK")" "$work/go.mod"
   build -mod=mod -modfile="$work/go.mod" -tags sdk016 -o "$work/go-sdk-0.16" .
 fi
-"$root/spike" dev --data "$work/data" --port "${PORT:-8443}" > "$work/dev.log" 2>&1 &
+"$root/spike" dev --data-dir "$work/data" --port "${PORT:-8443}" > "$work/dev.log" 2>&1 &
 cluster=$!
 for _ in $(seq 120); do
   ! grep -q '^ready' "$work/dev.log" || break
   sleep 0.5
 done
 grep -q '^ready' "$work/dev.log" || { echo "go-clients.sh: the cluster did not start" >&2; exit 1; }
-eval "$("$root/spike" dev env --data "$work/data")"
+eval "$("$root/spike" dev env --data-dir "$work/data")"
 SPIKE_NEXUS_API_URL=$("$root/spike" status -f json | python3 -c '
 import json, sys
 print(next(n["address"] for n in json.load(sys.stdin)["nodes"] if n["role"] == "follower"))')
@@ -45,7 +45,7 @@ SPIKE_NEXUS_KEEPER_PEERS=$("$root/spike" status -f json | python3 -c '
 import json, sys
 print(",".join(k["address"] for k in json.load(sys.stdin)["keepers"]))')
 export SPIKE_NEXUS_KEEPER_PEERS
-as=("$root/spike" dev as --data "$work/data")
+as=("$root/spike" dev as --data-dir "$work/data")
 pilot=spiffe://spike.ist/spike/pilot/role
 
 # all STATE: waits until every node is in that seal state.

@@ -44,24 +44,24 @@ whole() { status 's["leader"] and all(n["seal"] == "unsealed" for n in s["nodes"
 value() { [ "$(spike secret get acme/db user)" = app ]; }
 
 lose_nodes() {
-  for n in 1 2 3; do spike dev kill --data "$work/data" "nexus-$n" > "$work/out" 2>&1; done
-  for n in 1 2 3; do spike dev start --data "$work/data" "nexus-$n" > "$work/out" 2>&1; done
+  for n in 1 2 3; do spike dev kill --data-dir "$work/data" "nexus-$n" > "$work/out" 2>&1; done
+  for n in 1 2 3; do spike dev start --data-dir "$work/data" "nexus-$n" > "$work/out" 2>&1; done
   within 60 "$1" whole
   value
 }
 
-setsid "$root/spike" dev --data "$work/data" > "$work/dev.log" 2>&1 &
+setsid "$root/spike" dev --data-dir "$work/data" > "$work/dev.log" 2>&1 &
 pids+=($!)
 within 60 'a cluster with Java Keepers is ready' grep -q '^ready' "$work/dev.log"
-eval "$(spike dev env --data "$work/data")"
+eval "$(spike dev env --data-dir "$work/data")"
 spike secret put acme/db user=app > "$work/out"
 
 for n in 1 2 3; do
   port=$(spike status -f json | python3 -c "
 import json, sys
 print(next(k['address'] for k in json.load(sys.stdin)['keepers'] if k['name'] == 'keeper-$n').rsplit(':', 1)[1])")
-  spike dev kill --data "$work/data" "keeper-$n" > "$work/out" 2>&1
-  SPIKE_KEEPER_TLS_PORT=":$port" setsid "$root/spike" dev as --data "$work/data" spiffe://spike.ist/spike/keeper -- "$program" > "$work/keeper-$n.log" 2>&1 &
+  spike dev kill --data-dir "$work/data" "keeper-$n" > "$work/out" 2>&1
+  SPIKE_KEEPER_TLS_PORT=":$port" setsid "$root/spike" dev as --data-dir "$work/data" spiffe://spike.ist/spike/keeper -- "$program" > "$work/keeper-$n.log" 2>&1 &
   pids+=($!)
   # The status shows the previous Keeper until the leader's next check.
   within 60 "keeper-$n is a Go Keeper and received a shard" grep -q '"/v1/store/contribute"' "$work/keeper-$n.log"

@@ -69,7 +69,7 @@ applications() {
   <pluginRepositories><pluginRepository><id>near</id><url>$near</url></pluginRepository></pluginRepositories>
 </profile></profiles></settings>
 EOF
-  ./spike dev --nodes 1 --keepers 1 --data "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev" 2>&1 &
+  ./spike dev --nodes 1 --keepers 1 --data-dir "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev" 2>&1 &
   cluster=$!
   for _ in $(seq 180); do
     grep -q '^ready' "$work/dev" && break
@@ -77,7 +77,7 @@ EOF
     sleep 1
   done
   local variables
-  variables=$(./spike dev env --data "$work/data")
+  variables=$(./spike dev env --data-dir "$work/data")
   eval "$variables"
 
   run deploy/example example.FirstSecret

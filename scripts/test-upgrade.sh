@@ -35,15 +35,15 @@ fail() { echo "upgrade from $release: $*" >&2; exit 1; }
 start() { # launcher, data directory, flags of 'spike dev'...
   data=$2
   : > "$work/out"
-  "$1" dev --data "$data" --nodes 1 "${@:3}" > "$work/out" 2> "$work/err" &
+  "$1" dev --data-dir "$data" --nodes 1 "${@:3}" > "$work/out" 2> "$work/err" &
   dev=$!
   until grep -qx ready "$work/out"; do
     kill -0 "$dev" 2> /dev/null || fail "'spike dev' exited: $(tail -n 5 "$work/err")"
     sleep 0.2
   done
-  eval "$("$new" dev env --data "$data")"
+  eval "$("$new" dev env --data-dir "$data")"
 }
-as() { "$new" dev as --data "$data" "$1" -- "${@:2}"; }
+as() { "$new" dev as --data-dir "$data" "$1" -- "${@:2}"; }
 
 expect() { # output, command...
   local actual

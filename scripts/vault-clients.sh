@@ -17,14 +17,14 @@ without() { echo "$1: not installed and could not be downloaded"; }
 failed=0
 wrong() { echo "$1: FAILED"; failed=1; }
 
-./spike dev --data "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev.txt" 2>&1 &
+./spike dev --data-dir "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev.txt" 2>&1 &
 cluster=$!
 for _ in $(seq 180); do
   grep -q '^ready' "$work/dev.txt" && break
   kill -0 "$cluster" 2> /dev/null || { cat "$work/dev.txt" >&2; exit 1; }
   sleep 1
 done
-eval "$(./spike dev env --data "$work/data")"
+eval "$(./spike dev env --data-dir "$work/data")"
 : "${VAULT_TOKEN:?}"
 # Clients trust only the cluster's CA; downloads use the machine's own network settings.
 client() { HOME=$work NODE_EXTRA_CA_CERTS=$VAULT_CACERT SSL_CERT_FILE=$VAULT_CACERT "$@"; }

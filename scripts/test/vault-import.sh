@@ -21,7 +21,7 @@ fi
 there=http://127.0.0.1:${VAULT_DEV_PORT:-18200}
 "$vault" server -dev -dev-no-store-token -dev-root-token-id=root -dev-listen-address="${there#http://}" > "$work/vault.txt" 2>&1 &
 started+=($!)
-./spike dev --data "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev.txt" 2>&1 &
+./spike dev --data-dir "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev.txt" 2>&1 &
 started+=($!)
 for _ in $(seq 180); do
   grep -q '^ready' "$work/dev.txt" && break
@@ -31,7 +31,7 @@ done
 grep -q '^ready' "$work/dev.txt" || { echo "the cluster did not become ready" >&2; exit 1; }
 
 python3 scripts/test/clients/vault-import.py fill "$there"
-eval "$(./spike dev env --data "$work/data")"
+eval "$(./spike dev env --data-dir "$work/data")"
 
 # import NAME FLAG...: exit code 5 means that some items cannot be imported; the report lists them.
 import() {

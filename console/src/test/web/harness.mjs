@@ -22,7 +22,7 @@ export function spike(...args) {
 
 /** @param {string} id @param {string[]} args */
 export function spikeAs(id, ...args) {
-  return spike("dev", "as", "--data", variable("CONSOLE_TEST_DATA"), id, "--", LAUNCHER, ...args);
+  return spike("dev", "as", "--data-dir", variable("CONSOLE_TEST_DATA"), id, "--", LAUNCHER, ...args);
 }
 
 /** Writes through the Vault API, which accepts any path. @param {string} path @param {string} data */

@@ -54,7 +54,7 @@ issue:
   {{- end }}
   {{- end }}
   - --ttl={{ $identity.selfSigned.ttl }}
-  - --out=/run/spike/svid
+  - --output=/run/spike/svid
   {{- end }}
 {{- end }}
 {{- end }}

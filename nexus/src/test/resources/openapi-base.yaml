@@ -83,7 +83,7 @@ x-refinements:
   PutPolicyRequest.permissions:
     items:
       type: string
-      enum: [read, write, list, execute, super, put, metadata, get, delete, undelete, has-exclusions]
+      enum: [read, write, list, execute, super, put, metadata, get, delete, undelete]
   TenantRequest.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.use: { $ref: '#/components/schemas/TenantLimits' }

@@ -1,5 +1,4 @@
 import type { Schema } from "../lib/api";
-import { EXCLUSION_MARKER } from "../lib/policies";
 
 type Policy = Schema["PolicyDetails"];
 
@@ -15,5 +14,5 @@ export const GRANT_COLUMNS = {
       ))}
     </>
   ),
-  Permissions: (policy: Policy) => policy.permissions?.filter((each) => each !== EXCLUSION_MARKER).join(", "),
+  Permissions: (policy: Policy) => policy.permissions?.join(", "),
 };

@@ -23,7 +23,7 @@ export function rowsOf({ items, credentials = [] }: Scan): Item[] {
 export function checklistOf(scan: Scan): Checklist {
   const checklist: Checklist = { access: [], replacements: [], reviews: [] };
   for (const row of rowsOf(scan)) {
-    // Auditors and older nodes list secrets instead of credentials.
+    // Auditors list secrets instead of credentials.
     const isWholeSecret = ["secret", "copy"].includes(row.kind) && !scan.credentials?.length && !row.places?.length;
     if (ACCESS_KINDS.includes(row.kind)) checklist.access.push(row);
     else if (row.kind === "credential" || isWholeSecret) checklist.replacements.push(row);

@@ -24,16 +24,6 @@ export class ApiError extends Error {
   get isInvalidToken(): boolean {
     return this.errorCause === "invalid-token";
   }
-
-  get isUnknownRoute(): boolean {
-    return this.errorCause === "unknown-route";
-  }
-}
-
-/** The fallback for nodes up to 0.3.0, which send no cause. */
-function legacyCause(status: number, message: string): string {
-  if (status === 401 && message.startsWith("invalid token")) return "invalid-token";
-  return message.startsWith("unknown route") ? "unknown-route" : "other";
 }
 
 let sessionToken = "";
@@ -88,6 +78,6 @@ async function sendOnce(target: string, body: string | undefined, { signal, asOf
   const header = (name: string) => response.headers.get(`X-Spike-${name}`) ?? "";
   const message = header("Message") || `the server responded with status ${response.status}`;
   const code = /"err":"(\w+)"/.exec(text)?.[1];
-  const cause = header("Cause") || legacyCause(response.status, message);
+  const cause = header("Cause") || "other";
   throw new ApiError(message, response.status, code, header("Reason"), header("Request-Id"), cause);
 }

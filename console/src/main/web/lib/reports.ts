@@ -6,12 +6,6 @@ export type Use = Schema["SecretUse"];
 export type Group = Schema["AuditPageGroup"];
 export type Effect = Schema["SimulateAnswerEffect"];
 
-const OLD_NODE = {
-  reason: "values_not_compared",
-  tenant: "",
-  message: "the responding node does not follow values into other secrets; upgrade it",
-};
-
 export interface UsesReport extends Page<Use> {
   notes: string[];
   openIncidents: string[];
@@ -45,12 +39,9 @@ function mergeUses(
   return mergePages(
     async (after, signal) => {
       const page = await api.uses({ ...request, after }, { signal });
-      const { uses, next, gaps = [], login, copies } = page;
+      const { uses, next, gaps = [] } = page;
       onPage(page);
-      if (login !== request.login)
-        throw new Error("this node cannot search by login; upgrade it, or enter a SPIFFE ID");
-      const lacksCopies = (request.copies ?? !request.path) && !copies;
-      return { items: uses, next, gaps: lacksCopies ? [...gaps, OLD_NODE] : gaps };
+      return { items: uses, next, gaps };
     },
     (use) => [
       use.path,

@@ -1,6 +1,5 @@
 import { api, type Schema } from "./api";
 import type { Caller } from "./caller";
-import { ApiError } from "./http";
 import { tenantOf } from "./paths";
 import { listPolicies } from "./policies";
 
@@ -21,14 +20,8 @@ export async function resolveSubject(text: string | undefined, signal: AbortSign
   if (!subject) return {};
   // A login with a wildcard is not a subject, but a filter already.
   if (subject.includes("*")) return toFilter(subject);
-  try {
-    const { actor, login } = await api.resolveSubject({ subject }, { signal });
-    return { actor, login };
-  } catch (error) {
-    // A node of 0.3.0 resolves no subjects.
-    if (error instanceof ApiError && error.isUnknownRoute) return toFilter(subject);
-    throw error;
-  }
+  const { actor, login } = await api.resolveSubject({ subject }, { signal });
+  return { actor, login };
 }
 
 /** For the spellings that audit queries accept directly. */

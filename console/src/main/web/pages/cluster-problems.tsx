@@ -6,15 +6,7 @@ import { count } from "../lib/text";
 
 type Problem = Schema["ClusterProblem"];
 
-/** The server's list of problems, which older nodes do not send. */
-export function Problems({ problems }: { problems: Problem[] | null | undefined }) {
-  if (!problems) {
-    return (
-      <Notice tone="warning" title="Problems are unknown">
-        The responding node runs 0.3.0 or earlier, and reports no list of problems.
-      </Notice>
-    );
-  }
+export function Problems({ problems }: { problems: Problem[] }) {
   const open = problems.filter((problem) => !problem.accepted);
   const accepted = problems.filter((problem) => problem.accepted);
   return (
@@ -40,7 +32,7 @@ export function ProblemSummary() {
   const load = useLoad("cluster", (signal) => api.cluster({ signal }));
   if (!load.data) return <CheckFailure title="The cluster could not be checked for problems" load={load} />;
   const open = load.data.problems?.filter((problem) => !problem.accepted);
-  if (!open) return <Problems problems={open} />;
+  if (!open) return null;
   return open.length === 0 ? null : (
     <Notice
       tone={open.some((problem) => isUrgent(problem.severity)) ? "bad" : "warning"}

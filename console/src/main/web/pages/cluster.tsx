@@ -54,7 +54,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
         </Tile>
         <Tile label="Log position">{cluster.position ?? "None"}</Tile>
       </dl>
-      <Problems problems={cluster.problems} />
+      <Problems problems={cluster.problems ?? []} />
       <Panel title="Nodes">
         <Table
           rows={nodes.toSorted((a, b) => zone(a.name).localeCompare(zone(b.name)) || a.name.localeCompare(b.name))}

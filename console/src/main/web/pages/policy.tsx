@@ -7,7 +7,6 @@ import { Identity, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
-import { EXCLUSION_MARKER } from "../lib/policies";
 import type { Route } from "../lib/route";
 import { type Change, type Draft, Review } from "./policy-review";
 
@@ -61,9 +60,7 @@ function ExistingPolicy({ name }: { name: string }) {
 
 function withExclusions(draft: Draft, lines: string): Draft {
   const excludePatterns = lines.split("\n").filter((line) => line !== "");
-  return excludePatterns.length > 0
-    ? { ...draft, excludePatterns, permissions: [...draft.permissions, EXCLUSION_MARKER] }
-    : { ...draft, removeExclusions: true };
+  return excludePatterns.length > 0 ? { ...draft, excludePatterns } : { ...draft, removeExclusions: true };
 }
 
 function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {

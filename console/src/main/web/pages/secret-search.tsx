@@ -2,7 +2,7 @@ import { Badge } from "../components/layout";
 import { CursorTable } from "../components/tables";
 import { SecretLink } from "../components/values";
 import { api, type Gap, type Schema } from "../lib/api";
-import { ApiError, type Options } from "../lib/http";
+import type { Options } from "../lib/http";
 import type { Page } from "../lib/pages";
 import type { Params } from "../lib/route";
 import { asOfHeader, iso, period } from "../lib/time";
@@ -22,19 +22,9 @@ function keysGap(message: string): Gap {
 }
 
 async function search(request: Schema["ListKeysRequest"], options: Options): Promise<Page<Match>> {
-  try {
-    const { secrets, next, skippedTenants, unsearched } = await api.keys(request, options);
-    const hidden = unsearched > 0 ? [keysGap("key names that you may not see were not searched")] : [];
-    return { items: secrets, next, gaps: [...toGaps(skippedTenants), ...hidden] };
-  } catch (error) {
-    if (!(error instanceof ApiError && error.isUnknownRoute)) throw error;
-    const { prefix, words: contains, withDeleted, after, limit } = request;
-    const { names, next } = await api.names({ prefix, contains, deep: true, withDeleted, after, limit }, options);
-    const gap = keysGap(
-      "this node has an older release, so only paths were searched, for the whole text and without filters",
-    );
-    return { items: names, next, gaps: [gap] };
-  }
+  const { secrets, next, skippedTenants, unsearched } = await api.keys(request, options);
+  const hidden = unsearched > 0 ? [keysGap("key names that you may not see were not searched")] : [];
+  return { items: secrets, next, gaps: [...toGaps(skippedTenants), ...hidden] };
 }
 
 /** The secrets that have every word in their path or in a key name. */

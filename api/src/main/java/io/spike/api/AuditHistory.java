@@ -34,12 +34,6 @@ public record AuditHistory(String format, String logKey, String checkpoint, @Jso
     entries = List.copyOf(entries);
   }
 
-  /** A page without removed entries. */
-  public AuditHistory(String format, String logKey, String checkpoint, long tenant, long first, long last,
-      List<byte[]> beside, List<AuditSpan.Entry> entries, byte[] signature) {
-    this(format, logKey, checkpoint, tenant, first, last, beside, entries, signature, 0);
-  }
-
   /** The format of a page with this content. */
   public static String formatFor(List<AuditSpan.Entry> entries, long removed) {
     return removed != 0 || AuditSpan.hasBatches(entries) ? FORMAT_COMPACTED : FORMAT;

@@ -45,12 +45,6 @@ public record AuditLine(String component, String trail, Instant begun, Duration 
         "");
   }
 
-  /** Without a tenant. */
-  public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
-      String action, String path, String resource, int status, String rule, String error, String position) {
-    this(component, trail, begun, took, user, address, action, path, resource, "", status, rule, error, position);
-  }
-
   /** Returns a copy without the resource. */
   public AuditLine withoutResource() {
     return new AuditLine(component, trail, begun, took, user, address, action, path, "", tenant, status, rule, error,

@@ -28,18 +28,6 @@ public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups
     gaps = List.copyOf(gaps);
   }
 
-  /** A result without a login filter. */
-  public AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first, long last,
-      @Nullable ErrorCode err, List<AuditGap> gaps) {
-    this(records, groups, next, first, last, err, gaps, "");
-  }
-
-  /** A complete result. */
-  public AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first,
-      long last, @Nullable ErrorCode err) {
-    this(records, groups, next, first, last, err, List.of());
-  }
-
   /** The number of records with one grouping key. */
   @Json
   public record Group(String key, long count) {}

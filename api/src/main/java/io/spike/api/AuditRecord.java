@@ -31,29 +31,4 @@ import java.time.Instant;
 public record AuditRecord(Position position, @OmitEmpty long ordinal, Instant time, Instant last, long count,
     String tenant, String actor, String operation, String path, long version, String policy, String outcome,
     String node, String request, String address, @OmitEmpty String presenter, @OmitEmpty String login,
-    @OmitEmpty String recordKind) {
-
-  /** Without a record kind. */
-  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
-      String actor, String operation, String path, long version, String policy, String outcome, String node,
-      String request, String address, String presenter, String login) {
-    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
-        address, presenter, login, "");
-  }
-
-  /** Without a login. */
-  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
-      String actor, String operation, String path, long version, String policy, String outcome, String node,
-      String request, String address, String presenter) {
-    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
-        address, presenter, "");
-  }
-
-  /** Without a presenter. */
-  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
-      String actor, String operation, String path, long version, String policy, String outcome, String node,
-      String request, String address) {
-    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
-        address, "");
-  }
-}
+    @OmitEmpty String recordKind) {}

@@ -36,18 +36,6 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
     support = List.copyOf(support);
   }
 
-  /** The format without supporting entries. */
-  public AuditSpan(String format, String logKey, String checkpoint, long first, List<byte[]> beside,
-      List<Entry> entries) {
-    this(format, logKey, checkpoint, first, beside, entries, List.of());
-  }
-
-  /** A span that is not limited to one tenant. */
-  public AuditSpan(String format, String logKey, String checkpoint, long first, List<byte[]> beside,
-      List<Entry> entries, List<Support> support) {
-    this(format, logKey, checkpoint, first, beside, entries, support, 0);
-  }
-
   /** The format of a span with this content. */
   public static String formatFor(List<Entry> entries, List<Support> support) {
     if (hasBatches(entries))

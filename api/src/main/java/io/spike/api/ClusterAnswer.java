@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param store the store's size, growth rate and time until the fullest disk is full, as a clause; null if unknown
  * @param history identifies the bootstrap or restore that the cluster began with; null before initialization
  * @param rehearsal whether the cluster is a restore rehearsal
- * @param upgrade the feature level and the progress of an upgrade; null before initialization, and from release 0.2.0
+ * @param upgrade the feature level and the progress of an upgrade; null before initialization
  * @param continuousBackup null unless it is on
  * @param frozenAt the final position of a planned move, which has stopped writes; null if there is none
- * @param problems one for each code, most severe first; null from release 0.3.0 and earlier, which do not check
+ * @param problems one for each code, most severe first
  */
 @Json
 public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
@@ -44,21 +44,6 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
       @Nullable UpgradeStatus upgrade, @Nullable ContinuousBackupStatus continuousBackup, @Nullable Position frozenAt) {
     this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, history, rehearsal,
         upgrade, continuousBackup, frozenAt, null);
-  }
-
-  /** Without the history and the upgrade status. */
-  public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
-      @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
-      @Nullable String backup, @Nullable String store) {
-    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null,
-        null,
-        null);
-  }
-
-  /** Without backup and store status. */
-  public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
-      @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey) {
-    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, null, null);
   }
 
   public ClusterAnswer withProblems(List<ClusterProblem> found) {

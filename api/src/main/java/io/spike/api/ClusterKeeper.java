@@ -13,10 +13,4 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record ClusterKeeper(String name, String address, KeeperState state, @OmitEmpty @Nullable ShardStorage storage,
-    @OmitEmpty @Nullable String reason) {
-
-  /** Without storage status. */
-  public ClusterKeeper(String name, String address, KeeperState state) {
-    this(name, address, state, null, null);
-  }
-}
+    @OmitEmpty @Nullable String reason) {}

@@ -17,15 +17,6 @@ public record CodeLoginRequest(@OmitEmpty String tenant, String issuer, @OmitEmp
     String codeVerifier, @OmitEmpty String iss, @OmitEmpty String redirectPath,
     @OmitEmpty @JsonField(min = 0, max = 65535) long callbackPort) {
 
-  public CodeLoginRequest(String tenant, String issuer, String role, String code, String codeVerifier, String iss,
-      String redirectPath) {
-    this(tenant, issuer, role, code, codeVerifier, iss, redirectPath, 0);
-  }
-
-  public CodeLoginRequest(String tenant, String issuer, String role, String code, String codeVerifier) {
-    this(tenant, issuer, role, code, codeVerifier, "", "");
-  }
-
   /** Omits the code and the verifier. */
   @Override
   public String toString() {

@@ -7,10 +7,4 @@ package io.spike.api;
  * @param to the number of entries that the newer head covers; 0 for the latest signed head
  */
 @Json
-public record ConsistencyRequest(@JsonField(min = 1) long size, @OmitEmpty long to) {
-
-  /** Up to the newest signed head. */
-  public ConsistencyRequest(long size) {
-    this(size, 0);
-  }
-}
+public record ConsistencyRequest(@JsonField(min = 1) long size, @OmitEmpty long to) {}

@@ -21,9 +21,4 @@ public record DiffAnswer(Position from, Position to, List<Difference> difference
     differences = List.copyOf(differences);
     gaps = List.copyOf(gaps);
   }
-
-  /** A complete result. */
-  public DiffAnswer(Position from, Position to, List<Difference> differences, long next, @Nullable ErrorCode err) {
-    this(from, to, differences, next, err, List.of());
-  }
 }

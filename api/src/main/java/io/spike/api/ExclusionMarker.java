@@ -1,33 +1,16 @@
 package io.spike.api;
 
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A word that JSON messages add to the permissions of a policy with exclusions. Older servers and clients drop unknown
- * fields, which would widen the policy. But the servers reject an unknown permission, and the clients pass it on.
- */
+/** A word that version 0.4.0 adds to the permissions of a policy with exclusions, in requests, responses and files. */
 public final class ExclusionMarker {
 
-  public static final String WORD = "has-exclusions";
+  private static final String WORD = "has-exclusions";
 
   private ExclusionMarker() {}
 
-  public static List<String> addTo(List<String> permissions, List<String> excludePatterns) {
-    return excludePatterns.isEmpty() ? permissions : Stream.concat(permissions.stream(), Stream.of(WORD)).toList();
-  }
-
-  /** Keeps the marker of a policy that has lost its exclusions, for {@link #validationError} to find. */
+  /** Keeps the marker of a policy that has lost its exclusions, so that it is rejected as an unknown permission. */
   public static List<String> removeFrom(List<String> permissions, List<String> excludePatterns) {
     return excludePatterns.isEmpty() ? permissions : permissions.stream().filter(word -> !word.equals(WORD)).toList();
-  }
-
-  /** Checks the result of {@link #removeFrom}; null if it is valid. */
-  public static @Nullable String validationError(List<String> permissions) {
-    return permissions.contains(WORD)
-        ? "permissions has '" + WORD + "', but excludePatterns is empty, so an older client may have dropped them;"
-            + " copy the policy with a current client, or remove that word if no path is to be excluded"
-        : null;
   }
 }

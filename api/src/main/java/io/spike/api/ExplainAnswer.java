@@ -21,12 +21,6 @@ public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVers
     @Nullable ErrorCode err, @OmitEmpty List<ByCredential> credentials, @OmitEmpty List<RoleGrant> roles,
     @OmitEmpty String unavailable) {
 
-  /** The result for an identity that only an SVID can have. */
-  public ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVersion policy, List<Near> near,
-      @Nullable ErrorCode err) {
-    this(allowed, reason, policy, near, err, List.of(), List.of(), "");
-  }
-
   /** Whether any credential with this ID has the permission, used or not, and usable at present or not. */
   public boolean isGrantedToAnyCredential() {
     return allowed || !unavailable.isEmpty() || credentials.stream().anyMatch(ByCredential::granted);

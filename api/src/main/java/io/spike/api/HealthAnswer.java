@@ -16,11 +16,4 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record HealthAnswer(boolean initialized, boolean sealed, @OmitEmpty boolean sealedByOperator, NodeRole role,
-    @Nullable String leader, @Nullable Position position, String version) {
-
-  /** For a cluster that no operator has sealed. */
-  public HealthAnswer(boolean initialized, boolean sealed, NodeRole role, @Nullable String leader,
-      @Nullable Position position, String version) {
-    this(initialized, sealed, false, role, leader, position, version);
-  }
-}
+    @Nullable String leader, @Nullable Position position, String version) {}

@@ -28,12 +28,6 @@ public record Incident(String id, String subject,
     @OmitEmpty @Nullable IncidentEvent closed, long exposed, long replaced, long unknown, long resolved,
     @OmitEmpty long accepted, @OmitEmpty @Nullable IncidentCounts tasks) {
 
-  public Incident(String id, String subject, String subjectType, @Nullable Instant since, @Nullable Instant until,
-      @Nullable IncidentEvent opened, @Nullable IncidentEvent closed, long exposed, long replaced, long unknown,
-      long resolved) {
-    this(id, subject, subjectType, since, until, opened, closed, exposed, replaced, unknown, resolved, 0, null);
-  }
-
   public boolean isOpen() {
     return closed == null;
   }

@@ -46,7 +46,7 @@ public final class IncidentChecklist {
       if (ACCESS_KINDS.contains(item.kind())) {
         access.add(item);
       } else if (item.isCredential() || (item.isSecret() && credentials.isEmpty() && item.places().isEmpty())) {
-        // Auditors and older nodes list secrets instead of credentials.
+        // Auditors list secrets instead of credentials.
         replacements.add(item);
       } else {
         reviews.add(item);

@@ -33,11 +33,6 @@ public record IncidentReport(String format, @Nullable Incident incident, List<In
     credentials = List.copyOf(credentials);
   }
 
-  public IncidentReport(String format, @Nullable Incident incident, List<IncidentItem> items, List<String> notes,
-      Position scanned, Instant created, List<AuditBundle> proofs) {
-    this(format, incident, items, notes, scanned, created, proofs, List.of());
-  }
-
   public IncidentChecklist checklist() {
     return new IncidentChecklist(items, credentials);
   }

@@ -7,8 +7,7 @@ package io.spike.api;
  *     for the system issuers
  * @param name its name; empty in a list request
  * @param mixUpDefense only for login options: whether the client obeys {@code untrusted} in the response
- * @param extendedSettings whether the response includes {@code defaultRole}, {@code expireAtWarnAfter}, {@code allowMissingIss} and
- *     {@code tokenCreation}, which clients up to 0.3.0 cannot parse
+ * @param extendedSettings ignored. A node of 0.4.0 needs it to return all settings
  */
 @Json
 public record IssuerRequest(@OmitEmpty String tenant, @OmitEmpty String name, @OmitEmpty boolean mixUpDefense,

@@ -6,7 +6,7 @@ package io.spike.api;
  * @param issuer the issuer's name
  * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login}, {@code
  *     several-providers}, {@code block-without-account}, {@code missing-default-role}, {@code copied-default-role}, {@code
- *     long-lived-pod-tokens}, {@code unreviewed-token-creation}, {@code blocks-lifted} or {@code hidden-settings}
+ *     long-lived-pod-tokens}, {@code unreviewed-token-creation} or {@code blocks-lifted}
  * @param text the cause and the remedy
  */
 @Json
@@ -34,6 +34,4 @@ public record IssuerWarning(String issuer, String rule, String text) {
   public static final String LONG_LIVED_POD_TOKENS = "long-lived-pod-tokens";
   /** An imported role can create tokens, whether or not Vault allowed that. */
   public static final String UNREVIEWED_TOKEN_CREATION = "unreviewed-token-creation";
-  /** The response omits the fields of settings that the client did not request, and lists them in {@code scopes}. */
-  public static final String HIDDEN_SETTINGS = "hidden-settings";
 }

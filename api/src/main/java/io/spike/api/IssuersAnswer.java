@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param issuers the requested issuer, or all issuers sorted by name; empty after a deletion
  * @param warnings about those issuers; null after a deletion, and absent from a server that is too old to check them
- * @param changes only from a dry run: what the write would remove, and how it may widen access. Absent from a server up to 0.3.0
+ * @param changes only from a dry run: what the write would remove, and how it may widen access
  */
 @Json
 public record IssuersAnswer(List<Issuer> issuers, @Nullable List<IssuerWarning> warnings,

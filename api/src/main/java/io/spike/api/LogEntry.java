@@ -74,24 +74,6 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
         facts, stream, actorId, request, parts, descriptor, accesses, withheld, removedEntries, "");
   }
 
-  /** An entry that is still in the log. */
-  public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
-      String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
-      String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
-      List<Access> accesses, String withheld) {
-    this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
-        facts, stream, actorId, request, parts, descriptor, accesses, withheld, 0);
-  }
-
-  /** An entry with nothing withheld. */
-  public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
-      String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
-      String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
-      List<Access> accesses) {
-    this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
-        facts, stream, actorId, request, parts, descriptor, accesses, "");
-  }
-
   /**
    * The item for a range of removed entries. It is an item, and not a field of the page, so that sinks and clients of
    * earlier versions also report the gap.

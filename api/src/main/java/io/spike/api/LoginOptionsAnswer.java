@@ -20,16 +20,6 @@ public record LoginOptionsAnswer(String issuer, String clientId, List<String> sc
     @OmitEmpty boolean untrusted, @Nullable ErrorCode err, @OmitEmpty String clientSecret,
     @OmitEmpty boolean confidential) {
 
-  public LoginOptionsAnswer(String issuer, String clientId, List<String> scopes, String caBundle, boolean untrusted,
-      @Nullable ErrorCode err) {
-    this(issuer, clientId, scopes, caBundle, untrusted, err, "", false);
-  }
-
-  public LoginOptionsAnswer(String issuer, String clientId, List<String> scopes, String caBundle,
-      @Nullable ErrorCode err) {
-    this(issuer, clientId, scopes, caBundle, false, err);
-  }
-
   /** Omits the client secret. */
   @Override
   public String toString() {

@@ -7,13 +7,12 @@ import java.util.OptionalLong;
  *
  * @param issuer the new definition
  * @param cas the expected version, 0 if the issuer must not exist; empty for no check
- * @param extendedSettings whether the client knows {@code defaultRole}, {@code expireAtWarnAfter}, {@code allowMissingIss} and
- *     {@code tokenCreation}. If not, those that the definition leaves empty keep their stored values
+ * @param extendedSettings ignored. A node of 0.4.0 needs it to replace all settings
  */
 @Json(strict = "the request", required = "issuer")
 public record PutIssuerRequest(@OmitEmpty Issuer issuer, @OmitEmpty OptionalLong cas,
     @OmitEmpty boolean extendedSettings) {
   public PutIssuerRequest(Issuer issuer, OptionalLong cas) {
-    this(issuer, cas, false);
+    this(issuer, cas, true);
   }
 }

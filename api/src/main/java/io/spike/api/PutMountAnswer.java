@@ -6,12 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The result of writing a mount alias.
  *
  * @param changed false if the alias already had this folder
- * @param access how the change affects access; absent if nothing changes, and from servers before 0.4.0
+ * @param access how the change affects access; absent if nothing changes
  */
 @Json
-public record PutMountAnswer(boolean changed, @Nullable ErrorCode err, @OmitEmpty @Nullable MountAccess access) {
-  /** Without the effect on access. */
-  public PutMountAnswer(boolean changed, @Nullable ErrorCode err) {
-    this(changed, err, null);
-  }
-}
+public record PutMountAnswer(boolean changed, @Nullable ErrorCode err, @OmitEmpty @Nullable MountAccess access) {}

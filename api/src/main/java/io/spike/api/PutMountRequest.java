@@ -11,14 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder within the tenant; empty for the whole tenant, and for transit
  * @param createOnly fail with a conflict if the alias exists with another folder or type
  * @param dryRun only validate the request
- * @param type the engine. If absent, an alias keeps its type, and a new one is {@code kv2}. Other types than {@code kv2} need the
- *     action {@code put-typed}
+ * @param type the engine. If absent, an alias keeps its type, and a new one is {@code kv2}
  */
 @Json
 public record PutMountRequest(@OmitEmpty String tenant, String path, String folder, @OmitEmpty boolean createOnly,
-    @OmitEmpty boolean dryRun, @OmitEmpty @Nullable MountType type) {
-  /** Without a type. */
-  public PutMountRequest(String tenant, String path, String folder, boolean createOnly, boolean dryRun) {
-    this(tenant, path, folder, createOnly, dryRun, null);
-  }
-}
+    @OmitEmpty boolean dryRun, @OmitEmpty @Nullable MountType type) {}

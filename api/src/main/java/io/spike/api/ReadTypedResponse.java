@@ -16,11 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record ReadTypedResponse(SecretInfo secret, @JsonField(kind = "JSON_OBJECT") byte @Nullable [] data,
     @Nullable ErrorCode err, @OmitEmpty boolean hasCustomMetadata) implements AutoCloseable {
 
-  /** For a secret without custom metadata. */
-  public ReadTypedResponse(SecretInfo secret, byte @Nullable [] data, @Nullable ErrorCode err) {
-    this(secret, data, err, false);
-  }
-
   @Override
   public void close() {
     if (data != null)

@@ -10,10 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param warning set if the change affects keys that a rotation rule manages
  */
 @Json
-public record RemoveVersionsAnswer(long currentVersion, @Nullable ErrorCode err, @OmitEmpty String warning) {
-
-  /** A result without a warning. */
-  public RemoveVersionsAnswer(long currentVersion, @Nullable ErrorCode err) {
-    this(currentVersion, err, "");
-  }
-}
+public record RemoveVersionsAnswer(long currentVersion, @Nullable ErrorCode err, @OmitEmpty String warning) {}

@@ -15,10 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record RestoreRequest(@JsonField(min = 1) long id,
     @JsonField(kind = "SHARD") byte @Nullable [] shard, @OmitEmpty String label) implements AutoCloseable {
 
-  public RestoreRequest(long id, byte @Nullable [] shard) {
-    this(id, shard, "");
-  }
-
   /** Zeroes the shard. */
   @Override
   public void close() {

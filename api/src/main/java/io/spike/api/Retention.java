@@ -15,9 +15,4 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record Retention(String tenant, @OmitEmpty @JsonField(min = 0, max = 36500) @Nullable Long answers,
     @OmitEmpty @JsonField(min = 0, max = 36500) @Nullable Long denials, @Nullable ErrorCode err,
-    @OmitEmpty @Nullable Boolean keepSummary) {
-
-  public Retention(String tenant, @Nullable Long answers, @Nullable Long denials, @Nullable ErrorCode err) {
-    this(tenant, answers, denials, err, null);
-  }
-}
+    @OmitEmpty @Nullable Boolean keepSummary) {}

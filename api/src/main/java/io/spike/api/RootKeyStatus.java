@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record RootKeyStatus(long epoch, long recovery, @OmitEmpty @Nullable String rotation,
     @OmitEmpty @Nullable HoldersResponse holders) {
 
-  public RootKeyStatus(long epoch, long recovery, @Nullable String rotation) {
-    this(epoch, recovery, rotation, null);
-  }
-
   /** Whether holders receive new root keys, so that nobody needs to export shards. */
   public boolean hasReadyHolders() {
     return holders != null && holders.ready();

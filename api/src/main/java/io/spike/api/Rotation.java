@@ -38,14 +38,6 @@ public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK")
   /** The {@link #displayState} of a rule that is due because it has not been tested since a change. */
   public static final String UNTESTED = "untested";
 
-  /** A rule that is neither waiting nor verified. */
-  public Rotation(String path, RotationRule rule, State state, @Nullable Instant rotatedAt, long version,
-      long oldestValidVersion, @Nullable Instant dueAt, @Nullable Instant nextAttempt, long requested, long completed,
-      boolean revoke, String id, long failures, String error) {
-    this(path, rule, state, rotatedAt, version, oldestValidVersion, dueAt, nextAttempt, requested, completed, revoke,
-        id, failures, error, false, null);
-  }
-
   /** The state for tables and metrics. Released clients would reject a new {@link State}. */
   public String displayState() {
     if (state == State.DUE && verification != null && verification.login() == null)

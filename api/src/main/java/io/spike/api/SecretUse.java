@@ -49,12 +49,6 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
         null);
   }
 
-  /** A use whose state is that of its own version. */
-  public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
-      Instant last, String policy, Position grant, State state, boolean allowed) {
-    this(path, actor, read, exported, version, count, first, last, policy, grant, state, allowed, null, "");
-  }
-
   /**
    * Another version that still contains values known to the identity.
    *

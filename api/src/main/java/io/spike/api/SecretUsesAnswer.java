@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
- * @param login the request's login filter, which an older node ignores and does not repeat
+ * @param login the request's login filter
  * @param copies whether values were followed into other secrets, which earlier versions never do
  * @param settingMatches how many secrets the page leaves out because only ordinary settings match, such as a port. Counting
  *     stops early for common settings, and another page may count a secret again
@@ -52,15 +52,5 @@ public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable Erro
   public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps, String login,
       boolean copies) {
     this(uses, next, err, gaps, login, copies, 0);
-  }
-
-  /** A result without copies. */
-  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps) {
-    this(uses, next, err, gaps, "", false);
-  }
-
-  /** A complete result. */
-  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err) {
-    this(uses, next, err, List.of());
   }
 }

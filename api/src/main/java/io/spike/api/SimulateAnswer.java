@@ -24,17 +24,6 @@ public record SimulateAnswer(List<Effect> effects, long accesses, @OmitEmpty Str
     matches = List.copyOf(matches);
   }
 
-  /** A page without matches. */
-  public SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err,
-      List<AuditGap> gaps) {
-    this(effects, accesses, next, err, gaps, List.of());
-  }
-
-  /** A complete result. */
-  public SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err) {
-    this(effects, accesses, next, err, List.of());
-  }
-
   /**
    * An access that one identity would lose or gain.
    *

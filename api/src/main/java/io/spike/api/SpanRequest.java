@@ -8,10 +8,4 @@ package io.spike.api;
  * @param support whether the response may have {@link AuditSpan#support()}, which older clients reject
  */
 @Json
-public record SpanRequest(@JsonField(min = 1) long first, long last, @OmitEmpty boolean support) {
-
-  /** Without support. */
-  public SpanRequest(long first, long last) {
-    this(first, last, false);
-  }
-}
+public record SpanRequest(@JsonField(min = 1) long first, long last, @OmitEmpty boolean support) {}

@@ -16,10 +16,4 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
 public record TenantExportAnswer(byte @Nullable [] part, @OmitEmpty String next, long secrets, long versions,
-    @OmitEmpty List<TenantImportAnswer.Loss> notCarried, @Nullable ErrorCode err) {
-
-  /** A chunk that lists no omissions. */
-  public TenantExportAnswer(byte @Nullable [] part, String next, long secrets, long versions, @Nullable ErrorCode err) {
-    this(part, next, secrets, versions, List.of(), err);
-  }
-}
+    @OmitEmpty List<TenantImportAnswer.Loss> notCarried, @Nullable ErrorCode err) {}

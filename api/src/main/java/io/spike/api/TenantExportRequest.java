@@ -10,10 +10,4 @@ package io.spike.api;
  */
 @Json
 public record TenantExportRequest(String name, String taker, @OmitEmpty String after,
-    @OmitEmpty boolean withoutHistory) {
-
-  /** A request that includes the history. */
-  public TenantExportRequest(String name, String taker, String after) {
-    this(name, taker, after, false);
-  }
-}
+    @OmitEmpty boolean withoutHistory) {}

@@ -35,22 +35,6 @@ public record TenantImportAnswer(String tenant, String logKey, Position position
     @OmitEmpty List<Change> changes, @OmitEmpty List<String> unrevoked, @OmitEmpty boolean compared,
     @Nullable ErrorCode err) {
 
-  /** A result without a comparison. */
-  public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
-      boolean last, long versions, long versionsThere, long policies, long policiesThere, List<Loss> notCarried,
-      byte @Nullable [] history, List<String> warnings, @Nullable ErrorCode err) {
-    this(tenant, logKey, position, time, file, number, last, versions, versionsThere, policies, policiesThere,
-        notCarried, history, warnings, List.of(), List.of(), false, err);
-  }
-
-  /** A result without warnings. */
-  public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
-      boolean last, long versions, long versionsThere, long policies, long policiesThere, List<Loss> notCarried,
-      byte @Nullable [] history, @Nullable ErrorCode err) {
-    this(tenant, logKey, position, time, file, number, last, versions, versionsThere, policies, policiesThere,
-        notCarried, history, List.of(), err);
-  }
-
   /** Something that was not transferred, and why. */
   @Json
   public record Loss(String what, String why) {}

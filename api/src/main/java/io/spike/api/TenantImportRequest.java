@@ -17,10 +17,4 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
 public record TenantImportRequest(byte @Nullable [] part, @OmitEmpty String logKey, @OmitEmpty boolean dryRun,
-    @OmitEmpty List<String> approved, @OmitEmpty boolean preparing) {
-
-  /** A request that changes no existing data. */
-  public TenantImportRequest(byte @Nullable [] part, String logKey, boolean dryRun) {
-    this(part, logKey, dryRun, List.of(), false);
-  }
-}
+    @OmitEmpty List<String> approved, @OmitEmpty boolean preparing) {}

@@ -17,11 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record TenantRestoreAnswer(Position to, Position seen, List<Change> changes, @OmitEmpty String next,
     @Nullable ErrorCode err, @OmitEmpty List<String> warnings) {
 
-  /** A page without warnings. */
-  public TenantRestoreAnswer(Position to, Position seen, List<Change> changes, String next, @Nullable ErrorCode err) {
-    this(to, seen, changes, next, err, List.of());
-  }
-
   /**
    * One secret.
    *

@@ -22,11 +22,6 @@ public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String n
     gaps = List.copyOf(gaps);
   }
 
-  /** A complete result. */
-  public UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err) {
-    this(secrets, policies, next, err, List.of());
-  }
-
   /**
    * An unused secret or policy.
    *

@@ -21,12 +21,6 @@ public record WhoAmIAnswer(String spiffeId, @JsonField(oneOf = {
     @OmitEmpty String login, @OmitEmpty @Nullable Instant expires, @Nullable ErrorCode err,
     @OmitEmpty List<String> groups) {
 
-  /** A caller without groups. */
-  public WhoAmIAnswer(String spiffeId, String method, List<String> roles, String tenant, String login,
-      @Nullable Instant expires, @Nullable ErrorCode err) {
-    this(spiffeId, method, roles, tenant, login, expires, err, List.of());
-  }
-
   /** Whether it is a superuser or the pilot of a whole tenant. */
   public boolean isAdministrator() {
     return roles.stream().anyMatch(role -> role.matches("superuser|scope tenants/[^/]+"));

@@ -26,16 +26,6 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
     roles = List.copyOf(roles);
   }
 
-  /** A result without login roles. */
-  public WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err, List<AuditGap> gaps) {
-    this(identities, patterns, err, gaps, List.of(), "");
-  }
-
-  /** A complete result. */
-  public WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err) {
-    this(identities, patterns, err, List.of());
-  }
-
   /**
    * An identity that has access.
    *

@@ -32,26 +32,6 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
     gaps = List.copyOf(gaps);
   }
 
-  /** Without a grant. */
-  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
-      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
-      List<AuditGap> gaps, String login) {
-    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, gaps, login, null);
-  }
-
-  /** Without a login. */
-  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
-      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
-      List<AuditGap> gaps) {
-    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, gaps, "");
-  }
-
-  /** A complete result. */
-  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
-      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err) {
-    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, List.of());
-  }
-
   /**
    * A policy that failed on only one condition.
    *

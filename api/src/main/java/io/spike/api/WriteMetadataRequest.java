@@ -32,13 +32,6 @@ public record WriteMetadataRequest(String path, @OmitEmpty @Nullable Long maxVer
     secretKeys = List.copyOf(secretKeys);
   }
 
-  /** Leaves the non-secret keys as they are. */
-  public WriteMetadataRequest(String path, @Nullable Long maxVersions, @Nullable Boolean casRequired,
-      @Nullable String deleteVersionAfter, Map<String, String> customMetadata, List<String> removedCustomMetadata) {
-    this(path, maxVersions, casRequired, deleteVersionAfter, customMetadata, removedCustomMetadata, List.of(),
-        List.of());
-  }
-
   /** Whether it names nothing to change. */
   public boolean isEmpty() {
     return maxVersions == null && casRequired == null && deleteVersionAfter == null && customMetadata.isEmpty()

@@ -11,10 +11,4 @@ import org.jspecify.annotations.Nullable;
  *     keys that changed; empty if there is nothing to report
  */
 @Json
-public record WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String warning) {
-
-  /** A result without a warning. */
-  public WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err) {
-    this(secret, err, "");
-  }
-}
+public record WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String warning) {}

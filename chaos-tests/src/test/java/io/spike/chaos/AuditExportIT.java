@@ -142,7 +142,7 @@ class AuditExportIT {
         export(file.toString(), "file", from).orFail();
         assertThat(Files.readAllLines(file)).as("an entry above the limit").anyMatch(line -> line.length() > 8192);
 
-        export("syslog+tls://127.0.0.1:" + port, "syslog", from, "--ca", certificate.toString(), "--cert",
+        export("syslog+tls://127.0.0.1:" + port, "syslog", from, "--ca-file", certificate.toString(), "--cert",
             certificate.toString(), "--key", key.toString()).orFail();
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
           assertThat(records(received)).containsSequence(records(file));

@@ -65,7 +65,7 @@ class AuditIT {
     Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
     AtomicBoolean stopped = new AtomicBoolean();
     String workload = "spiffe://" + cluster.environment().get("SPIKE_TRUST_ROOT") + "/tenant/" + TENANT + "/app";
-    Process identity = Spike.command("dev", "as", "--data", cluster.directory().toString(), workload, "--",
+    Process identity = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), workload, "--",
         "sh", "-c", "echo $SPIFFE_ENDPOINT_SOCKET; exec cat").start();
     try (ProcessCluster.Client client = cluster.client(); ProcessCluster.Client app = client(cluster, identity)) {
       SpikeClient spike = client.spike();

@@ -44,7 +44,7 @@ class BadInputIT {
   @Test
   void unknownSecretPathOrNodeNameIsReported(ProcessCluster cluster) {
     assertFails(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
-    assertFails(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE,
+    assertFails(run(cluster, "dev", "kill", "nexus-9", "--data-dir", cluster.directory().toString()), UNAVAILABLE,
         "nexus-9");
   }
 

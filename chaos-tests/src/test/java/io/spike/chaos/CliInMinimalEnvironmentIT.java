@@ -43,7 +43,7 @@ class CliInMinimalEnvironmentIT {
 
   @Test
   void commandRunUnderDevIdentityKeepsCallerEnvironment(ProcessCluster cluster) throws Exception {
-    String script = "\"$0\" dev --data .spike as spiffe://spike.ist/workload/shop -- sh -c"
+    String script = "\"$0\" dev --data-dir .spike as spiffe://spike.ist/workload/shop -- sh -c"
         + " 'echo \"${LC_ALL-none} ${JDK_JAVA_OPTIONS-none}\"'";
     assertThat(runScript(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");
     assertThat(runScript(cluster, "JDK_JAVA_OPTIONS=-Dany=thing", script)).isEqualTo("none -Dany=thing\n");

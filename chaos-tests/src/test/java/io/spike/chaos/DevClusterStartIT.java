@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.spike.api.HealthAnswer;
 import io.spike.api.NodeRole;
 import io.spike.api.Routes;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
@@ -70,7 +70,7 @@ class DevClusterStartIT {
 
   @Test
   void commandRunUnderDevIdentityReceivesForwardedSigterm(ProcessCluster cluster) throws Exception {
-    Process as = Spike.command("dev", "as", "--data", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
+    Process as = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
         "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
     try (BufferedReader out = as.inputReader()) {
       assertThat(out.readLine()).isEqualTo("runs");
@@ -83,15 +83,15 @@ class DevClusterStartIT {
   @Test
   void commandRunUnderDevIdentityDoesNotInheritSuperuserToken(ProcessCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/web";
-    ProcessBuilder as = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
+    ProcessBuilder as = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), id, "--", "sh", "-c",
         "curl -sS --cacert \"$VAULT_CACERT\" -H \"X-Vault-Token: $VAULT_TOKEN\" \"$VAULT_ADDR/v1/auth/token/lookup-self\"");
     as.environment().putAll(cluster.environment());
     assertThat(new String(as.start().getInputStream().readAllBytes(), UTF_8)).contains(id).doesNotContain("superuser");
   }
 
   private static HttpServer startFakeLeader(int port) throws IOException {
-    byte[] body = ClusterCodecs.HEALTH_ANSWER
-        .encode(new HealthAnswer(true, false, NodeRole.LEADER, NODE, null, "other"));
+    byte[] body = Codecs.of(HealthAnswer.class)
+        .encode(new HealthAnswer(true, false, false, NodeRole.LEADER, NODE, null, "other"));
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext(Routes.HEALTH, exchange -> {
       try (exchange) {

@@ -81,7 +81,7 @@ class QuickStartIT {
   }
 
   private static Spike.Result restore(ProcessCluster cluster, Path shards, int index) {
-    return Spike.run(Map.of(), "dev", "as", "--data", cluster.directory().toString(), RESTORE, "--", "sh", "-c",
+    return Spike.run(Map.of(), "dev", "as", "--data-dir", cluster.directory().toString(), RESTORE, "--", "sh", "-c",
         Spike.root().resolve("spike") + " operator restore < " + shards.resolve("spike.recovery." + index + ".txt"))
         .orFail();
   }

@@ -4,7 +4,7 @@ import io.spike.cli.line.Command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The names under which renamed commands were released, here or by Go SPIKE. Scripts depend on them. */
+/** Go SPIKE's names for two commands. */
 final class CommandAliases {
 
   private record Alias(List<String> words, List<String> target) {
@@ -15,13 +15,8 @@ final class CommandAliases {
   }
 
   private static final List<Alias> ALL = List.of(
-      new Alias("context show", "context get"),
-      new Alias("operator members promote", "operator members check"),
-      new Alias("operator raft recover", "operator raft export"),
       new Alias("operator recover", "operator shards export"),
-      new Alias("operator restore", "operator shards submit"),
-      new Alias("tenant import-key", "tenant get-import-key"),
-      new Alias("tenant show", "tenant get"));
+      new Alias("operator restore", "operator shards submit"));
 
   private CommandAliases() {}
 

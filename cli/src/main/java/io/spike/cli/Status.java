@@ -9,7 +9,7 @@ import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.ShardStorage;
 import io.spike.api.UpgradeStatus;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -57,7 +57,7 @@ final class Status extends ClusterVerb {
       ClusterAnswer cluster = client.cluster();
       StatusProblems problems = StatusProblems.of(cluster, client.credentials(), Instant.now()).withPolicyNames(client);
       new Renderer(console.out(), format)
-          .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster.withProblems(problems.all()))), () -> {
+          .print(RawJson.of(Codecs.of(ClusterAnswer.class).encode(cluster.withProblems(problems.all()))), () -> {
             problems.print(console.out());
             printTable(console.out(), cluster);
           });

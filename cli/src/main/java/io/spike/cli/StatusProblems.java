@@ -4,7 +4,6 @@ import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
 import io.spike.api.LintRequest;
 import io.spike.api.ProblemCode;
-import io.spike.api.SealState;
 import io.spike.client.Credentials;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The list of problems that {@code spike status} prints: the server's, and those that only the client can see. */
@@ -23,22 +23,11 @@ record StatusProblems(List<ClusterProblem> all) {
   private static final int MAX_POLICIES = 10;
 
   static StatusProblems of(ClusterAnswer cluster, Credentials credentials, Instant now) {
-    List<ClusterProblem> reported = cluster.problems();
-    List<ClusterProblem> all = new ArrayList<>(reported == null ? ofOlderNode(cluster) : reported);
+    List<ClusterProblem> all = new ArrayList<>(Objects.requireNonNullElse(cluster.problems(), List.of()));
     if (credentials instanceof Credentials.Svid svid)
       CertificateExpiry.warning(svid.source().current(), now)
           .ifPresent(warning -> all.add(ProblemCode.CLIENT_CERTIFICATE_EXPIRING.toProblem(List.of(warning), false)));
     return new StatusProblems(all);
-  }
-
-  private static List<ClusterProblem> ofOlderNode(ClusterAnswer cluster) {
-    ClusterProblem incomplete = ProblemCode.STATUS_INCOMPLETE
-        .toProblem(List.of("the responding node runs 0.3.0 or earlier, and reports no list of problems"), false);
-    boolean mayServe = cluster.initialized() && cluster.leader() != null
-        && cluster.nodes().stream().anyMatch(node -> node.seal() == SealState.UNSEALED);
-    return mayServe
-        ? List.of(incomplete)
-        : List.of(ProblemCode.NO_SERVING_NODE.toProblem(List.of(), false), incomplete);
   }
 
   /** Nodes report only the number of risky policies, because they exchange no tenant's names. */

@@ -222,7 +222,7 @@ class AuditExportTest {
         }
       });
       Thread.ofVirtual().start(received);
-      assertThat(export("syslog+tls://127.0.0.1:" + server.getLocalPort(), "--ca", ca.toString()))
+      assertThat(export("syslog+tls://127.0.0.1:" + server.getLocalPort(), "--ca-file", ca.toString()))
           .isEqualTo(new Result(ExitCode.OK, "", ""));
       String all = received.get(10, TimeUnit.SECONDS);
       int length = Integer.parseInt(all.substring(0, all.indexOf(' ')));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
@@ -83,9 +83,9 @@ class AuditQueryProofTest {
       accessEntry.remove(recordIndex);
       entries.add(entry, new AuditSpan.Entry(old.entry(), old.parts(), old.seed(), accessEntry));
     }
-    Files.write(Path.of(file), AuditCodecs.FINDINGS.encode(new AuditFindings(whole.format(), whole.query(), List.of(),
+    Files.write(Path.of(file), Codecs.of(AuditFindings.class).encode(new AuditFindings(whole.format(), whole.query(), List.of(),
         new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries,
-            span.support()))));
+            span.support(), 0))));
   }
 
   @Test
@@ -107,7 +107,7 @@ class AuditQueryProofTest {
         .containsPattern("\n" + accessEntry + " \\* +[^\n]* db/creds ");
     assertThat(python()).startsWith("0 proven").contains("found: 2, by \"" + query + "\"");
 
-    AuditFindings whole = AuditCodecs.FINDINGS.decode(Files.readAllBytes(Path.of(file)));
+    AuditFindings whole = Codecs.of(AuditFindings.class).decode(Files.readAllBytes(Path.of(file)));
     for (int entry = 0; entry < whole.span().entries().size(); entry++) {
       writeWithout(whole, entry, -1);
       assertThat(verify().exitCode()).as("without entry %d", entry).isEqualTo(ExitCode.VERIFICATION_FAILED);
@@ -163,7 +163,7 @@ class AuditQueryProofTest {
   @Tag("slow")
   void verifyRejectsNonMatchingOrDuplicateResults() throws Exception {
     long accessEntry = log.recordAccesses();
-    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
+    AuditSpan span = Codecs.of(AuditSpan.class).decode(log.span(3, accessEntry).getBytes(UTF_8));
     for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(accessEntry + 1, 0),
         new AuditFindings.Found(4, 1), new AuditFindings.Found(4, -1), new AuditFindings.Found(accessEntry, 2))) {
       write(List.of(new AuditFindings.Found(accessEntry, 1), wrong), span);
@@ -181,7 +181,7 @@ class AuditQueryProofTest {
 
   private void write(List<AuditFindings.Found> found, AuditSpan span) throws IOException {
     Files.write(Path.of(file),
-        AuditCodecs.FINDINGS
+        Codecs.of(AuditFindings.class)
             .encode(new AuditFindings(AuditFindings.FORMAT, "--path 'db/other' --from '3'", found, span)));
   }
 

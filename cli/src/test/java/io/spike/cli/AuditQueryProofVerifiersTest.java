@@ -3,12 +3,13 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditBundle;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
 import io.spike.api.Printable;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.audit.ProvenQuery;
@@ -52,7 +53,7 @@ class AuditQueryProofVerifiersTest {
   }
 
   private AuditSpan span(long first, long last) throws Exception {
-    return AuditCodecs.SPAN.decode(log.span(first, last).getBytes(UTF_8));
+    return Codecs.of(AuditSpan.class).decode(log.span(first, last).getBytes(UTF_8));
   }
 
   private void expect(int exitCode, byte[] proof) throws IOException {
@@ -61,7 +62,7 @@ class AuditQueryProofVerifiersTest {
 
   private void expect(int exitCode, String format, String query, List<Found> found, AuditSpan span) throws IOException {
     queries.put(directory.resolve(expected.size() + ".json").toString(), query);
-    expect(exitCode, AuditCodecs.FINDINGS.encode(new AuditFindings(format, query, found, span)));
+    expect(exitCode, Codecs.of(AuditFindings.class).encode(new AuditFindings(format, query, found, span)));
   }
 
   private void assertBothVerifiers() throws Exception {
@@ -140,8 +141,8 @@ class AuditQueryProofVerifiersTest {
     log.addTenantActivity();
     long write = log.search(List.of(AuditQuery.EVERYTHING.withLogin(TestAuditLog.LOGIN)), directory.resolve("index"))
         .getFirst().stream().mapToLong(Found::sequence).min().orElseThrow();
-    expect(PROVEN, AuditCodecs.BUNDLE.encode(log.bundle(write)));
-    expect(PROVEN, AuditCodecs.SPAN.encode(span(write, write + 1)));
+    expect(PROVEN, Codecs.of(AuditBundle.class).encode(log.bundle(write)));
+    expect(PROVEN, Codecs.of(AuditSpan.class).encode(span(write, write + 1)));
     assertBothVerifiers();
 
     List<String> printed = expected.keySet().stream()
@@ -158,7 +159,7 @@ class AuditQueryProofVerifiersTest {
     String query = "--path 'tenants/pepsi/db/creds' --from 4 --to 6";
     AuditSpan span = span(4, 6);
     AuditSpan nameless = new AuditSpan(AuditSpan.FORMAT, span.logKey(), span.checkpoint(), 4, span.beside(),
-        span.entries());
+        span.entries(), List.of(), 0);
     expect(PROVEN, AuditFindings.FORMAT_2, query, List.of(new Found(4, 0)), span);
     expect(REJECTED, AuditFindings.FORMAT_2, query, List.of(), span(5, 6));
     expect(REJECTED, AuditFindings.FORMAT_2, query, List.of(new Found(4, 0)), span(4, 5));
@@ -184,8 +185,8 @@ class AuditQueryProofVerifiersTest {
     AuditSpan.Entry old = entries.get(index);
     entries.set(index, new AuditSpan.Entry(old.entry(), stripAccessRecords ? old.parts() : List.of(), old.seed(),
         stripAccessRecords ? List.of() : old.answers()));
-    return AuditCodecs.SPAN.encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(),
-        span.beside(), entries, span.support()));
+    return Codecs.of(AuditSpan.class).encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(),
+        span.beside(), entries, span.support(), 0));
   }
 
   @Test
@@ -196,17 +197,17 @@ class AuditQueryProofVerifiersTest {
     log.expire(expired);
     AuditSpan span = span(4, kept);
     assertThat(span.entries().get((int) expired - 4).answers()).isEmpty();
-    expect(PROVEN, AuditCodecs.SPAN.encode(span));
+    expect(PROVEN, Codecs.of(AuditSpan.class).encode(span));
     expect(REJECTED, stripped(span, (int) kept - 4, true));
     for (long withDescriptor : List.of(4L, 6L, expired)) {
       expect(REJECTED, stripped(span, (int) withDescriptor - 4, false));
     }
     AuditSpan.Support removal = span.support().getLast();
-    expect(REJECTED, AuditCodecs.SPAN.encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), 4,
-        span.beside(), span.entries(), List.of(new AuditSpan.Support(removal.entry(), List.of(), removal.parts())))));
+    expect(REJECTED, Codecs.of(AuditSpan.class).encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), 4,
+        span.beside(), span.entries(), List.of(new AuditSpan.Support(removal.entry(), List.of(), removal.parts())), 0)));
     log.erase();
     assertThat(span(4, 5).entries().getFirst().parts()).isEmpty();
-    expect(PROVEN, AuditCodecs.SPAN.encode(span(4, 5)));
+    expect(PROVEN, Codecs.of(AuditSpan.class).encode(span(4, 5)));
     expect(REJECTED, stripped(span(4, 5), 1, false));
     assertBothVerifiers();
   }

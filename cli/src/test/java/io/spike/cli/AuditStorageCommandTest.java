@@ -52,12 +52,6 @@ class AuditStorageCommandTest {
   }
 
   @Test
-  void keepSummaryIgnoredByOlderNodeFails() {
-    nexus.respond("/v1/audit/retention", 200, "{'tenant':'acme','answers':0,'denials':0}");
-    assertThat(shell.run("audit retention acme --keep-summary").err()).contains("upgrade all nodes");
-  }
-
-  @Test
   void queryFollowsEmptyPageWithProgress() {
     AtomicInteger requests = new AtomicInteger();
     nexus.respond("/v1/audit/query", 200, "{'next':'a'}").onRequest(_ -> {

@@ -123,16 +123,6 @@ class AuthCommandsTest {
   }
 
   @Test
-  void changeThatOlderNodeCannotReviewPromptsOnTerminal() {
-    nexus.respond(AuthEndpoints.CHECK_ISSUER.target(), 200, "{'issuers':[" + SSO + "]}");
-    shell.terminal = true;
-    shell.input = "n\n".getBytes(UTF_8);
-
-    assertThat(shell.run("auth role put sso admin --spiffe-id /a").err()).contains("may remove conditions");
-    assertThat(wrote()).isFalse();
-  }
-
-  @Test
   void roleUpdateKeepsOtherSettings() {
     assertThat(sent("auth role update sso admin --max-ttl 1h --bound-claim ref=main"))
         .contains("'spiffeId':'/people/{sub}',"
@@ -161,7 +151,7 @@ class AuthCommandsTest {
   @Test
   void denialShowsServerReason() {
     nexus.respond(Routes.ISSUERS, 401, "{'err':'access_unauthorized'}", Headers.MESSAGE,
-        "permission denied: only a superuser can set URLs");
+        "permission denied: only a superuser can set URLs", "X-Spike-Cause", "explained-denial");
 
     assertThat(shell.run("auth issuer update sso --jwks-url https://keys.example.org"))
         .satisfies(result -> assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED))

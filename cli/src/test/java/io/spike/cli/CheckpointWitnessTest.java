@@ -2,7 +2,8 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.AuditBundle;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.FakeWitness;
 import io.spike.cli.audit.TestAuditLog;
@@ -118,7 +119,7 @@ class CheckpointWitnessTest {
         .isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "",
             "Error: Verification failed: the checkpoint is not signed by the witness witness.example.org/w1.\n"));
     assertThat(python(alone)).startsWith("not proven");
-    String head = AuditCodecs.BUNDLE.decode(signed("audit prove 4").out().getBytes(StandardCharsets.UTF_8))
+    String head = Codecs.of(AuditBundle.class).decode(signed("audit prove 4").out().getBytes(StandardCharsets.UTF_8))
         .checkpoint();
     char last = head.charAt(head.length() - 10);
     Path forged = file("forged.json", signed("audit prove 4").out().replace(head.substring(head.length() - 10).strip(),

@@ -187,7 +187,7 @@ class CliContextsTest {
     assertThat(shell.run("logout").exitCode()).isZero();
     assertThat(nexus.authorizations).containsExactly("null", "Bearer t0k3n", "Bearer t0k3n");
 
-    other.respond(Routes.LOGOUT, 401, "{'err':'access_unauthorized'}", "X-Spike-Message", "invalid token");
+    other.respond(Routes.LOGOUT, 401, "{'err':'access_unauthorized'}", Headers.CAUSE, "invalid-token");
     assertThat(shell.run("logout --addr " + other.address()).err()).contains("Nothing was revoked", "another cluster");
 
     shell.environment.put("SPIKE_TOKEN", "t0k3n and more");
@@ -275,7 +275,8 @@ class CliContextsTest {
   @Test
   void expiredTokenSuggestsLogin() {
     login(nexus, "");
-    nexus.respond("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired");
+    nexus.respond("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired",
+        Headers.CAUSE, "invalid-token");
 
     for (String command : new String[]{"secret get a", "run a -- true"}) {
       Result result = shell.run(command);

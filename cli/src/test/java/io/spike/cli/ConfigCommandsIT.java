@@ -154,7 +154,7 @@ class ConfigCommandsIT {
     run(1, "apply", files + appRole("half", "token"));
     run(1, "apply", files + policy("half", "c", "read").replace(".*", "("));
     run(1, "apply", files + "- {kind: Mount, tenant: half, name: sys, folder: a}");
-    assertThat(nexus.shell().run("tenant show half").exitCode()).isEqualTo(4);
+    assertThat(nexus.shell().run("tenant get half").exitCode()).isEqualTo(4);
     assertThat(run(7, "apply", files)).contains("Made 2 of 3 changes, and stopped at Policy 'b'");
     assertThat(run(0, "apply", files.replace("policies: 1", "policies: 2"))).contains("1 to create, 1 to update");
   }

@@ -10,25 +10,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.DeleteTenantPolicyRequest;
-import io.spike.api.EmptyRequest;
 import io.spike.api.IssuerRequest;
-import io.spike.api.ListRotationsResponse;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.PutTenantPolicyRequest;
 import io.spike.api.ReadMetadataRequest;
-import io.spike.api.ReadMetadataResponse;
-import io.spike.api.RotationResponse;
-import io.spike.api.Routes;
-import io.spike.api.TenantAnswer;
 import io.spike.api.TransitKeyRequest;
-import io.spike.api.WhoAmIAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
-import io.spike.api.endpoint.TenantEndpoints;
-import io.spike.api.wire.Codecs;
-import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.testkit.InProcessCluster;
@@ -141,31 +131,6 @@ class ConfigSafeguardsIT {
         InProcessCluster.await("the policy is named", () -> audit.toString(UTF_8).contains("tenants/refused/" + name));
       }
     }
-  }
-
-  @Test
-  void failsIfAnOlderNodeIgnoresFieldsOfARule() throws Exception {
-    nexus.run("secret put tenants/older/a password=x", "secret rotation set tenants/older/a --key password");
-    try (FakeNexus older = FakeNexus.started()) {
-      stub(older, AuthEndpoints.WHOAMI.target(), WhoAmIAnswer.class, nexus.admin.whoAmI());
-      stub(older, TenantEndpoints.LIST_TENANTS.target(), TenantAnswer.class,
-          nexus.admin.call(TenantEndpoints.LIST_TENANTS, new EmptyRequest()));
-      stub(older, Routes.SECRETS_METADATA_READ, ReadMetadataResponse.class,
-          nexus.admin.readMetadata("tenants/older/a"));
-      ListRotationsResponse rules = nexus.admin.rotations().list("tenants/older/");
-      stub(older, RotationEndpoints.LIST_ROTATIONS.target(), ListRotationsResponse.class, rules);
-      stub(older, Routes.SECRETS_ROTATION, RotationResponse.class,
-          new RotationResponse(rules.rotations().getFirst(), null));
-      for (String files : List.of(rule("older", "a"),
-          "{kind: Rotation, keys: [password], tenant: older, name: a, window: '01:00-02:00'}")) {
-        assertThat(run(older.shell(), ExitCode.UNAVAILABLE, "apply", files)).contains("Upgrade the cluster")
-            .doesNotContain("updated");
-      }
-    }
-  }
-
-  private static <T> void stub(FakeNexus node, String target, Class<T> type, T response) {
-    node.respondUnchecked(target, 200, new String(Codecs.of(type).encode(response), UTF_8));
   }
 
   @Test

@@ -4,8 +4,8 @@ import io.spike.api.Routes;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.SecretCodecs;
-import io.spike.api.wire.SecretWriteCodecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
@@ -161,10 +161,10 @@ final class FakeNexus
 
   private byte[] serveFromMemory(String target, byte[] body) throws BadMessageException {
     if (target.equals(Routes.SECRETS_WRITE)) {
-      try (WriteSecretRequest request = SecretWriteCodecs.WRITE_REQUEST.decode(body)) {
+      try (WriteSecretRequest request = Codecs.of(WriteSecretRequest.class).decode(body)) {
         secrets.put(request.path(), ValuesJson.encode(request.values()));
       }
-      return SecretWriteCodecs.WRITE_ANSWER.encode(new WriteSecretAnswer(1, List.of(), List.of(), List.of(), null));
+      return Codecs.of(WriteSecretAnswer.class).encode(new WriteSecretAnswer(1, List.of(), List.of(), List.of(), null));
     }
     String path = SecretCodecs.GET_REQUEST.decode(body).path();
     return SecretCodecs.encodeGetAnswer(Objects.requireNonNull(secrets.get(path)));

@@ -107,8 +107,8 @@ class FakeNexusContractIT {
     expect("""
         why denied | 0 | spiffe://spike.ist/app | p1
         why x | 4 | No denial with the reference 'x' was found
-        policy explain --spiffeid spiffe://spike.ist/app --path tenants/db/a --action read | 0 | policy p1 version 1
-        policy explain --spiffeid spiffe://spike.ist/app --path other --action read | 3 | no policy allows read | p1
+        policy explain --spiffe-id spiffe://spike.ist/app --path tenants/db/a --action read | 0 | policy p1 version 1
+        policy explain --spiffe-id spiffe://spike.ist/app --path other --action read | 3 | no policy allows read | p1
         policy simulate --without p1 | 10 | spiffe://spike.ist/app | secret get
         policy delete p1 --yes
         policy history p1 | 0 | deleted

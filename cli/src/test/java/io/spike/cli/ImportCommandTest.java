@@ -132,14 +132,14 @@ class ImportCommandTest {
   }
 
   @Test
-  void copiesExclusionsWithTheMarkerThatOlderClustersReject() {
+  void copiesExclusionsFromPreviousRelease() {
     stubTwoLiveVersionsAndOneDeleted();
     source.respond(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y',"
         + "'permissions':['read','has-exclusions'],'excludePatterns':['z']}]}");
     target.respond(PUT_POLICY, 200, "{}");
     run("");
     assertThat(target.requests).anyMatch(request -> request.replace('"', '\'')
-        .endsWith("'permissions':['read','has-exclusions'],'cas':0,'excludePatterns':['z']}"));
+        .endsWith("'permissions':['read'],'cas':0,'excludePatterns':['z']}"));
   }
 
   /** Upstream SPIKE with a database reports version number 0, and timestamps that vary between calls. */

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.wire.RawJson;
 import io.spike.cli.VaultMove.Session;
-import io.spike.cli.line.ExitCode;
-import io.spike.testkit.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,53 +200,6 @@ class ImportedLoginsIT {
           .satisfiesOnlyOnce(row -> assertThat(row).contains("ci/person", "email_verified"))
           .satisfiesOnlyOnce(
               row -> assertThat(row).contains("token lifetimes", "768h", "ci/deploy").doesNotContain("ci/brief"));
-    }
-  }
-
-  @Test
-  void levelSixImportWorksAndUpgradeCheckNamesRepairs() throws Exception {
-    try (RealNexus held = RealNexus.atFeatureLevel(directory, 6); VaultMove move = start(held, "held")) {
-      enableCi(move);
-      enableKubernetes(move);
-      move.appRole("reader", "secret/data/* read");
-
-      Shell.Result report = move.runAfterEarlierImport("--issuer", "eks=" + provider.url(), "--keys",
-          "eks=" + provider.url() + "/keys");
-
-      assertThat(canLogIn(move.spike, "main")).isTrue();
-      assertThat(List.of(held.shell().run("operator upgrade check").out(), warnings(report)))
-          .allSatisfy(
-              text -> assertThat(text).contains("spike auth issuer update eks --tenant held --expiry-claim warnafter",
-                  "spike auth role update approle reader --tenant held --token-creation deny"));
-      assertThat(warnings(report)).contains("spike auth issuer update ci --tenant held --default-role deploy");
-      assertThat(held.shell().run("auth issuer update ci --tenant held --default-role deploy").err())
-          .contains("level 7");
-      assertThat(held.run("auth issuer create pods --preset kubernetes --audience a --issuer " + provider.url()).err())
-          .contains("--expiry-claim warnafter");
-    }
-  }
-
-  @Test
-  void upgradeReplacesCopiedDefaultRole() throws Exception {
-    try (RealNexus held = RealNexus.atFeatureLevel(directory, 6); VaultMove move = start(held, "held")) {
-      enableCi(move);
-      move.appRole("reader", "secret/data/* read");
-      move.runAfterEarlierImport();
-      move.runInTenant("auth role update ci deploy --bound-claim ref=main");
-      assertThat(canLogIn(move.spike, "feature")).as("through the copy").isTrue();
-      held.run("tenant create sealed");
-      held.callVault("POST", "tenants?action=seal", "{'name':'sealed'}");
-      held.upgradeWithHold();
-
-      assertThat(held.run("operator upgrade finalize --yes").out())
-          .contains("issuer-copied-default-role", "not-checked", "The cluster is at feature level")
-          .doesNotContain("--force");
-
-      InProcessCluster.await("the copy is gone", () -> !canLogIn(move.spike, "feature"));
-      assertThat(canLogIn(move.spike, "main")).isTrue();
-      Shell.Result check = held.shell().run("operator upgrade check");
-      assertThat(check.exitCode()).isEqualTo(ExitCode.CHANGES);
-      assertThat(check.out()).doesNotContain("issuer-copied-default-role");
     }
   }
 

@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuerRole;
-import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
-import io.spike.api.wire.Codecs;
 import io.spike.cli.line.ExitCode;
 import java.util.List;
 import java.util.Map;
@@ -155,63 +153,38 @@ class IssuerChangesIT {
   }
 
   @Test
-  void earlierClientNeitherReceivesNorDropsNewSettings() {
-    run("auth issuer create nomad --audience a --allow-missing-iss --default-role deploy --expiry-claim warnafter --jwks-url "
-        + provider.url() + "/keys");
-    run("auth role put nomad deploy --spiffe-id ID --token-creation deny");
-    String[] settings = {"\"defaultRole\"", "\"expireAtWarnAfter\"", "\"allowMissingIss\"", "\"tokenCreation\""};
+  void settingsInScopesAreStoredAndReturnedAsFields() {
+    run("auth issuer update ci --client-id a --scope email --yes");
+    put(readWithoutFlag().toBuilder().scopes(List.of("email", "(needs SPIKE 0.4.0) defaultRole=deploy",
+        "(needs SPIKE 0.4.0) expireAtWarnAfter", "(needs SPIKE 0.4.0) allowMissingIss",
+        "(needs SPIKE 0.4.0) tokenCreation=deny for role deploy")).build());
 
-    IssuersAnswer listed = nexus.admin.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, ""));
-    IssuersAnswer read = nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest(tenant, "nomad"));
-    Issuer changed = read.issuers().getFirst().toBuilder().audiences(List.of("changed")).build();
-    PutIssuerRequest write = new PutIssuerRequest(changed, OptionalLong.of(changed.version()));
-
-    for (IssuersAnswer response : List.of(listed, read, nexus.admin.call(AuthEndpoints.CHECK_ISSUER, write),
-        nexus.admin.call(AuthEndpoints.PUT_ISSUER, write))) {
-      assertThat(new String(Codecs.of(IssuersAnswer.class).encode(response), UTF_8)).doesNotContain(settings)
-          .contains("hidden-settings");
-    }
-    assertThat(run("auth issuer get nomad -f json").out()).contains(settings).contains("changed");
+    Issuer stored = readWithoutFlag();
+    assertThat(stored.scopes()).containsExactly("email");
+    assertThat(stored.defaultRole()).isEqualTo("deploy");
+    assertThat(stored.expireAtWarnAfter()).isTrue();
+    assertThat(stored.allowMissingIss()).isTrue();
+    assertThat(stored.roles().getFirst().canCreateTokens()).isFalse();
     assertThat(applyEdited("^", "").out()).contains("No changes");
     assertThat(applyEdited("expireAtWarnAfter: true", "").out()).contains("1 may widen access");
-    assertThat(run("auth issuer get nomad -f json").out()).doesNotContain("expireAtWarnAfter");
+    assertThat(readWithoutFlag().expireAtWarnAfter()).isFalse();
   }
 
   @Test
-  void copyByEarlierClientKeepsNewSettings() {
-    run("auth issuer update ci --allow-missing-iss --default-role deploy --expiry-claim warnafter --client-id a --scope email --yes");
-    run("auth role update ci deploy --token-creation deny");
-    putAsEarlierClient(Issuer.appRole("machines", tenant));
-    run("auth role put machines web --token-creation deny --spiffe-id /tenant/" + tenant + "/web");
-    String original = run("config export --kind Issuer").out();
-
-    for (Issuer issuer : listAsEarlierClient()) {
-      run("auth issuer delete " + issuer.name() + " --yes");
-      putAsEarlierClient(issuer);
-    }
-
-    assertThat(run("config export --kind Issuer").out()).isEqualTo(original);
-  }
-
-  @Test
-  void earlierClientCanDeleteRestrictedRoleButNotRenameItInCopy() {
-    run("auth role update ci deploy --token-creation deny");
-    Issuer read = listAsEarlierClient().getFirst();
+  void roleRestrictedInScopesCannotBeRenamed() {
+    Issuer read = readWithoutFlag();
     IssuerRole renamed = new IssuerRole("renamed", read.roles().getFirst().spiffeId(), Map.of(), "", 0, 0, 0);
 
-    assertThatThrownBy(() -> putAsEarlierClient(read.toBuilder().name("copy").roles(List.of(renamed)).build()))
+    assertThatThrownBy(() -> put(read.toBuilder().name("copy").roles(List.of(renamed))
+        .scopes(List.of("(needs SPIKE 0.4.0) tokenCreation=deny for role deploy")).build()))
         .hasMessageContaining("role 'deploy'");
-    // The second write is a retry after a lost response.
-    putAsEarlierClient(read.with(List.of(), 0));
-    putAsEarlierClient(read.with(List.of(), 0));
-    assertThat(listAsEarlierClient().getFirst().roles()).isEmpty();
   }
 
-  private List<Issuer> listAsEarlierClient() {
-    return nexus.admin.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, "")).issuers();
+  private Issuer readWithoutFlag() {
+    return nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest(tenant, "ci")).issuers().getFirst();
   }
 
-  private void putAsEarlierClient(Issuer issuer) {
+  private void put(Issuer issuer) {
     nexus.admin.call(AuthEndpoints.PUT_ISSUER, new PutIssuerRequest(issuer, OptionalLong.empty()));
   }
 

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.spike.api.Limits;
-import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.line.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,16 +26,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Each test is a tenant's pilot. The node is not shared, because an open incident appears in everyone's rotation debt. */
 @SuppressWarnings("NullAway.Init")
 class LeakedValueCommandIT {
-
-  @RegisterExtension
-  static final FakeNexus OLDER_NODE = new FakeNexus();
 
   private static final ByteArrayOutputStream AUDIT_STREAM = new ByteArrayOutputStream();
   private static final ByteArrayOutputStream SERVER_LOG = new ByteArrayOutputStream();
@@ -318,15 +313,5 @@ class LeakedValueCommandIT {
 
     assertThat(search(key, "", ExitCode.INCOMPLETE).err()).contains(root + "deep version 1");
     assertThat(search(nested, "", ExitCode.USAGE).err()).contains("too deeply encoded");
-  }
-
-  @Test
-  void olderNodeRefuses() {
-    String target = IncidentEndpoints.OPEN_VALUE_INCIDENT.target();
-    pilot = OLDER_NODE
-        .respondUnchecked(target, 400, "{\"err\":\"bad_request\"}", "X-Spike-Message", "unknown route POST " + target)
-        .shell();
-
-    assertThat(search(key, "", ExitCode.NOT_READY).err()).contains("upgrade");
   }
 }

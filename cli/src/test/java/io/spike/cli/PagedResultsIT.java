@@ -185,7 +185,7 @@ class PagedResultsIT {
 
   private void assertHistoryComplete(RealNexus destination) {
     Path file = data.resolve("export-" + paths.size());
-    nexus.run("tenant export paged --for " + destination.admin.tenants().importKey() + " --out " + file);
+    nexus.run("tenant export paged --for " + destination.admin.tenants().importKey() + " --output " + file);
     destination.run("tenant import " + file + " --history " + file + ".history");
     assertPrinted("audit verify " + file + ".history --log-key " + admin.logKey());
   }

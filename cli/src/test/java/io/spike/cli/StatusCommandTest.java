@@ -91,17 +91,8 @@ class StatusCommandTest {
   }
 
   @Test
-  void olderNodeFailsCheck() {
-    String older = HEALTHY.replace(",'problems':[]", "");
-    assertThat(status("", older).exitCode()).isEqualTo(ExitCode.OK);
-    Result result = status(" --check -f json", older);
-    assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
-    assertThat(result.out()).contains("status-incomplete");
-  }
-
-  @Test
   void clientAddsItsOwnExpiringCertificate() {
-    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null)
+    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null, null, null, null, false, null, null, null)
         .withProblems(List.of());
     try (SvidSource source = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS)) {
       Instant expiry = source.current().chain().getFirst().getNotAfter().toInstant();

@@ -152,7 +152,7 @@ class TenantExportSizesIT {
 
   private void assertArrives() {
     Path file = directory.resolve("export");
-    source.run("tenant export " + tenant + " --for " + destination.admin.tenants().importKey() + " --out " + file);
+    source.run("tenant export " + tenant + " --for " + destination.admin.tenants().importKey() + " --output " + file);
     destination.run("tenant import " + file);
     for (Written each : written) {
       try (ReadJsonResponse read = destination.admin.readJson(each.path, each.version)) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.AuditBundle.OpenedPart;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.testkit.Prerequisites;
@@ -45,7 +45,7 @@ class TenantHistoryVerificationTest {
   private void write(List<AuditHistory> pages) throws IOException {
     try (OutputStream out = Files.newOutputStream(file)) {
       for (AuditHistory page : pages) {
-        out.write(AuditCodecs.HISTORY.encode(page));
+        out.write(Codecs.of(AuditHistory.class).encode(page));
         out.write('\n');
       }
     }
@@ -74,7 +74,7 @@ class TenantHistoryVerificationTest {
 
   private static AuditHistory with(AuditHistory page, List<AuditSpan.Entry> entries) {
     return new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant(), page.first(), page.last(),
-        page.beside(), entries, page.signature());
+        page.beside(), entries, page.signature(), 0);
   }
 
   private static <T> List<T> replaced(List<T> all, int index, List<T> by) {
@@ -122,7 +122,7 @@ class TenantHistoryVerificationTest {
     for (long more : List.of(1L << 32, -1L << 32)) {
       assertRejected(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
-              page.first(), page.last(), page.beside(), page.entries(), page.signature()))
+              page.first(), page.last(), page.beside(), page.entries(), page.signature(), 0))
           .toList(), "has an invalid tenant number");
     }
   }

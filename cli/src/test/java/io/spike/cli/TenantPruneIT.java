@@ -23,7 +23,7 @@ class TenantPruneIT {
   void destructionNeedsItsOwnConfirmation(RealNexus source, @TempDir Path directory) throws Exception {
     try (RealNexus destination = new RealNexus(directory)) {
       Path file = directory.resolve("export");
-      String export = "tenant export pruned --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String export = "tenant export pruned --for " + destination.admin.tenants().importKey() + " --output " + file;
       String prune = "tenant import " + file + " --prune";
       source.run("secret put " + SECRET + " v=1", "secret put " + SECRET + " v=2", "secret put " + SECRET + " v=3",
           export);
@@ -66,7 +66,7 @@ class TenantPruneIT {
   void unrevokedPolicyStopsNewValues(RealNexus source, @TempDir Path directory) throws Exception {
     try (RealNexus destination = new RealNexus(directory)) {
       Path file = directory.resolve("export");
-      String export = "tenant export kept --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String export = "tenant export kept --for " + destination.admin.tenants().importKey() + " --output " + file;
       String prune = "tenant import " + file + " --prune";
       String get = "secret get tenants/kept/db v";
       source.run("secret put tenants/kept/db v=old", export);
@@ -94,7 +94,7 @@ class TenantPruneIT {
     try (RealNexus destination = new RealNexus(directory);
         SpikeClient pilot = source.client("spike/pilot/scope/tenants/left")) {
       Path file = directory.resolve("export");
-      String export = "tenant export left --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String export = "tenant export left --for " + destination.admin.tenants().importKey() + " --output " + file;
       String get = "secret get tenants/left/db v";
       source.run("secret put tenants/left/db v=old");
       pilot.putPolicy(new PutPolicyRequest("app", "^spiffe://spike\\.ist/tenant/left/app$", "^tenants/left/db$",

@@ -114,7 +114,7 @@ class UndoIT {
   void rollbackOfTenantImport(@TempDir Path directory) throws Exception {
     try (RealNexus source = new RealNexus(directory)) {
       Path file = directory.resolve("export");
-      String export = "tenant export undone --for " + nexus.admin.tenants().importKey() + " --out " + file;
+      String export = "tenant export undone --for " + nexus.admin.tenants().importKey() + " --output " + file;
       source.run("secret put tenants/undone/a v=1", export);
       nexus.run("tenant import " + file);
       source.run("secret put tenants/undone/a v=bad", "secret put tenants/undone/a v=worse", export);

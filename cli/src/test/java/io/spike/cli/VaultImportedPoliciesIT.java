@@ -205,7 +205,7 @@ class VaultImportedPoliciesIT {
       move.runCleanly();
       Path file = home.resolve("moving.tenant");
       Shell.Result export = nexus
-          .run("tenant export moving --for " + destination.admin.tenants().importKey() + " --out " + file);
+          .run("tenant export moving --for " + destination.admin.tenants().importKey() + " --output " + file);
       Path configuration = Files.writeString(home.resolve("moving.yaml"), move.runInTenant("config export").out());
       destination.shell().run("tenant import " + file);
       destination.run("config apply --yes -f " + configuration, "tenant import " + file);
@@ -295,21 +295,6 @@ class VaultImportedPoliciesIT {
         }
       }
       assertThat(rows(move.run("--prune", "--yes"), "changed")).isEmpty();
-    }
-  }
-
-  @Test
-  void levelSixImportsTemplatesOnlyAfterEarlierImport(@TempDir Path data, @TempDir Path home) throws Exception {
-    try (RealNexus nexus = RealNexus.atFeatureLevel(data, 6);
-        VaultMove move = new VaultMove(nexus, "held", home);
-        TestProvider provider = new TestProvider()) {
-      move.put("secret/data/jobs/web/db");
-      addJobRole(move, provider, "secret/data/jobs/NAME/* read");
-      assertThat(move.runUnchecked().err()).contains("level 7");
-      move.runAfterEarlierImport();
-      assertThat(move.spike.logIn("nomad", "job", provider.jwt("web", Map.of())).orElseThrow()
-          .read("secret/data/jobs/web/db")).isEqualTo(200);
-      assertThat(move.applyMount("payroll").out()).contains("0 may widen access");
     }
   }
 

@@ -345,20 +345,6 @@ class VaultRepeatedImportIT {
     }
   }
 
-  @Test
-  void levelFiveListsWhatNeedsTheUpgrade(@TempDir Path data, @TempDir Path home) throws Exception {
-    try (RealNexus nexus = RealNexus.atFeatureLevel(data, 5); VaultMove move = new VaultMove(nexus, "early", home)) {
-      move.mount("old", 1);
-      move.put("secret/data/web/db", "old/x");
-      move.appRole("web", "secret/data/web/* read", "secret/data/web/admin deny");
-
-      assertThat(rows(move.runAfterEarlierImport(), OMITTED)).filteredOn(row -> row.contains("level 6"))
-          .anyMatch(row -> row.startsWith("policy")).anyMatch(row -> row.contains("old/"));
-      assertThat(move.spike.read("secret/data/web/db")).isEqualTo(200);
-      assertThat(move.run("--verify").exitCode()).isEqualTo(5);
-    }
-  }
-
   /** Vault identifies the entity by a common name, which a certificate with any SPIFFE ID may have. */
   @Test
   void disabledCertificateEntityIsNamedAndRevokesItsMethodsPolicies(RealNexus nexus, @TempDir Path home)

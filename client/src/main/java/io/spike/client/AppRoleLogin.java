@@ -102,7 +102,7 @@ public final class AppRoleLogin implements TokenSource, AutoCloseable {
           ? new LoginAnswer(current.token(), current.spiffeId(), expires, null)
           : null;
     } catch (SpikeException e) {
-      // The request is invalid for a batch token, and on a node up to 0.3.0.
+      // The request is invalid for a batch token.
       if (e.kind() == SpikeException.Kind.DENIED || e.kind() == SpikeException.Kind.INVALID)
         return null;
       // A renewal is a write, and most logins are not.

@@ -74,9 +74,7 @@ final class AttemptFailures {
   }
 
   private static ErrorCause errorCause(HttpResponse<byte[]> response) {
-    return response.headers().firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElseGet(
-        () -> LegacyErrorText.causeOf(response.statusCode(),
-            response.headers().firstValue(Headers.MESSAGE).orElse("")));
+    return response.headers().firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElse(ErrorCause.OTHER);
   }
 
   private static @Nullable String similarPath(HttpResponse<byte[]> response) {

@@ -138,17 +138,9 @@ public final class Audit {
     String next = "";
     do {
       SecretUsesAnswer page = client.call(AuditEndpoints.AUDIT_USES, request.after(next));
-      if (!page.login().equals(request.login())) {
-        gapListener.accept(new AuditGap(AuditGap.RECORDS_MISSING, "",
-            "the responding node cannot search by login; upgrade it, or search by SPIFFE ID"));
-        break;
-      }
       page.gaps().forEach(gapListener);
       pages.accept(page);
       settingsListener.accept(page.settingMatches());
-      if (request.followsCopies() && !page.copies())
-        gapListener.accept(new AuditGap(AuditGap.VALUES_NOT_COMPARED, "",
-            "the responding node does not follow values into other secrets; upgrade it, or use --no-copies"));
       page.uses()
           .forEach(use -> uses.merge(
               new UseKey(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version(),

@@ -12,7 +12,7 @@ import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.WatchCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
 import java.io.ByteArrayOutputStream;
@@ -230,7 +230,7 @@ public final class Watch implements AutoCloseable {
         return;
       }
       try {
-        WatchLine decoded = WatchCodecs.LINE.decode(line.toByteArray());
+        WatchLine decoded = Codecs.of(WatchLine.class).decode(line.toByteArray());
         line.reset();
         received = true;
         reconnectFailure = null;

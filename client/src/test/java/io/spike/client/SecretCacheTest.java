@@ -80,7 +80,7 @@ class SecretCacheTest {
     client.logout();
     assertThat(get("a")).isEqualTo("canary-2");
     stored = "canary-3";
-    otherReply = DENIED.with(Headers.MESSAGE, "invalid token");
+    otherReply = DENIED.with(Headers.CAUSE, "invalid-token");
     assertThatThrownBy(client::whoAmI).isInstanceOf(SpikeException.class);
     assertThat(get("a")).isEqualTo("canary-3");
   }

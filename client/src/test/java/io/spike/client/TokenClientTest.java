@@ -41,7 +41,8 @@ class TokenClientTest {
   private static final TrustBundle BUNDLE = TrustBundle.of("spike.ist", AUTHORITY.x509Bundle());
   private static final Reply OK = Reply.ok("{}");
   private static final Reply DENIED = Reply.error(401, "access_unauthorized");
-  private static final Reply INVALID_TOKEN = DENIED.with(Headers.MESSAGE, "invalid token: expired");
+  private static final Reply INVALID_TOKEN = DENIED.with(Headers.MESSAGE, "invalid token: expired")
+      .with(Headers.CAUSE, "invalid-token");
 
   private final List<AutoCloseable> open = new ArrayList<>();
   private final AtomicInteger logins = new AtomicInteger();

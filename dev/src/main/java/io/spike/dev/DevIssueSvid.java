@@ -45,7 +45,7 @@ final class DevIssueSvid implements DevSubcommand {
         .with(Flag.value("NAME", "DNS name to include, for clients that verify host names; repeatable", "--dns-name")
             .repeatable())
         .with(Flag.value("DURATION", "lifetime of the SVID", "--ttl").withDefault("8760h"))
-        .with(Flag.value("DIR", "directory to write the files to (required)", "--output").withAlias("--out"));
+        .with(Flag.value("DIR", "directory to write the files to (required)", "--output"));
   }
 
   @Override

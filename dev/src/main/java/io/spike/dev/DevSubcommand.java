@@ -14,7 +14,7 @@ import java.util.Optional;
 interface DevSubcommand {
 
   /** Selects the cluster; accepted before or after the subcommand. */
-  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data-dir").withAlias("--data")
+  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data-dir")
       .withDefault(DevFile.DEFAULT_DIRECTORY);
 
   Command command();

@@ -3,7 +3,7 @@ package io.spike.dev;
 import io.spike.api.HealthAnswer;
 import io.spike.api.Routes;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -48,7 +48,7 @@ final class HealthProbe {
       connection.setReadTimeout(TIMEOUT_MILLIS);
       int status = connection.getResponseCode();
       try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-        return body == null ? null : new Health(status, ClusterCodecs.HEALTH_ANSWER.decode(body.readAllBytes()));
+        return body == null ? null : new Health(status, Codecs.of(HealthAnswer.class).decode(body.readAllBytes()));
       }
     } catch (IOException | BadMessageException _) {
       return null;

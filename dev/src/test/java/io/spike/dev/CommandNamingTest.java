@@ -35,9 +35,8 @@ class CommandNamingTest {
   }
 
   @Test
-  void showIsOnlyAnAliasOfGet() {
-    assertThat(commands).filteredOn(group -> group.subcommand("show") != null).isNotEmpty()
-        .allSatisfy(group -> assertThat(group.subcommand("show")).as(group.path()).isSameAs(group.subcommand("get")));
+  void noCommandIsNamedShow() {
+    assertThat(commands).extracting(Command::name).doesNotContain("show");
   }
 
   @Test
@@ -95,7 +94,7 @@ class CommandNamingTest {
     return flags.stream().flatMap(flag -> flag.aliases().stream()).distinct();
   }
 
-  /** Omits scripts, pod templates and test harnesses, which also run earlier releases, and the comparison with Go SPIKE. */
+  /** Omits scripts, pod templates and test harnesses, which also run Go SPIKE's CLI, and the comparison with Go SPIKE. */
   private static List<Path> filesWithAdvice() throws IOException {
     List<String> locations = new ArrayList<>(
         List.of("README.md", "docs", "deploy/monitoring", "deploy/helm/spike/templates/NOTES.txt"));

@@ -4,11 +4,11 @@ import io.spike.api.ContributeRequest;
 import io.spike.api.KeeperState;
 import io.spike.api.Routes;
 import io.spike.api.ServerReport;
+import io.spike.api.ShardAnswer;
 import io.spike.api.ShardStorage;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.EmptyCodecs;
-import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperException.Kind;
@@ -125,7 +125,7 @@ public final class KeeperClient implements AutoCloseable {
 
   private void contribute(int index, SecretBytes shard, Map<String, String> headers)
       throws KeeperException, InterruptedException {
-    byte[] body = shard.use(bytes -> KeeperCodecs.CONTRIBUTE_REQUEST.encode(new ContributeRequest(bytes)));
+    byte[] body = shard.use(bytes -> Codecs.of(ContributeRequest.class).encode(new ContributeRequest(bytes)));
     try {
       var request = request(index, Routes.KEEPER_CONTRIBUTE, body);
       headers.forEach(request::header);
@@ -266,7 +266,7 @@ public final class KeeperClient implements AutoCloseable {
 
   private Optional<SecretBytes> decode(int index, byte[] body) throws KeeperException {
     try {
-      byte[] shard = KeeperCodecs.SHARD_ANSWER.decode(body).shard();
+      byte[] shard = Codecs.of(ShardAnswer.class).decode(body).shard();
       return shard == null || HeldShards.isBlank(shard)
           ? Optional.empty()
           : Optional.of(SecretBytes.copyAndWipe(shard));

@@ -1,6 +1,7 @@
 package io.spike.keeper;
 
 import io.spike.api.AuditLine;
+import io.spike.api.ContributeRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
@@ -13,7 +14,6 @@ import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.EmptyCodecs;
-import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.CertificateExpiry;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.Roles;
@@ -109,7 +109,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     byte[] offeredShard = null;
     try {
       if (route == Route.CONTRIBUTE) {
-        offeredShard = KeeperCodecs.CONTRIBUTE_REQUEST.decode(body).shard();
+        offeredShard = Codecs.of(ContributeRequest.class).decode(body).shard();
       } else {
         EmptyCodecs.checkRequest(body);
       }
@@ -191,7 +191,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     }
     LOG.debug("sent the shard to {}", peer);
     try {
-      return new Reply(HttpStatus.OK_200, KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard, null)), "", "");
+      return new Reply(HttpStatus.OK_200, Codecs.of(ShardAnswer.class).encode(new ShardAnswer(shard, null)), "", "");
     } finally {
       wipe(shard);
     }
@@ -227,7 +227,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
   private static Reply refuse(@Nullable Route route, ErrorCode code, String message) {
     byte[] body = route == Route.SHARD
-        ? KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(null, code))
+        ? Codecs.of(ShardAnswer.class).encode(new ShardAnswer(null, code))
         : EmptyCodecs.ANSWER.encode(new EmptyAnswer(code));
     return new Reply(code.status(), body, code.wire(), message);
   }

@@ -1,11 +1,12 @@
 package io.spike.keeper;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.HealthAnswer;
 import io.spike.api.Routes;
+import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.ClusterCodecs;
-import io.spike.api.wire.KeeperCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class NexusProbe implements AutoCloseable {
         case 501 -> Health.UNINITIALIZED;
         // Go SPIKE's Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
         case 400 -> Health.INITIALIZED;
-        case 200, 429, 503 -> ClusterCodecs.HEALTH_ANSWER.decode(response.body()).initialized()
+        case 200, 429, 503 -> Codecs.of(HealthAnswer.class).decode(response.body()).initialized()
             ? Health.INITIALIZED
             : Health.UNINITIALIZED;
         default -> Health.SILENT;
@@ -80,7 +81,7 @@ final class NexusProbe implements AutoCloseable {
   /** Queries one node, chosen by {@code attempt}. */
   VerifyResult verify(int attempt, byte[] nonce, byte[] ciphertext) throws InterruptedException {
     var node = nodes.get(Math.floorMod(attempt, nodes.size()));
-    byte[] body = KeeperCodecs.VERIFY_REQUEST.encode(new VerifyRequest(nonce, ciphertext));
+    byte[] body = Codecs.of(VerifyRequest.class).encode(new VerifyRequest(nonce, ciphertext));
     try {
       var response = http.send(HttpRequest.newBuilder(routeUri(node, Routes.BOOTSTRAP_VERIFY))
           .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(body)).build());
@@ -97,7 +98,7 @@ final class NexusProbe implements AutoCloseable {
 
   private static VerifyResult parseVerifyResponse(URI node, byte[] body) {
     try {
-      var response = KeeperCodecs.VERIFY_ANSWER.decode(body);
+      var response = Codecs.of(VerifyAnswer.class).decode(body);
       @Nullable
       ErrorCode err = response.err();
       return err == null

@@ -6,8 +6,7 @@ import io.spike.api.NodeRole;
 import io.spike.api.Routes;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
-import io.spike.api.wire.ClusterCodecs;
-import io.spike.api.wire.KeeperCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.identity.http.MtlsRequest;
 import io.spike.identity.http.MtlsServer;
 import io.spike.store.crypto.Crypto;
@@ -49,7 +48,7 @@ final class FakeNexus implements AutoCloseable {
       public boolean handle(Request request, Response response, Callback callback) throws Exception {
         byte[] body = Routes.HEALTH.equals(request.getHttpURI().getPath())
             ? health(response)
-            : verify(KeeperCodecs.VERIFY_REQUEST.decode(MtlsRequest.readBody(request)), response);
+            : verify(Codecs.of(VerifyRequest.class).decode(MtlsRequest.readBody(request)), response);
         response.write(true, ByteBuffer.wrap(body), callback);
         return true;
       }
@@ -70,8 +69,8 @@ final class FakeNexus implements AutoCloseable {
 
   private byte[] health(Response response) {
     response.setStatus(isInitialized() ? 200 : 501);
-    return ClusterCodecs.HEALTH_ANSWER
-        .encode(new HealthAnswer(isInitialized(), false, NodeRole.LEADER, "nexus-1", null, "test"));
+    return Codecs.of(HealthAnswer.class)
+        .encode(new HealthAnswer(isInitialized(), false, false, NodeRole.LEADER, "nexus-1", null, "test"));
   }
 
   private synchronized byte[] verify(VerifyRequest request, Response response) throws Exception {
@@ -91,7 +90,7 @@ final class FakeNexus implements AutoCloseable {
       return failed(response, ErrorCode.API_INTERNAL_ERROR);
     }
     byte[] hashed = behavior == Behavior.WRONG_HASH ? new byte[1] : text.get();
-    return KeeperCodecs.VERIFY_ANSWER
+    return Codecs.of(VerifyAnswer.class)
         .encode(new VerifyAnswer(HexFormat.of().formatHex(Crypto.sha256(hashed)), null));
   }
 
@@ -108,7 +107,7 @@ final class FakeNexus implements AutoCloseable {
 
   private static byte[] failed(Response response, ErrorCode code) {
     response.setStatus(code.status());
-    return KeeperCodecs.VERIFY_ANSWER.encode(new VerifyAnswer("", code));
+    return Codecs.of(VerifyAnswer.class).encode(new VerifyAnswer("", code));
   }
 
   @Override

@@ -1,11 +1,12 @@
 package io.spike.keeper;
 
+import io.spike.api.ContributeRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ErrorCode;
 import io.spike.api.Routes;
 import io.spike.api.ShardAnswer;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.EmptyCodecs;
-import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.http.MtlsRequest;
 import io.spike.identity.http.MtlsServer;
 import java.io.IOException;
@@ -61,17 +62,17 @@ final class SingleSlotKeeper implements AutoCloseable {
   }
 
   private byte[] storeShard(byte[] body) throws Exception {
-    slot.set(KeeperCodecs.CONTRIBUTE_REQUEST.decode(body).shard());
+    slot.set(Codecs.of(ContributeRequest.class).decode(body).shard());
     return EmptyCodecs.ANSWER.encode(EmptyAnswer.OK);
   }
 
   private byte[] readShard(Response response) {
     byte[] shard = slot.get();
     if (shard != null) {
-      return KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard.clone(), null));
+      return Codecs.of(ShardAnswer.class).encode(new ShardAnswer(shard.clone(), null));
     }
     response.setStatus(ErrorCode.API_BAD_REQUEST.status());
-    return KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(null, ErrorCode.API_BAD_REQUEST));
+    return Codecs.of(ShardAnswer.class).encode(new ShardAnswer(null, ErrorCode.API_BAD_REQUEST));
   }
 
   @Override

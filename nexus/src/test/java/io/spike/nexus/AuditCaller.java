@@ -7,8 +7,8 @@ import io.spike.api.AuditPage;
 import io.spike.api.Routes;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.wire.AuditQueryCodecs;
-import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
   }
 
   private static SecretUsesAnswer decodeUses(Response page) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(page.bytes());
+    return Codecs.of(SecretUsesAnswer.class).decode(page.bytes());
   }
 
   /** A cursor can contain control characters and any character of a path. */

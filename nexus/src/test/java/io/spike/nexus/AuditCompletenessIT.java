@@ -8,10 +8,10 @@ import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
 import io.spike.api.UnusedAnswer;
+import io.spike.api.WhoCanAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.AuditCodecs;
-import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.nexus.RawHttps.Response;
@@ -51,8 +51,8 @@ class AuditCompletenessIT {
         "who-read", client.uses("{'path':'" + path + "'}").gaps(),
         "blast-radius", client.uses("{'actor':'" + APP + "'}").gaps(),
         "rotation-debt", client.uses("{}").gaps(),
-        "who-can", client.call("/v1/audit/who-can", "{'path':'" + path + "'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps(),
-        "unused", client.call("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).gaps(),
+        "who-can", client.call("/v1/audit/who-can", "{'path':'" + path + "'}", Codecs.of(WhoCanAnswer.class)).gaps(),
+        "unused", client.call("/v1/audit/unused", "{}", Codecs.of(UnusedAnswer.class)).gaps(),
         "diff", client.call("/v1/audit/diff", "{'from':'" + from + "'}", ReportCodecs.DIFF_ANSWER).gaps(),
         "simulate", client.call("/v1/acl/simulate", "{'since':'2020-01-01T00:00:00Z'}", SimulateCodecs.ANSWER).gaps());
   }
@@ -79,7 +79,7 @@ class AuditCompletenessIT {
     assertThat(admin.post("/v1/audit/why", denied).header("X-Spike-Message")).contains("the search is incomplete");
     assertThat(admin.uses("{'path':'tenants/complete-open/db'}").gaps()).isEmpty();
     assertThat(
-        admin.call("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps())
+        admin.call("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", Codecs.of(WhoCanAnswer.class)).gaps())
         .isEmpty();
     assertThat(admin.query("{'until':'2020-01-01T00:00:00Z'}").gaps()).isEmpty();
     assertThat(gapsOfAllQueries(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
@@ -167,7 +167,7 @@ class AuditCompletenessIT {
     assertThat(admin.query("{'tenant':'complete-other'," + range).records()).isEmpty();
 
     AuditSpan span = admin.call(Routes.AUDIT_SPAN, "{'first':" + first + ",'last':" + last + ",'support':true}",
-        AuditCodecs.SPAN);
+        Codecs.of(AuditSpan.class));
     String query = "--tenant '" + tenant + "' --from " + first + " --to " + last;
     List<AuditFindings.Found> listed = found.stream()
         .map(each -> new AuditFindings.Found(each.position().sequence(), each.ordinal())).toList();
@@ -198,7 +198,7 @@ class AuditCompletenessIT {
   }
 
   private List<String> unusedPolicies() throws Exception {
-    return admin.call("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies().stream()
+    return admin.call("/v1/audit/unused", "{}", Codecs.of(UnusedAnswer.class)).policies().stream()
         .map(UnusedAnswer.Unused::name).toList();
   }
 

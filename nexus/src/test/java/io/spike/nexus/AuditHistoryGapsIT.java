@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditGap;
+import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportRequest;
-import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.FeatureLevel;
 import java.io.ByteArrayInputStream;
@@ -95,10 +95,10 @@ class AuditHistoryGapsIT {
     String next = "";
     do {
       TenantExportAnswer chunk = new AuditCaller(source, TestCluster.SUPERUSER).call(Routes.TENANT_EXPORT,
-          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, recipient, next)), UTF_8),
-          TenantMoveCodecs.EXPORT_ANSWER);
-      target.ok(Routes.TENANT_IMPORT, new String(TenantMoveCodecs.IMPORT_REQUEST.encode(
-          new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false)), UTF_8));
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)), UTF_8),
+          Codecs.of(TenantExportAnswer.class));
+      target.ok(Routes.TENANT_IMPORT, new String(Codecs.of(TenantImportRequest.class).encode(
+          new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false, List.of(), false)), UTF_8));
       next = chunk.next();
     } while (!next.isEmpty());
   }
@@ -109,10 +109,10 @@ class AuditHistoryGapsIT {
     BackupFile.read(new ByteArrayInputStream(backup),
         (_, chunk) -> restorer.client().octets(Routes.BACKUP_RESTORE, chunk));
     List<byte[]> shards = List.copyOf(Objects.requireNonNull(new AuditCaller(original, ROLES + "recover")
-        .call(Routes.OPERATOR_RECOVER, "{}", OperatorCodecs.RECOVER_ANSWER).shards()).values());
+        .call(Routes.OPERATOR_RECOVER, "{}", Codecs.of(RecoverAnswer.class)).shards()).values());
     for (int index = 1; index <= 2; index++) {
       restorer.ok(Routes.OPERATOR_RESTORE,
-          new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(index, shards.get(index - 1))), UTF_8));
+          new String(Codecs.of(RestoreRequest.class).encode(new RestoreRequest(index, shards.get(index - 1), "")), UTF_8));
     }
     copy.awaitServing();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditBundle;
 import io.spike.api.ConsistencyProof;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.Checkpoint;
@@ -91,7 +91,7 @@ class AuditProofRoutesIT {
 
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.header("Content-Type")).isEqualTo("application/json");
-    AuditBundle bundle = AuditCodecs.BUNDLE.decode(response.body().getBytes(UTF_8));
+    AuditBundle bundle = Codecs.of(AuditBundle.class).decode(response.body().getBytes(UTF_8));
     SignedCheckpoint signed = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();
     assertThat(bundle.entry()).isEqualTo(store.log().entryBytes(sequence).orElseThrow());
     assertThat(Proofs.verifyInclusion(signed.checkpoint().root(), signed.checkpoint().size(), sequence - 1,
@@ -136,7 +136,7 @@ class AuditProofRoutesIT {
         + " belongs to tenant closedproof, which is sealed; unseal the tenant to create this proof");
     Response one = superuser.post(PROVE, "{\"sequence\":" + sequence + "}");
     assertThat(one.status()).isEqualTo(200);
-    assertThat(AuditCodecs.BUNDLE.decode(one.body().getBytes(UTF_8)).parts()).isEmpty();
+    assertThat(Codecs.of(AuditBundle.class).decode(one.body().getBytes(UTF_8)).parts()).isEmpty();
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/closedproof";
     assertThat(cluster.client(0, pilot).post("/v1/audit/query", "{}").body()).contains("tenant_sealed");
     RawHttps scopePilot = cluster.client(0, pilot + "/part");
@@ -162,7 +162,7 @@ class AuditProofRoutesIT {
       Response response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY,
           "{\"size\":" + older.size() + "}");
       assertThat(response.status()).isEqualTo(200);
-      ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response.body().getBytes(UTF_8));
+      ConsistencyProof proof = Codecs.of(ConsistencyProof.class).decode(response.body().getBytes(UTF_8));
       SignedCheckpoint newest = SignedCheckpoint.parse(proof.checkpoint()).orElseThrow();
       assertThat(newest.isSignedBy(cluster(store).logPublicKey())).isTrue();
       assertThat(newest.checkpoint().size()).isGreaterThanOrEqualTo(later);
@@ -179,7 +179,7 @@ class AuditProofRoutesIT {
     EventStore store = cluster.node(cluster.follower()).store();
     TestCluster.await("the log is signed", () -> store.log().checkpointState().treeSize() >= sequence);
     RawHttps superuser = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
-    ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF
+    ConsistencyProof proof = Codecs.of(ConsistencyProof.class)
         .decode(superuser.post(CONSISTENCY, "{\"size\":123456789}").body().getBytes(UTF_8));
     assertThat(SignedCheckpoint.parse(proof.checkpoint()).orElseThrow().checkpoint().size()).isLessThan(123456789);
     assertThat(proof.consistency()).isEmpty();

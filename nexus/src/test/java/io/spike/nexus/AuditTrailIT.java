@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.spike.api.AuditPage;
 import io.spike.api.AuditRecord;
+import io.spike.api.Recording;
 import io.spike.api.SecretUse;
 import io.spike.api.UnusedAnswer;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.wire.AuditQueryCodecs;
-import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,10 +133,10 @@ class AuditTrailIT {
   @Test
   void strictAuditModeCommitsReadRecordBeforeResponding() throws Exception {
     put("tenants/trail-strict/x");
-    assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", AuditUseCodecs.RECORDING).mode())
+    assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", Codecs.of(Recording.class)).mode())
         .isEqualTo("folded");
     assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\",\"mode\":\"strict\"}",
-        AuditUseCodecs.RECORDING).mode()).isEqualTo("strict");
+        Codecs.of(Recording.class)).mode()).isEqualTo("strict");
     assertThat(node.post(SECRETS + "?action=get", "{\"path\":\"tenants/trail-strict/x\"}").status()).isEqualTo(200);
     AuditPage reads = page(node, "{\"path\":\"tenants/trail-strict/x\",\"operation\":\"secret get\"}");
     assertThat(reads.records()).hasSize(1);
@@ -175,10 +176,10 @@ class AuditTrailIT {
     assertThat(uses("{\"path\":\"trail/leak\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
     assertThat(page(node, "{\"actor\":\"" + app + "\",\"outcome\":\"failed\"}").records()).hasSize(1);
 
-    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER);
+    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", Codecs.of(WhoCanAnswer.class));
     assertThat(whoCan.identities()).extracting(WhoCanAnswer.Able::actor).contains(app, TestCluster.SUPERUSER);
     assertThat(whoCan.patterns()).extracting(WhoCanAnswer.Admitting::policy).contains("trail-leak version 1");
-    UnusedAnswer unused = call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER);
+    UnusedAnswer unused = call(node, "/v1/audit/unused", "{}", Codecs.of(UnusedAnswer.class));
     assertThat(unused.secrets()).extracting(UnusedAnswer.Unused::name).contains("trail/unread")
         .doesNotContain("trail/leak");
     assertThat(unused.policies()).extracting(UnusedAnswer.Unused::name).doesNotContain("trail-leak");
@@ -189,7 +190,7 @@ class AuditTrailIT {
     assertThat(rotationDebt(app)).containsExactly("trail/leak");
     put("trail/leak");
     assertThat(rotationDebt(app)).isEmpty();
-    assertThat(call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER).identities())
+    assertThat(call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", Codecs.of(WhoCanAnswer.class)).identities())
         .extracting(WhoCanAnswer.Able::actor).doesNotContain(app);
   }
 
@@ -210,7 +211,7 @@ class AuditTrailIT {
     AuditRecord own = page(node, "{\"tenant\":\"trail-same\",\"operation\":\"policy put\"}").records().getFirst();
     assertThat(uses("{\"actor\":\"" + app + "\"}")).extracting(SecretUse::grant).containsExactly(own.position());
     WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"" + secret + "\"}",
-        AuditUseCodecs.WHO_CAN_ANSWER);
+        Codecs.of(WhoCanAnswer.class));
     assertThat(whoCan.identities()).filteredOn(each -> each.actor().equals(app)).extracting(WhoCanAnswer.Able::grant)
         .containsExactly(own.position());
   }
@@ -234,7 +235,7 @@ class AuditTrailIT {
     assertThat(page(node, "{\"actor\":\"" + app + "\"}").records()).extracting(AuditRecord::path, AuditRecord::policy)
         .containsExactlyInAnyOrder(tuple("trail/listed/", "policy trail-lists version 1"),
             tuple("tenants/trail-listed/", "policy trail-own version 1"), tuple("trail/nothing/", "any identity"));
-    assertThat(call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
+    assertThat(call(node, "/v1/audit/unused", "{}", Codecs.of(UnusedAnswer.class)).policies())
         .extracting(UnusedAnswer.Unused::name).doesNotContain("trail-lists", "trail-listed/trail-own");
   }
 
@@ -253,7 +254,7 @@ class AuditTrailIT {
     assertThat(cluster.client(0, app + "/trail-all").post("/v1/secrets/names", "{}").body()).contains("tenants/");
     TestCluster.await("the access records are in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
 
-    assertThat(call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
+    assertThat(call(node, "/v1/audit/unused", "{}", Codecs.of(UnusedAnswer.class)).policies())
         .extracting(UnusedAnswer.Unused::name).contains("trail-idle/trail-readers")
         .doesNotContain("trail-below/trail-readers", "trail-all/trail-readers");
   }

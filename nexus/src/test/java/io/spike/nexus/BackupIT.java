@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.RotationRule;
 import io.spike.api.Routes;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
-import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.backup.SurvivorBackup;
@@ -413,15 +414,15 @@ class BackupIT {
   }
 
   static List<byte[]> shards(TestCluster cluster) throws Exception {
-    return List.copyOf(Objects.requireNonNull(OperatorCodecs.RECOVER_ANSWER
+    return List.copyOf(Objects.requireNonNull(Codecs.of(RecoverAnswer.class)
         .decode(cluster.client(0, RECOVERER).post(Routes.OPERATOR_RECOVER, "{}").body().getBytes(UTF_8)).shards())
         .values());
   }
 
   private static Response submitShard(TestCluster cluster, int index, byte[] shard) throws Exception {
-    try (RestoreRequest request = new RestoreRequest(index, shard.clone())) {
+    try (RestoreRequest request = new RestoreRequest(index, shard.clone(), "")) {
       return cluster.client(0, RESTORER).post(Routes.OPERATOR_RESTORE,
-          new String(OperatorCodecs.RESTORE_REQUEST.encode(request), UTF_8));
+          new String(Codecs.of(RestoreRequest.class).encode(request), UTF_8));
     }
   }
 }

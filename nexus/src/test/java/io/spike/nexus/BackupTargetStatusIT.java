@@ -7,7 +7,7 @@ import io.spike.api.BackupTargetStatus;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
 import io.spike.api.Routes;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +25,7 @@ class BackupTargetStatusIT {
   private static final String TARGET = "SPIKE_NEXUS_BACKUP_TARGET";
 
   private static ClusterAnswer status(TestCluster cluster) throws Exception {
-    return ClusterCodecs.CLUSTER_ANSWER.decode(cluster.client(0, TestCluster.SUPERUSER).get(Routes.CLUSTER).bytes());
+    return Codecs.of(ClusterAnswer.class).decode(cluster.client(0, TestCluster.SUPERUSER).get(Routes.CLUSTER).bytes());
   }
 
   private static void eventually(ThrowingRunnable assertion) {

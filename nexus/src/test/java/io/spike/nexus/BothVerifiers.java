@@ -8,7 +8,7 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.FindingsVerifier;
 import io.spike.client.audit.HistoryVerifier;
@@ -59,10 +59,10 @@ record BothVerifiers(String logKey, Path directory) {
 
   private static byte[] encode(Object proof) {
     return switch (proof) {
-      case AuditBundle bundle -> AuditCodecs.BUNDLE.encode(bundle);
-      case AuditSpan span -> AuditCodecs.SPAN.encode(span);
-      case AuditFindings findings -> AuditCodecs.FINDINGS.encode(findings);
-      default -> AuditCodecs.HISTORY.encode((AuditHistory) proof);
+      case AuditBundle bundle -> Codecs.of(AuditBundle.class).encode(bundle);
+      case AuditSpan span -> Codecs.of(AuditSpan.class).encode(span);
+      case AuditFindings findings -> Codecs.of(AuditFindings.class).encode(findings);
+      default -> Codecs.of(AuditHistory.class).encode((AuditHistory) proof);
     };
   }
 }

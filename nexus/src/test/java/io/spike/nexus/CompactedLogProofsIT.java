@@ -14,7 +14,7 @@ import io.spike.api.LogEntry;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -213,7 +213,7 @@ class CompactedLogProofsIT {
     verifiers.accept(page, "--removed");
     assertThat(verifiers.runPython(page)).startsWith("not proven ");
     verifiers.reject(new AuditHistory(AuditHistory.formatFor(page.entries(), 0), page.logKey(), page.checkpoint(),
-        page.tenant(), page.first(), page.last(), page.beside(), page.entries(), page.signature()), "signed history");
+        page.tenant(), page.first(), page.last(), page.beside(), page.entries(), page.signature(), 0), "signed history");
   }
 
   private void assertPermanentProofs(String checkpoint) throws Exception {
@@ -245,7 +245,7 @@ class CompactedLogProofsIT {
         .anyMatch(loss -> loss.what().equals("older reads and denials"))).isEqualTo(lacksEntries);
     List<TenantImportAnswer> chunks = new ArrayList<>();
     admin.tenants().take(new ByteArrayInputStream(file.toByteArray()), "", true, chunks::add);
-    return AuditCodecs.HISTORY.decode(Objects.requireNonNull(chunks.getLast().history()));
+    return Codecs.of(AuditHistory.class).decode(Objects.requireNonNull(chunks.getLast().history()));
   }
 
   private static AuditFindings findings(SpikeClient client, String flags, long batch) {

@@ -3,9 +3,10 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.ClusterAnswer;
 import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.Routes;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;
@@ -100,7 +101,7 @@ class ContinuousBackupIT {
         .pollDelay(Duration.ZERO)
         .until(
             () -> Optional.ofNullable(
-                ClusterCodecs.CLUSTER_ANSWER.decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup()),
+                Codecs.of(ClusterAnswer.class).decode(admin().client().get(Routes.CLUSTER).bytes()).continuousBackup()),
             Optional::isPresent)
         .orElseThrow();
   }

@@ -3,10 +3,11 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditHistory;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.audit.TreeHead;
@@ -161,7 +162,7 @@ class DeferredCheckpointsIT {
     client.tenants().export("pepsi", client.tenants().importKey(), file);
     List<TenantImportAnswer> chunks = new ArrayList<>();
     client.tenants().take(new ByteArrayInputStream(file.toByteArray()), "", true, chunks::add);
-    return AuditCodecs.HISTORY.decode(Objects.requireNonNull(chunks.getLast().history())).checkpoint();
+    return Codecs.of(AuditHistory.class).decode(Objects.requireNonNull(chunks.getLast().history())).checkpoint();
   }
 
   private void removeEntriesUpTo(long sequence) throws Exception {

@@ -3,8 +3,9 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.TenantPartsAnswer;
 import io.spike.api.TenantPartsAnswer.Part;
-import io.spike.api.wire.TenantPartCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.proposal.Caller;
@@ -41,7 +42,7 @@ class FolderQuotaRoutesIT {
 
   private static List<Part> scopes(Response response) throws Exception {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
-    return TenantPartCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).parts();
+    return Codecs.of(TenantPartsAnswer.class).decode(response.body().getBytes(UTF_8)).parts();
   }
 
   private static List<String> visibleScopes(RawHttps client) throws Exception {

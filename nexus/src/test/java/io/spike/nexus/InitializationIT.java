@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.VerifyRequest;
-import io.spike.api.wire.KeeperCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.BootstrapException;
 import io.spike.keeper.KeeperClient;
@@ -41,7 +41,7 @@ class InitializationIT {
 
   private static Response verify(TestCluster cluster, SecretBytes key) throws Exception {
     byte[] encrypted = Crypto.encrypt(key, new byte[0], TEXT);
-    byte[] body = KeeperCodecs.VERIFY_REQUEST
+    byte[] body = Codecs.of(VerifyRequest.class)
         .encode(new VerifyRequest(Arrays.copyOf(encrypted, 12), Arrays.copyOfRange(encrypted, 12, encrypted.length)));
     return cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",
         new String(body, StandardCharsets.US_ASCII));

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.KeeperState;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.files.FileTrees;
@@ -67,7 +67,7 @@ class Invariant12LostDisksIT {
         await("the survivor reports the lost quorum",
             () -> status(cluster, SURVIVOR).contains("no quorum can form, because nexus-1, nexus-2 lost their data"));
 
-        ClusterAnswer status = ClusterCodecs.CLUSTER_ANSWER
+        ClusterAnswer status = Codecs.of(ClusterAnswer.class)
             .decode(status(cluster, SURVIVOR).getBytes(StandardCharsets.UTF_8));
         assertThat(status.initialized()).isTrue();
         assertThat(status.keepers()).extracting(ClusterKeeper::state).containsOnly(KeeperState.UNKNOWN);

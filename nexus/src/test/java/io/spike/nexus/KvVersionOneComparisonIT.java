@@ -75,7 +75,7 @@ class KvVersionOneComparisonIT {
       vault.send("DELETE", "sys/mounts/secret", "");
       for (String mount : List.of("secret", "old")) {
         vault.mount(mount, "kv");
-        new AuditCaller(cluster, TestCluster.SUPERUSER).ok(MountEndpoints.PUT_TYPED_MOUNT.target(),
+        new AuditCaller(cluster, TestCluster.SUPERUSER).ok(MountEndpoints.PUT_MOUNT.target(),
             "{'tenant':'kv1-compared','path':'%s','folder':'%s','type':'kv1'}".formatted(mount,
                 mount.equals("secret") ? "/" : mount));
         VaultComparison.assertSame(SCRIPT, mount, vault, cluster, "kv1-compared");

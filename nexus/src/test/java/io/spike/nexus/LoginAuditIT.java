@@ -9,7 +9,7 @@ import io.spike.api.AuditPage;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.Prerequisites;
 import java.nio.file.Files;
@@ -86,9 +86,9 @@ class LoginAuditIT {
     LongSummaryStatistics range = records.stream().mapToLong(record -> record.position().sequence())
         .summaryStatistics();
     AuditSpan span = admin.call(Routes.AUDIT_SPAN,
-        "{'first':" + range.getMin() + ",'last':" + range.getMax() + ",'support':true}", AuditCodecs.SPAN);
+        "{'first':" + range.getMin() + ",'last':" + range.getMax() + ",'support':true}", Codecs.of(AuditSpan.class));
     Path proof = Files.write(directory.resolve("proof.json"),
-        AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT_2,
+        Codecs.of(AuditFindings.class).encode(new AuditFindings(AuditFindings.FORMAT_2,
             query + " --from " + range.getMin() + " --to " + range.getMax(),
             records.stream().map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal()))
                 .toList(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.AuditGap;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
-import io.spike.api.wire.MemberCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.cluster.FeatureLevel;
@@ -32,7 +32,7 @@ class MembershipIT {
   private static List<MemberDetails> members(TestCluster cluster, int node) {
     try {
       RawHttps.Response response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
-      MembersAnswer members = MemberCodecs.ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
+      MembersAnswer members = Codecs.of(MembersAnswer.class).decode(response.body().getBytes(StandardCharsets.UTF_8));
       return members.members();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Mount aliases for KV version 1 and transit. */
 @ExtendWith(SharedCluster.class)
 class MountTypesIT {
-  private static final String PUT = MountEndpoints.PUT_TYPED_MOUNT.target();
+  private static final String PUT = MountEndpoints.PUT_MOUNT.target();
   private static final String APP = TestCluster.OUTSIDER + "/mount-types";
   private static final String VALUE = "{\"v\":\"1\"}";
   private static final String PLAINTEXT = "{\"plaintext\":\"aGk=\"}";
@@ -219,14 +219,13 @@ class MountTypesIT {
   }
 
   @Test
-  void typeIsValidatedAndKeptByOlderClients() throws Exception {
+  void typeIsValidatedAndKeptIfOmitted() throws Exception {
     for (String invalid : List.of(alias("typed", "secret", "x", "kv1"), alias("typed", "secret", "", "transit"),
         alias("typed", "secret/x", "", "kv1"), alias("typed", "transit", "", "kv1"),
         alias("typed", "x", "x", "transit"),
         alias("typed", "x", "x", "pki"))) {
       assertThat(admin.post(PUT, invalid).status()).as(invalid).isEqualTo(400);
     }
-    assertThat(admin.post(Routes.MOUNTS, alias("typed", "x", "x", "kv1")).status()).isEqualTo(400);
     admin.ok(PUT, alias("typed", "x", "x", "kv1"));
     admin.ok(Routes.MOUNTS, "{'tenant':'typed','path':'x','folder':'y'}");
     assertThat(

@@ -9,7 +9,7 @@ import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Change;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
-import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.SharedFixture;
 import java.nio.file.Path;
@@ -133,8 +133,8 @@ record MovingTenant(TestCluster cluster, String name) {
     String next = "";
     do {
       TenantExportAnswer chunk = caller.call(Routes.TENANT_EXPORT,
-          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(name, recipient, next)), UTF_8),
-          TenantMoveCodecs.EXPORT_ANSWER);
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)), UTF_8),
+          Codecs.of(TenantExportAnswer.class));
       chunks.add(chunk);
       next = chunk.next();
     } while (!next.isEmpty());
@@ -147,10 +147,10 @@ record MovingTenant(TestCluster cluster, String name) {
     for (byte[] chunk : file) {
       responses.add(admin().call(Routes.TENANT_IMPORT,
           new String(
-              TenantMoveCodecs.IMPORT_REQUEST
+              Codecs.of(TenantImportRequest.class)
                   .encode(new TenantImportRequest(chunk, "", dryRun || preparing, approved, preparing)),
               UTF_8),
-          TenantMoveCodecs.IMPORT_ANSWER));
+          Codecs.of(TenantImportAnswer.class)));
     }
     return responses;
   }

@@ -8,7 +8,7 @@ import io.spike.api.ClusterNode;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -57,7 +57,7 @@ class NodeStatusAndMetricsIT {
   private static ClusterAnswer report(TestCluster cluster, int node) throws Exception {
     Response response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster");
     assertThat(response.status()).isEqualTo(200);
-    return ClusterCodecs.CLUSTER_ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
+    return Codecs.of(ClusterAnswer.class).decode(response.body().getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

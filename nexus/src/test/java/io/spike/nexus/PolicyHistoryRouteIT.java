@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Limits;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryAnswer.Change;
-import io.spike.api.wire.PolicyHistoryCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ class PolicyHistoryRouteIT {
   private static PolicyHistoryAnswer history(RawHttps client, String name, long from) throws Exception {
     Response response = client.post(HISTORY, "{\"name\":\"" + name + "\",\"from\":" + from + "}");
     positionOf(response);
-    return PolicyHistoryCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
+    return Codecs.of(PolicyHistoryAnswer.class).decode(response.body().getBytes(UTF_8));
   }
 
   private static List<String> describe(List<Change> changes) {

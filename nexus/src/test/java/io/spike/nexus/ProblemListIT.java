@@ -3,10 +3,11 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.RotationEndpoints;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProblemListIT {
 
   private static List<ClusterProblem> problems(TestCluster cluster) throws Exception {
-    return Objects.requireNonNull(ClusterCodecs.CLUSTER_ANSWER
+    return Objects.requireNonNull(Codecs.of(ClusterAnswer.class)
         .decode(cluster.client(0, TestCluster.SUPERUSER).get(Routes.CLUSTER).bytes()).problems());
   }
 

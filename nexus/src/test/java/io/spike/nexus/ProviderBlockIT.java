@@ -12,7 +12,7 @@ import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.endpoint.AuthEndpoints;
-import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.store.cluster.FeatureLevel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -208,8 +208,8 @@ class ProviderBlockIT {
     String next = "";
     do {
       chunk = t.pilot.call(Routes.TENANT_EXPORT,
-          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(name, recipient, next)), UTF_8),
-          TenantMoveCodecs.EXPORT_ANSWER);
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)), UTF_8),
+          Codecs.of(TenantExportAnswer.class));
       next = chunk.next();
     } while (!next.isEmpty());
 

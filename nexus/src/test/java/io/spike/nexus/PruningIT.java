@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
@@ -107,7 +107,7 @@ class PruningIT {
     cluster.advanceClock(Duration.ofMinutes(1));
     put(cluster, client, "other");
     AuditSpan span = new AuditCaller(cluster, client).call(Routes.AUDIT_SPAN,
-        "{'first':" + entry + ",'last':" + entry + ",'support':true}", AuditCodecs.SPAN);
+        "{'first':" + entry + ",'last':" + entry + ",'support':true}", Codecs.of(AuditSpan.class));
     new BothVerifiers(client.get(Routes.AUDIT_KEY).body(), directory).accept(new AuditFindings(AuditFindings.FORMAT_2,
         "--operation '" + RecordKind.PRUNING.auditName() + "' --from " + entry + " --to " + entry,
         List.of(new AuditFindings.Found(entry, 0)), span));

@@ -6,7 +6,7 @@ import io.spike.api.LintAnswer;
 import io.spike.api.Routes;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.endpoint.PolicyEndpoints;
-import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.nexus.RawHttps.Response;
 import java.util.List;
@@ -89,7 +89,7 @@ class PutPermissionIT {
   }
 
   private static List<String> whoCan(AuditCaller caller, String body) throws Exception {
-    return caller.call("/v1/audit/who-can", body, AuditUseCodecs.WHO_CAN_ANSWER).patterns().stream()
+    return caller.call("/v1/audit/who-can", body, Codecs.of(WhoCanAnswer.class)).patterns().stream()
         .map(WhoCanAnswer.Admitting::policy).toList();
   }
 }

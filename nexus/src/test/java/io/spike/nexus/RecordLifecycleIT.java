@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
+import io.spike.api.AuditSpan;
 import io.spike.api.Difference;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.endpoint.AuditEndpoints;
-import io.spike.api.wire.AuditCodecs;
-import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.LifecycleCases.Case;
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
@@ -196,7 +196,7 @@ class RecordLifecycleIT {
         .accept(new AuditFindings(AuditFindings.FORMAT_3,
             "--tenant 'life' --operation '%s' --from %d --to %d".formatted(each.auditName(), first, last), found,
             auditor.call(Routes.AUDIT_SPAN, "{'first':%d,'last':%d,'support':true}".formatted(first, last),
-                AuditCodecs.SPAN)));
+                Codecs.of(AuditSpan.class))));
   }
 
   private void assertInDiff(Case each) throws Exception {
@@ -236,11 +236,11 @@ class RecordLifecycleIT {
     do {
       TenantExportAnswer chunk = tenant.superuser().call("/v1/tenants/export",
           new String(
-              TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next)),
+              Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next, false)),
               UTF_8),
-          TenantMoveCodecs.EXPORT_ANSWER);
-      importer.ok("/v1/tenants/import", new String(TenantMoveCodecs.IMPORT_REQUEST
-          .encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false)), UTF_8));
+          Codecs.of(TenantExportAnswer.class));
+      importer.ok("/v1/tenants/import", new String(Codecs.of(TenantImportRequest.class)
+          .encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false, List.of(), false)), UTF_8));
       moveReport += chunk.notCarried();
       next = chunk.next();
     } while (!next.isEmpty());

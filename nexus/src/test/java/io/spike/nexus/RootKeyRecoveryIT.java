@@ -7,7 +7,7 @@ import io.spike.api.KeeperState;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.Routes;
-import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.cluster.FeatureLevel;
@@ -234,14 +234,14 @@ class RootKeyRecoveryIT {
         + "\"3\":\\[(\\d+,){31}\\d+]}}");
     assertThat(cluster.client(node, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"RecoveryShardsGiven\"}")
         .body()).contains("root epoch 1", RECOVERER);
-    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(response.body().getBytes(UTF_8));
+    RecoverAnswer recovered = Codecs.of(RecoverAnswer.class).decode(response.body().getBytes(UTF_8));
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 
   /** Submits each shard under a different identity. */
   private static Response restore(TestCluster cluster, int node, int id, byte[] shard) throws IOException {
     return cluster.client(node, RESTORER + "/" + id).post(RESTORE,
-        new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(id, shard)), UTF_8));
+        new String(Codecs.of(RestoreRequest.class).encode(new RestoreRequest(id, shard, "")), UTF_8));
   }
 
   private static void loseAllKeys(TestCluster cluster) throws IOException {

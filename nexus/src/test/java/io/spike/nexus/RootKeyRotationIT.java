@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
-import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.KeeperException;
 import io.spike.nexus.RawHttps.Response;
@@ -284,12 +284,12 @@ class RootKeyRotationIT {
   private static List<byte[]> recover(TestCluster cluster) throws Exception {
     Response response = cluster.client(0, RECOVERER).post("/v1/operator/recover", "{}");
     assertThat(response.status()).isEqualTo(200);
-    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(response.body().getBytes(UTF_8));
+    RecoverAnswer recovered = Codecs.of(RecoverAnswer.class).decode(response.body().getBytes(UTF_8));
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 
   private static Response restore(TestCluster cluster, int id, byte[] shard) throws IOException {
     return cluster.client(0, RESTORER).post("/v1/operator/restore",
-        new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(id, shard)), UTF_8));
+        new String(Codecs.of(RestoreRequest.class).encode(new RestoreRequest(id, shard, "")), UTF_8));
   }
 }

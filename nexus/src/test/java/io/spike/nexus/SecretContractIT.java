@@ -7,8 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Change;
 import io.spike.api.SecretDetails;
-import io.spike.api.wire.SecretNameCodecs;
-import io.spike.api.wire.WatchCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Lines;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
@@ -143,7 +142,7 @@ class SecretContractIT {
     }
 
     SecretDetails details(String... headers) throws Exception {
-      return SecretNameCodecs.DETAILS.decode(ok(post("/v1/secrets/details", "", headers)).bytes());
+      return Codecs.of(SecretDetails.class).decode(ok(post("/v1/secrets/details", "", headers)).bytes());
     }
 
     /** Writes a version and waits until it has expired. Versions written or restored afterwards last an hour. */
@@ -173,7 +172,7 @@ class SecretContractIT {
   }
 
   private static Change line(Lines lines) throws Exception {
-    return WatchCodecs.CHANGE.decode(Objects.requireNonNull(lines.next()).getBytes(UTF_8));
+    return Codecs.of(Change.class).decode(Objects.requireNonNull(lines.next()).getBytes(UTF_8));
   }
 
   private static Change change(Lines lines) throws Exception {

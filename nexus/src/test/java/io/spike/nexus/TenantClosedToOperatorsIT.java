@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.TenantGrantsAnswer;
 import io.spike.api.TenantGrantsAnswer.Grant;
 import io.spike.api.WhoCanAnswer;
-import io.spike.api.wire.AuditUseCodecs;
-import io.spike.api.wire.TenantGrantCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ class TenantClosedToOperatorsIT {
   }
 
   private static List<Grant> grants(Response response) throws Exception {
-    return TenantGrantCodecs.ANSWER.decode(ok(response).body().getBytes(UTF_8)).grants();
+    return Codecs.of(TenantGrantsAnswer.class).decode(ok(response).body().getBytes(UTF_8)).grants();
   }
 
   private static String policy(String name) {
@@ -93,7 +93,7 @@ class TenantClosedToOperatorsIT {
 
   /** The identities that can read the secret, and the policies that would let others read it. */
   private List<String> whoCanRead(String... headers) throws Exception {
-    WhoCanAnswer response = AuditUseCodecs.WHO_CAN_ANSWER
+    WhoCanAnswer response = Codecs.of(WhoCanAnswer.class)
         .decode(ok(superuser.post("/v1/audit/who-can", DB, headers)).body().getBytes(UTF_8));
     return Stream.concat(response.identities().stream().map(WhoCanAnswer.Able::actor),
         response.patterns().stream().map(WhoCanAnswer.Admitting::policy))

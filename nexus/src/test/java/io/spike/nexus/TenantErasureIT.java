@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditBundle;
 import io.spike.api.TenantDetails;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.SignedCheckpoint;
@@ -116,7 +116,7 @@ class TenantErasureIT {
       for (long sequence = 1; sequence <= certificate; sequence++) {
         RawHttps.Response proof = pilot.post("/v1/audit/prove", "{\"sequence\":" + sequence + "}");
         assertThat(proof.status()).as("entry %s", sequence).isEqualTo(200);
-        AuditBundle bundle = AuditCodecs.BUNDLE.decode(proof.body().getBytes(UTF_8));
+        AuditBundle bundle = Codecs.of(AuditBundle.class).decode(proof.body().getBytes(UTF_8));
         SignedCheckpoint head = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();
         assertThat(head.isSignedBy(store.state().requireCluster().logPublicKey())).isTrue();
         assertThat(Proofs.verifyInclusion(head.checkpoint().root(), head.checkpoint().size(), sequence - 1,

@@ -3,12 +3,12 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditBundle;
 import io.spike.api.RestoreAnswer;
 import io.spike.api.Routes;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantKeyRequest;
-import io.spike.api.wire.AuditCodecs;
-import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
@@ -71,7 +71,7 @@ class TenantManagedKeyIT {
       throws Exception {
     Response response = send(client, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
-    return OperatorCodecs.RESTORE_ANSWER.decode(response.body().getBytes(UTF_8));
+    return Codecs.of(RestoreAnswer.class).decode(response.body().getBytes(UTF_8));
   }
 
   /** Retries on 503, as clients do: a node may be reopening the tenant with its other key. */
@@ -247,7 +247,7 @@ class TenantManagedKeyIT {
           .isEqualTo(503);
       Response proven = operator.post("/v1/audit/prove", one);
       ok(proven);
-      assertThat(AuditCodecs.BUNDLE.decode(proven.body().getBytes(UTF_8)).parts()).isEmpty();
+      assertThat(Codecs.of(AuditBundle.class).decode(proven.body().getBytes(UTF_8)).parts()).isEmpty();
       ok(operator.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}"));
     }
   }

@@ -14,9 +14,8 @@ import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.TenantKeyRequest;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.TenantCodecs;
-import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
@@ -92,12 +91,12 @@ class TenantMoveIT {
   }
 
   private static String request(String tenant, String recipient, String after) {
-    return new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, recipient, after)), UTF_8);
+    return new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, after, false)), UTF_8);
   }
 
   private static TenantExportAnswer exportChunk(RawHttps client, String tenant, String recipient, String after)
       throws Exception {
-    return TenantMoveCodecs.EXPORT_ANSWER
+    return Codecs.of(TenantExportAnswer.class)
         .decode(post(client, "/v1/tenants/export", request(tenant, recipient, after)).body().getBytes(UTF_8));
   }
 
@@ -113,7 +112,7 @@ class TenantMoveIT {
   }
 
   private static String request(byte[] chunk, String logKey, boolean dryRun) {
-    return new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(chunk, logKey, dryRun)), UTF_8);
+    return new String(Codecs.of(TenantImportRequest.class).encode(new TenantImportRequest(chunk, logKey, dryRun, List.of(), false)), UTF_8);
   }
 
   private static List<TenantImportAnswer> importChunks(RawHttps client, List<byte[]> chunks, String logKey,
@@ -121,7 +120,7 @@ class TenantMoveIT {
       throws Exception {
     List<TenantImportAnswer> responses = new ArrayList<>();
     for (byte[] chunk : chunks) {
-      responses.add(TenantMoveCodecs.IMPORT_ANSWER
+      responses.add(Codecs.of(TenantImportAnswer.class)
           .decode(post(client, "/v1/tenants/import", request(chunk, logKey, dryRun)).body().getBytes(UTF_8)));
     }
     return responses;
@@ -434,7 +433,7 @@ class TenantMoveIT {
     for (TenantImportAnswer chunk : imported) {
       byte[] json = chunk.history();
       if (json != null) {
-        AuditHistory page = AuditCodecs.HISTORY.decode(json);
+        AuditHistory page = Codecs.of(AuditHistory.class).decode(json);
         assertThat(page.first()).isEqualTo(next);
         next = page.last() + 1;
         for (AuditSpan.Entry entry : page.entries()) {
@@ -463,7 +462,7 @@ class TenantMoveIT {
       TenantExportAnswer page = exportChunk(from, "paged", recipient,
           next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
       TenantImportAnswer imported = importChunks(to, List.of(Objects.requireNonNull(page.part())), "", true).getFirst();
-      AuditHistory history = AuditCodecs.HISTORY.decode(Objects.requireNonNull(imported.history()));
+      AuditHistory history = Codecs.of(AuditHistory.class).decode(Objects.requireNonNull(imported.history()));
       assertThat(history.first()).isEqualTo(reached + 1);
       assertThat(history.last()).isEqualTo(newest);
       assertThat(page.next()).isEmpty();

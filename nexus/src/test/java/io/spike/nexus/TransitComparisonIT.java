@@ -160,7 +160,7 @@ class TransitComparisonIT {
 
   @Test
   void sameRequestsGiveSameResults(TestCluster cluster, @TempDir Path home) throws Exception {
-    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(MountEndpoints.PUT_TYPED_MOUNT.target(),
+    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(MountEndpoints.PUT_MOUNT.target(),
         "{'tenant':'transit-compared','path':'team/transit','type':'transit'}");
     try (DevVault vault = new DevVault(home)) {
       for (String mount : List.of("transit/", "team/transit/")) {

@@ -4,16 +4,17 @@ import static io.spike.nexus.TransitCaller.pilot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
+import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.MountEndpoints;
-import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.entry.EntryKind;
@@ -54,12 +55,12 @@ class TransitDurabilityIT {
     List<Loss> losses = new ArrayList<>();
     String next = "";
     do {
-      TenantExportAnswer chunk = TenantMoveCodecs.EXPORT_ANSWER.decode(ok(from.post(Routes.TENANT_EXPORT,
-          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, recipient, next)),
+      TenantExportAnswer chunk = Codecs.of(TenantExportAnswer.class).decode(ok(from.post(Routes.TENANT_EXPORT,
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)),
               UTF_8))));
-      losses.addAll(TenantMoveCodecs.IMPORT_ANSWER.decode(ok(to.post(Routes.TENANT_IMPORT, new String(
-          TenantMoveCodecs.IMPORT_REQUEST
-              .encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", dryRun)),
+      losses.addAll(Codecs.of(TenantImportAnswer.class).decode(ok(to.post(Routes.TENANT_IMPORT, new String(
+          Codecs.of(TenantImportRequest.class)
+              .encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", dryRun, List.of(), false)),
           UTF_8)))).notCarried());
       next = chunk.next();
     } while (!next.isEmpty());
@@ -124,7 +125,7 @@ class TransitDurabilityIT {
     String tenant = "transit-typed";
     String alias = "{'tenant':'transit-typed','path':'sops','type':'transit'}";
     String mounted = "{'tenant':'transit-typed','name':'sops/k'}";
-    Map<String, String> requests = Map.of(MountEndpoints.PUT_TYPED_MOUNT.target(), alias,
+    Map<String, String> requests = Map.of(MountEndpoints.PUT_MOUNT.target(), alias,
         CipherEndpoints.CREATE_TRANSIT_KEY.target(), mounted, VaultKeyImportIT.IMPORT,
         VaultKeyImportIT.key(tenant, "k"));
     try (TestCluster target = TestCluster.atFeatureLevel(data, 1, 5)) {
@@ -141,7 +142,7 @@ class TransitDurabilityIT {
           .containsExactlyInAnyOrder("transit key k", "transit key sops/k", "mount alias sops/");
 
       to.ok(Routes.UPGRADE_FINALIZE, "{}");
-      to.ok(MountEndpoints.PUT_TYPED_MOUNT.target(), alias);
+      to.ok(MountEndpoints.PUT_MOUNT.target(), alias);
       assertThat(move(source, target, tenant, false)).isEmpty();
       to.ok("/v1/transit-typed/sops/decrypt/k", "{'ciphertext':'" + ciphertext + "'}");
       to.ok("/v1/transit-typed/transit/decrypt/k", VaultKeyImportIT.DECRYPTION);
@@ -204,7 +205,7 @@ class TransitDurabilityIT {
           (_, chunk) -> chunks.add(chunk));
       pilot.rotate("k");
       lost = pilot.encrypt("k", "lost");
-      shards = List.copyOf(Objects.requireNonNull(OperatorCodecs.RECOVER_ANSWER
+      shards = List.copyOf(Objects.requireNonNull(Codecs.of(RecoverAnswer.class)
           .decode(ok(old.client(0, ROLES + "recover").post(Routes.OPERATOR_RECOVER, "{}"))).shards()).values());
     }
     try (TestCluster fresh = TestCluster.uninitialized(data.resolve("fresh"), 1)) {
@@ -213,8 +214,8 @@ class TransitDurabilityIT {
         ok(restorer.octets(Routes.BACKUP_RESTORE, chunk));
       }
       for (int i = 0; i < 2; i++) {
-        try (RestoreRequest request = new RestoreRequest(i + 1, shards.get(i).clone())) {
-          ok(restorer.post(Routes.OPERATOR_RESTORE, new String(OperatorCodecs.RESTORE_REQUEST.encode(request), UTF_8)));
+        try (RestoreRequest request = new RestoreRequest(i + 1, shards.get(i).clone(), "")) {
+          ok(restorer.post(Routes.OPERATOR_RESTORE, new String(Codecs.of(RestoreRequest.class).encode(request), UTF_8)));
         }
       }
       fresh.awaitServing();

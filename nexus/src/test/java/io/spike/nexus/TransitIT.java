@@ -13,7 +13,7 @@ import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
@@ -239,7 +239,7 @@ class TransitIT {
     String path = TransitAction.MANAGE.fullPath(tenant, "k");
     long first = admin.query("{'path':'" + path + "'}").records().getFirst().position().sequence();
     AuditSpan span = admin.call(Routes.AUDIT_SPAN, "{'first':" + first + ",'last':" + (first + 1) + ",'support':true}",
-        AuditCodecs.SPAN);
+        Codecs.of(AuditSpan.class));
     BothVerifiers verifiers = new BothVerifiers(admin.client().get(Routes.AUDIT_KEY).body(), directory);
     String range = " --from " + first + " --to " + (first + 1);
     verifiers.accept(new AuditFindings(AuditFindings.FORMAT_2,

@@ -17,7 +17,7 @@ import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
-import io.spike.api.wire.WatchCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.metrics.ExpiryMetrics;
@@ -306,7 +306,7 @@ class TypedSecretsIT {
       Instant end = start.plusMillis(1);
       Change change;
       do {
-        change = WatchCodecs.CHANGE.decode(Objects.requireNonNull(watch.next()).getBytes(UTF_8));
+        change = Codecs.of(Change.class).decode(Objects.requireNonNull(watch.next()).getBytes(UTF_8));
       } while (change.isNone() || !change.time().equals(end));
       assertThat(change.kind()).isEqualTo(Change.EXPIRED);
 

@@ -56,7 +56,7 @@ class VaultKeyImportIT {
   @Tag("slow")
   void importedKeyIsExposedToItsImporterUntilRotated(TestCluster cluster) throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "inc-import");
-    t.pilot.ok(MountEndpoints.PUT_TYPED_MOUNT.target(), "{'path':'sops','type':'transit'}");
+    t.pilot.ok(MountEndpoints.PUT_MOUNT.target(), "{'path':'sops','type':'transit'}");
     t.vault(t.pilot, "POST transit/keys/k", "");
     t.logIn("pilot", "sam").ok(IMPORT, key("inc-import", "sops/k"));
     t.block("sam");

@@ -340,7 +340,7 @@ abstract class DatabaseAdminCases {
       assertThat(withoutSecret.finish()).isEqualTo(9);
       spike.put(PATH, credential("packaged_a", OLD).byKey());
       spike.setRule(PATH, "db", 0);
-      List<String> rotator = List.of("dev", "as", "--data", spike.cluster.directory().toString(), RotatorFixture.ID,
+      List<String> rotator = List.of("dev", "as", "--data-dir", spike.cluster.directory().toString(), RotatorFixture.ID,
           "--",
           "env", "SSL_CERT_FILE=" + home.resolve(TestDatabase.CERTIFICATE), "SPIKE_ROTATOR_TARGETS=" + spike.targets,
           "SPIKE_ROTATOR_REVOKE_DELAY=1ms", launcher.toString(), "rotator");

@@ -146,7 +146,7 @@ final class Leaver {
 
   /** She can import the file into a cluster of her own, so she knows every version in it, and its transit key. */
   private boolean export(ApiSession session) throws Exception {
-    String recipient = spike.cli("tenant", "import-key").orFail().out().strip();
+    String recipient = spike.cli("tenant", "get-import-key").orFail().out().strip();
     if (session.post(TenantEndpoints.TENANT_EXPORT.target(), "{'name':'" + team.name + "','taker':'" + recipient + "'}")
         .isEmpty()) {
       return false;

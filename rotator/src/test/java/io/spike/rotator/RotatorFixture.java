@@ -76,7 +76,7 @@ final class RotatorFixture implements AutoCloseable {
 
   /** Runs {@code spike rotator}, at most until this fixture is closed. */
   Process startController(String... options) throws IOException {
-    ProcessBuilder command = Spike.command("dev", "as", "--data", cluster.directory().toString(), ID, "--",
+    ProcessBuilder command = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), ID, "--",
         Spike.root().resolve("spike").toString(), "rotator", "--targets", targets.toString());
     command.command().addAll(List.of(options));
     Process process = command.redirectErrorStream(true).redirectOutput(controllerLog().toFile()).start();
@@ -136,7 +136,7 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   SvidSource identityOf(String id) throws IOException {
-    Process holder = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
+    Process holder = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), id, "--", "sh", "-c",
         "echo $SPIFFE_ENDPOINT_SOCKET; exec cat").start();
     cleanUps.add(() -> {
       holder.descendants().forEach(ProcessHandle::destroy);
@@ -162,7 +162,7 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   Spike.Result submitShard(Path shards) throws IOException {
-    return Spike.runIn(shards, Files.readString(shards.resolve("spike.recovery.1.txt")), "dev", "as", "--data",
+    return Spike.runIn(shards, Files.readString(shards.resolve("spike.recovery.1.txt")), "dev", "as", "--data-dir",
         cluster.directory().toString(), "spiffe://spike.ist/spike/pilot/role/restore", "--",
         Spike.root().resolve("spike").toString(),
         "operator", "restore");

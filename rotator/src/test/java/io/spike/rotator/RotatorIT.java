@@ -238,7 +238,7 @@ class RotatorIT extends DatabaseRotationCases {
     List.of(path, manual).forEach(each -> reader.readJson(each, 0).close());
     Values leaked = spike.read(path);
 
-    ProcessBuilder command = Spike.command("dev", "as", "--data", spike.cluster.directory().toString(),
+    ProcessBuilder command = Spike.command("dev", "as", "--data-dir", spike.cluster.directory().toString(),
         RotatorFixture.ID, "--", Spike.root().resolve("spike").toString(), "rotator", "--targets",
         spike.targets.toString(), "--revoke-delay", "1ms", "--log-level", "DEBUG");
     command.command().add(command.command().indexOf("--") + 1,

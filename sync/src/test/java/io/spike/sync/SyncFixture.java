@@ -85,7 +85,7 @@ final class SyncFixture {
   Store startStore(String name, String... options) throws IOException, InterruptedException {
     ProcessCluster cluster = closing(ProcessCluster.start(directory.resolve(name),
         Stream.concat(Stream.of("--nodes", "1", "--keepers", "1"), Stream.of(options)).toArray(String[]::new)));
-    Process identity = Spike.command("dev", "as", "--data", cluster.directory().toString(), ID, "--", "sh", "-c",
+    Process identity = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), ID, "--", "sh", "-c",
         "echo $SPIFFE_ENDPOINT_SOCKET; echo $SPIKE_ADDR; exec cat").start();
     closing(() -> {
       identity.getOutputStream().close();

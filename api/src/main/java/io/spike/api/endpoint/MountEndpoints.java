@@ -2,7 +2,6 @@ package io.spike.api.endpoint;
 
 import io.spike.api.EmptyAnswer;
 import io.spike.api.MountRequest;
-import io.spike.api.MountType;
 import io.spike.api.MountsAnswer;
 import io.spike.api.PutMountAnswer;
 import io.spike.api.PutMountRequest;
@@ -11,11 +10,11 @@ import io.spike.api.Routes;
 /** Endpoints for the mount aliases of the Vault API. */
 public final class MountEndpoints {
 
-  /** Create a mount alias or change its folder. It takes effect on all nodes at once. */
+  /** Create a mount alias or change its folder or type. It takes effect on all nodes at once. */
   public static final Endpoint<PutMountRequest, PutMountAnswer> PUT_MOUNT = Endpoint
       .write(Routes.MOUNTS, PutMountRequest.class, PutMountAnswer.class, "mount change");
 
-  /** Create or change a mount alias of any type. Releases that would ignore the type reject this action. */
+  /** The same as without this action. Clients of 0.4.0 send it. */
   public static final Endpoint<PutMountRequest, PutMountAnswer> PUT_TYPED_MOUNT = Endpoint
       .write(Routes.MOUNTS, PutMountRequest.class, PutMountAnswer.class, "mount change").withAction("put-typed");
 
@@ -28,9 +27,4 @@ public final class MountEndpoints {
       .write(Routes.MOUNTS, MountRequest.class, EmptyAnswer.class, "mount change").withAction(Routes.ACTION_DELETE);
 
   private MountEndpoints() {}
-
-  /** The oldest endpoint that understands the request. */
-  public static Endpoint<PutMountRequest, PutMountAnswer> toPut(PutMountRequest request) {
-    return request.type() == null || request.type() == MountType.KV2 ? PUT_MOUNT : PUT_TYPED_MOUNT;
-  }
 }

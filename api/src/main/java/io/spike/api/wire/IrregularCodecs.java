@@ -45,7 +45,7 @@ final class IrregularCodecs {
    * @param spiffiedPattern RE2 pattern that can match anywhere in a SPIFFE ID; the misspelled name is part of SPIKE's format
    * @param pathPattern RE2 pattern that can match anywhere in a path
    * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put},
-   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}; also {@code has-exclusions} if it has any
+   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}
    * @param createdAt when the policy took effect
    * @param updatedAt when this version was written
    * @param version version number for check-and-set, starting at 1
@@ -58,7 +58,7 @@ final class IrregularCodecs {
 
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.equals(NO_POLICY) ? null : ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()),
+          policy.equals(NO_POLICY) ? null : policy.permissions(),
           policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
     }
 
@@ -73,8 +73,7 @@ final class IrregularCodecs {
    * Creates or replaces a policy.
    *
    * @param cas the expected active version (extension), 0 for none; empty for no check
-   * @param excludePatterns RE2 patterns for the paths that this policy does not grant (extension). Also add
-   *     {@code has-exclusions} to the permissions, so that a server without this field rejects the policy
+   * @param excludePatterns RE2 patterns for the paths that this policy does not grant (extension)
    * @param removeExclusions whether a policy without exclusions may replace one that has some (extension)
    */
   @Json(replaces = PutPolicyRequest.class)
@@ -83,7 +82,7 @@ final class IrregularCodecs {
 
     static PutPolicy of(PutPolicyRequest policy) {
       return new PutPolicy(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()), policy.cas(), policy.excludePatterns(),
+          policy.permissions(), policy.cas(), policy.excludePatterns(),
           policy.removeExclusions());
     }
 

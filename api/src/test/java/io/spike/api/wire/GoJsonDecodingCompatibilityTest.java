@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.ContributeRequest;
 import io.spike.api.DecryptAnswer;
+import io.spike.api.DecryptRequest;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.PutSecretRequest;
 import io.spike.api.SecretValues;
+import io.spike.api.VerifyRequest;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -140,17 +143,17 @@ class GoJsonDecodingCompatibilityTest {
 
   @Test
   void keyShardArrayIsPaddedOrTruncatedTo32Bytes() throws BadMessageException {
-    byte[] filled = KeeperCodecs.CONTRIBUTE_REQUEST.decode("{\"shard\":[1,null,3]}".getBytes(UTF_8)).shard();
+    byte[] filled = Codecs.of(ContributeRequest.class).decode("{\"shard\":[1,null,3]}".getBytes(UTF_8)).shard();
     assertThat(filled).hasSize(32).startsWith(1, 0, 3, 0);
     String longer = "{\"shard\":[" + "9,".repeat(32) + "300,\"x\"]}";
-    assertThat(KeeperCodecs.CONTRIBUTE_REQUEST.decode(longer.getBytes(UTF_8)).shard()).hasSize(32).containsOnly(9);
+    assertThat(Codecs.of(ContributeRequest.class).decode(longer.getBytes(UTF_8)).shard()).hasSize(32).containsOnly(9);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[256]", "[-1]", "[1.5]", "'AAAA'", "['1']", "{}"})
   void shardRejectsAnythingButByteArray(String shard) {
     assertThatThrownBy(
-        () -> KeeperCodecs.CONTRIBUTE_REQUEST.decode(("{\"shard\":" + shard + "}").replace('\'', '"').getBytes(UTF_8)))
+        () -> Codecs.of(ContributeRequest.class).decode(("{\"shard\":" + shard + "}").replace('\'', '"').getBytes(UTF_8)))
         .isInstanceOf(BadMessageException.class).hasMessageContaining("shard");
   }
 
@@ -169,7 +172,7 @@ class GoJsonDecodingCompatibilityTest {
   }
 
   private static byte @Nullable [] nonce(String json) throws BadMessageException {
-    return KeeperCodecs.VERIFY_REQUEST.decode(("{\"nonce\":" + json + "}").getBytes(UTF_8)).nonce();
+    return Codecs.of(VerifyRequest.class).decode(("{\"nonce\":" + json + "}").getBytes(UTF_8)).nonce();
   }
 
   @Test
@@ -179,12 +182,12 @@ class GoJsonDecodingCompatibilityTest {
     for (String bad : List.of("256", "-1", "1.0", "\"1\"")) {
       assertThatThrownBy(() -> version(bad)).as(bad).isInstanceOf(BadMessageException.class);
     }
-    assertThat(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(new byte[0], null)))
+    assertThat(Codecs.of(DecryptAnswer.class).encode(new DecryptAnswer(new byte[0], null)))
         .as("an empty plaintext encodes as null, as in Go").isEqualTo("{\"plaintext\":null}".getBytes(UTF_8));
   }
 
   private static int version(String json) throws BadMessageException {
-    return CipherCodecs.DECRYPT_REQUEST.decode(("{\"version\":" + json + "}").getBytes(UTF_8)).version();
+    return Codecs.of(DecryptRequest.class).decode(("{\"version\":" + json + "}").getBytes(UTF_8)).version();
   }
 
   @Test

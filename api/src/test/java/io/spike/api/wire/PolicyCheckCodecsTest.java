@@ -24,24 +24,24 @@ class PolicyCheckCodecsTest {
 
   @Test
   void messagesRoundTrip() throws BadMessageException {
-    assertMessage(PolicyCheckCodecs.EXPLAIN_REQUEST, new ExplainRequest("spiffe://a/b", "db", "read"),
+    assertMessage(Codecs.of(ExplainRequest.class), new ExplainRequest("spiffe://a/b", "db", "read"),
         "{'spiffeid':'spiffe://a/b','path':'db','action':'read'}");
     ExplainAnswer.PolicyVersion p = new ExplainAnswer.PolicyVersion("p", 2, new Position(1, 42));
-    assertMessage(PolicyCheckCodecs.EXPLAIN_ANSWER, new ExplainAnswer(true, "policy p version 2", p, List.of(), null),
+    assertMessage(Codecs.of(ExplainAnswer.class), new ExplainAnswer(true, "policy p version 2", p, List.of(), null, List.of(), List.of(), ""),
         "{'allowed':true,'reason':'policy p version 2','policy':{'name':'p','version':2,'position':'1.42'},'near':[]}");
-    assertMessage(PolicyCheckCodecs.EXPLAIN_ANSWER,
-        new ExplainAnswer(false, "no", null, List.of(new ExplainAnswer.Near(p, "is far")), null),
+    assertMessage(Codecs.of(ExplainAnswer.class),
+        new ExplainAnswer(false, "no", null, List.of(new ExplainAnswer.Near(p, "is far")), null, List.of(), List.of(), ""),
         "{'allowed':false,'reason':'no','policy':null,"
             + "'near':[{'name':'p','version':2,'position':'1.42','missing':'is far'}]}");
-    assertMessage(PolicyCheckCodecs.LINT_REQUEST,
+    assertMessage(Codecs.of(LintRequest.class),
         new LintRequest("", List.of(new PutPolicyRequest("p", "^a$", "^b$", List.of("read"), OptionalLong.empty()))),
         "{'policies':[{'name':'p','spiffeidPattern':'^a$','pathPattern':'^b$','permissions':['read']}]}");
-    assertMessage(PolicyCheckCodecs.LINT_REQUEST, new LintRequest("acme", List.of()),
+    assertMessage(Codecs.of(LintRequest.class), new LintRequest("acme", List.of()),
         "{'tenant':'acme','policies':[]}");
-    assertMessage(PolicyCheckCodecs.LINT_ANSWER,
+    assertMessage(Codecs.of(LintAnswer.class),
         new LintAnswer(List.of(new LintAnswer.Finding("p", "unused", "it is")), 3, null),
         "{'findings':[{'policy':'p','rule':'unused','text':'it is'}],'unchecked':3}");
-    assertThat(PolicyCheckCodecs.LINT_ANSWER.decode("{\"err\":\"api_bad_request\"}".getBytes(UTF_8)).err())
+    assertThat(Codecs.of(LintAnswer.class).decode("{\"err\":\"api_bad_request\"}".getBytes(UTF_8)).err())
         .isEqualTo(ErrorCode.API_BAD_REQUEST);
   }
 }

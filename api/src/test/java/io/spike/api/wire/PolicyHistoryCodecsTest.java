@@ -21,16 +21,16 @@ class PolicyHistoryCodecsTest {
 
   @Test
   void messagesRoundTripAndLastPageOmitsNextCursor() throws BadMessageException {
-    assertMessage(PolicyHistoryCodecs.REQUEST, new PolicyHistoryRequest("p", 17), "{'name':'p','from':17}");
+    assertMessage(Codecs.of(PolicyHistoryRequest.class), new PolicyHistoryRequest("p", 17), "{'name':'p','from':17}");
     PolicyHistoryAnswer.Change change = new PolicyHistoryAnswer.Change(2, true, new Position(1, 42),
         Instant.parse("2026-01-02T03:04:05.6Z"), "spiffe://a/b");
     String json = "{'version':2,'deleted':true,'position':'1.42','time':'2026-01-02T03:04:05.6Z',"
         + "'actor':'spiffe://a/b'}";
-    assertMessage(PolicyHistoryCodecs.ANSWER, new PolicyHistoryAnswer(List.of(change), 17, null),
+    assertMessage(Codecs.of(PolicyHistoryAnswer.class), new PolicyHistoryAnswer(List.of(change), 17, null),
         "{'changes':[" + json + "],'next':17}");
-    assertMessage(PolicyHistoryCodecs.ANSWER, new PolicyHistoryAnswer(List.of(change), 0, null),
+    assertMessage(Codecs.of(PolicyHistoryAnswer.class), new PolicyHistoryAnswer(List.of(change), 0, null),
         "{'changes':[" + json + "]}");
-    assertThat(PolicyHistoryCodecs.ANSWER.decode("{\"err\":\"api_not_found\"}".getBytes(UTF_8)))
+    assertThat(Codecs.of(PolicyHistoryAnswer.class).decode("{\"err\":\"api_not_found\"}".getBytes(UTF_8)))
         .isEqualTo(new PolicyHistoryAnswer(List.of(), 0, ErrorCode.API_NOT_FOUND));
   }
 }

@@ -27,34 +27,34 @@ class SecretWriteCodecsTest {
   void messagesRoundTrip() throws BadMessageException {
     var patch = new WriteSecretRequest("a b", SecretValues.of(Map.of("tls.crt", "x")), true, List.of("old"),
         OptionalLong.of(0));
-    assertThat(roundTrip(SecretWriteCodecs.WRITE_REQUEST, patch)).isEqualTo(patch);
+    assertThat(roundTrip(Codecs.of(WriteSecretRequest.class), patch)).isEqualTo(patch);
     var remove = new RemoveVersionsRequest("a", List.of(1L, 2L), true, OptionalLong.of(7));
-    assertThat(roundTrip(SecretWriteCodecs.REMOVE_REQUEST, remove)).isEqualTo(remove);
+    assertThat(roundTrip(Codecs.of(RemoveVersionsRequest.class), remove)).isEqualTo(remove);
     var names = new ListNamesRequest("a/", true, "x", true, "a/b", 10);
-    assertThat(roundTrip(SecretNameCodecs.NAMES_REQUEST, names)).isEqualTo(names);
+    assertThat(roundTrip(Codecs.of(ListNamesRequest.class), names)).isEqualTo(names);
     var page = new ListNamesAnswer(List.of(new ListNamesAnswer.Name("a/", true, false)), "a/", null);
-    assertThat(roundTrip(SecretNameCodecs.NAMES_ANSWER, page)).isEqualTo(page);
+    assertThat(roundTrip(Codecs.of(ListNamesAnswer.class), page)).isEqualTo(page);
     var details = new SecretDetails("a", 0, 10, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH,
         List.of(new SecretDetails.Version(3,
             SecretDetails.State.DELETED, true, Instant.EPOCH, Instant.EPOCH, "spiffe://a/b", List.of("k"))),
         null);
-    assertThat(roundTrip(SecretNameCodecs.DETAILS, details)).isEqualTo(details);
+    assertThat(roundTrip(Codecs.of(SecretDetails.class), details)).isEqualTo(details);
     var withMetadata = new SecretDetails("a", 0, 10, Instant.EPOCH, Instant.EPOCH, null, true, "1h0m0s",
         Map.of("owner", "payments"), null, List.of(new SecretDetails.Version(3, SecretDetails.State.LIVE, false,
             Instant.EPOCH, null, "spiffe://a/b", List.of("k"), Instant.EPOCH.plusSeconds(3600))),
         null);
-    assertThat(roundTrip(SecretNameCodecs.DETAILS, withMetadata)).isEqualTo(withMetadata);
+    assertThat(roundTrip(Codecs.of(SecretDetails.class), withMetadata)).isEqualTo(withMetadata);
   }
 
   @Test
   void omittedFieldsUseDefaults() throws BadMessageException {
-    WriteSecretRequest write = SecretWriteCodecs.WRITE_REQUEST.decode("{\"path\":\"a\"}".getBytes(UTF_8));
+    WriteSecretRequest write = Codecs.of(WriteSecretRequest.class).decode("{\"path\":\"a\"}".getBytes(UTF_8));
     assertThat(write).isEqualTo(new WriteSecretRequest("a", null, false, List.of(), OptionalLong.empty()));
   }
 
   @Test
   void negativeCasErrorNamesField() {
-    assertThatThrownBy(() -> SecretWriteCodecs.WRITE_REQUEST.decode("{\"cas\":-1}".getBytes(UTF_8)))
+    assertThatThrownBy(() -> Codecs.of(WriteSecretRequest.class).decode("{\"cas\":-1}".getBytes(UTF_8)))
         .hasMessageContaining("'cas'");
   }
 }

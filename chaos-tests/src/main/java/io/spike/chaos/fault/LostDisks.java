@@ -164,7 +164,7 @@ final class LostDisks {
   /** The last sequence number that the node's files hold; 0 if they hold no cluster. */
   private long export(Server node, Path file) throws IOException, InterruptedException {
     try {
-      Shell.run(injection.environment().launcher(), "operator", "raft", "recover", "--data-dir", node.disk().data(),
+      Shell.run(injection.environment().launcher(), "operator", "raft", "export", "--data-dir", node.disk().data(),
           file);
     } catch (IOException e) {
       injection.addDetail(String.valueOf(e.getMessage()));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayBeEmpty whether an empty value is valid; otherwise it is rejected as a likely unset shell variable
  * @param description one line
  * @param repetition how repeated occurrences are handled
- * @param aliases earlier spellings, which help lists but messages and completion do not suggest
+ * @param aliases Go SPIKE's spellings, which help lists but messages and completion do not suggest
  */
 public record Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String defaultValue,
     boolean mayBeEmpty, String description, Repetition repetition, List<String> aliases) {
@@ -72,8 +72,8 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
     return new Flag(names, label, choices, defaultValue, mayBeEmpty, description, Repetition.LIST, aliases);
   }
 
-  public Flag withAlias(String... earlierNames) {
-    return new Flag(names, label, choices, defaultValue, mayBeEmpty, description, repetition, List.of(earlierNames));
+  public Flag withAlias(String... goNames) {
+    return new Flag(names, label, choices, defaultValue, mayBeEmpty, description, repetition, List.of(goNames));
   }
 
   public List<String> namesAndAliases() {

@@ -2,7 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditBundle;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.JsonText;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -56,11 +56,11 @@ public final class AuditProve extends ClusterVerb {
       if (positions.size() == 1) {
         AuditBundle bundle = cosigner.cosign(client, () -> client.prove(sequence), AuditBundle::checkpoint,
             AuditBundle::withCheckpoint);
-        ProofFiles.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
+        ProofFiles.write(file, JsonText.indented(Codecs.of(AuditBundle.class).encode(bundle), INDENT), console);
         requireDetails(bundle);
       } else {
         ProofFiles.write(file,
-            AuditCodecs.SPAN.encode(cosigner.cosign(client, () -> client.reports().span(sequence, last),
+            Codecs.of(AuditSpan.class).encode(cosigner.cosign(client, () -> client.reports().span(sequence, last),
                 AuditSpan::checkpoint, AuditSpan::withCheckpoint)),
             console);
       }

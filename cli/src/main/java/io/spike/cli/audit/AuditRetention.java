@@ -51,9 +51,6 @@ public final class AuditRetention extends ClusterVerb {
           "answers  " + formatDays(retention.answers()) + "\ndenials  " + formatDays(retention.denials()) + "\n");
       if (Boolean.TRUE.equals(retention.keepSummary()))
         console.out().println("summary  forever");
-      else if (Boolean.TRUE.equals(keepSummary))
-        throw new CommandException(ExitCode.NOT_READY,
-            "This node does not support " + KEEP_SUMMARY.on() + " and ignored it; upgrade all nodes and retry.");
       return ExitCode.OK;
     };
   }

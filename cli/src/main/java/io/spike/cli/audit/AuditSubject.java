@@ -49,7 +49,7 @@ record AuditSubject(String text) {
       if (text.matches("[^:*]+:[^:*]+[@/][^:*]+"))
         return client.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest(text));
     } catch (SpikeException e) {
-      // Nodes up to 0.3.0 do not have this route.
+      // The log can name the logins of an issuer that no longer exists.
       if (e.kind() != SpikeException.Kind.INVALID && e.kind() != SpikeException.Kind.NOT_FOUND)
         throw e;
     }

@@ -1,6 +1,5 @@
 package io.spike.cli.audit;
 
-import io.spike.api.ErrorCause;
 import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
@@ -17,7 +16,6 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -49,15 +47,8 @@ record LeakedValueCall(LeakedValueRequest request, Console console, Format forma
   }
 
   private LeakedValueResponse search(IncidentCalls calls) throws CommandException {
-    try {
-      return calls.await(after -> calls.client().call(IncidentEndpoints.OPEN_VALUE_INCIDENT, request.after(after)),
-          LeakedValueResponse::next);
-    } catch (SpikeException e) {
-      if (e.errorCause() == ErrorCause.UNKNOWN_ROUTE)
-        throw new CommandException(ExitCode.NOT_READY,
-            "this node is too old to search for a value; upgrade the cluster.");
-      throw e;
-    }
+    return calls.await(after -> calls.client().call(IncidentEndpoints.OPEN_VALUE_INCIDENT, request.after(after)),
+        LeakedValueResponse::next);
   }
 
   private static Optional<IncidentCalls.Scan> scanOf(LeakedValueResponse found, IncidentCalls calls) {

@@ -5,7 +5,7 @@ import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -81,12 +81,12 @@ final class QueryProofWriter {
 
   /** Prefers the format that released verifiers know, and whose rules released servers follow. */
   private static byte[] encode(String query, List<AuditFindings.Found> found, AuditSpan span, SpikeClient client) {
-    byte[] format2 = AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT_2, query, found, span));
+    byte[] format2 = Codecs.of(AuditFindings.class).encode(new AuditFindings(AuditFindings.FORMAT_2, query, found, span));
     try {
       FindingsVerifier.verify(format2, VerifierKey.parse(client.logKey()));
       return format2;
     } catch (UnprovenException _) {
-      return AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT_3, query, found, span));
+      return Codecs.of(AuditFindings.class).encode(new AuditFindings(AuditFindings.FORMAT_3, query, found, span));
     }
   }
 

@@ -2,7 +2,6 @@ package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
-import io.spike.api.Reason;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -10,7 +9,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -83,29 +81,18 @@ final class IssuerCreate extends ClusterVerb {
           ? "Nobody can log in until you add a role with 'spike auth role put'."
           : "Role 'default' logs callers in as " + spiffeId;
       if (preset == IssuerPreset.KUBERNETES && !parsed.has(IssuerFlags.EXPIRY_CLAIM))
-        createWithWarnAfterIfPossible(writer, desired, nextStep);
+        createWithWarnAfter(writer, desired, nextStep);
       else
         writer.create(desired, nextStep);
       return ExitCode.OK;
     };
   }
 
-  /** The preset must also work during an upgrade, and when a script repeats the creation of an existing issuer. */
-  private static void createWithWarnAfterIfPossible(IssuerWriter writer, Issuer desired, String nextStep)
+  /** The preset must also work when a script repeats the creation of an existing issuer. */
+  private static void createWithWarnAfter(IssuerWriter writer, Issuer desired, String nextStep)
       throws CommandException {
     boolean isEnabled = IssuerLookup.find(writer.client(), desired.tenant(), desired.name())
         .map(Issuer::expireAtWarnAfter).orElse(true);
-    try {
-      writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
-    } catch (SpikeException e) {
-      // The text is a fallback for nodes up to 0.3.0, which do not know the field.
-      if (e.reason() != Reason.UPGRADE_PENDING
-          && !String.valueOf(e.getMessage()).contains("unknown field 'expireAtWarnAfter'"))
-        throw e;
-      writer.create(desired, nextStep);
-      writer.console()
-          .notice("warning: this cluster cannot limit pods' default tokens to an hour yet; after its upgrade,"
-              + " run 'spike auth issuer update' with " + IssuerFlags.EXPIRY_CLAIM + " warnafter");
-    }
+    writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
   }
 }

@@ -42,7 +42,7 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
 
   /** @param nextStep a sentence that follows the confirmation; may be empty */
   void create(Issuer desired, String nextStep) throws CommandException {
-    IssuersAnswer response = send(new IssuerWrite(desired, 0, false), isDryRun());
+    IssuersAnswer response = send(new IssuerWrite(desired, 0), isDryRun());
     console.out().println("Issuer '" + desired.name()
         + (isDryRun() ? "' would be created (dry run)." : ("' created. " + nextStep).strip()));
     IssuerLookup.printWarnings(console, response);
@@ -96,16 +96,12 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   }
 
   private static IssuerWrite replacement(Issuer old, Issuer desired) {
-    return new IssuerWrite(desired, old.version(), old.hasExtendedSettings());
+    return new IssuerWrite(desired, old.version());
   }
 
   /** Returns whether the change may remove a role or a condition. */
   private boolean printChanges(IssuersAnswer review, String title) {
-    List<IssuerChange> changes = review.changes();
-    if (changes == null) {
-      console.notice(title + " may remove conditions or widen access; only nodes of 0.4.0 or later report that");
-      return true;
-    }
+    List<IssuerChange> changes = Objects.requireNonNullElse(review.changes(), List.of());
     List<IssuerChange> removals = changes.stream().filter(IssuerChange::removal).toList();
     if (!removals.isEmpty())
       printList(title + " removes", removals);

@@ -89,9 +89,6 @@ final class RevokeTokens extends ClusterVerb {
             "Its JWTs issued up to " + refusedUntil.truncatedTo(ChronoUnit.SECONDS) + " no longer log in.");
         console.out().println("Healthy pods with this login now wait for their next JWT, by default for up to 48"
             + " minutes; restart them to get one at once.");
-      } else if (refusesJwts) {
-        throw new CommandException(ExitCode.NOT_READY, "Earlier JWTs still log in, because the node does not support "
-            + REFUSE_JWTS + ". Upgrade the cluster, or run 'spike auth block " + ShellWord.of(login) + "'.");
       } else {
         console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
             + ShellWord.of(login) + "'.");

@@ -6,7 +6,6 @@ import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.FeatureLevel;
@@ -46,26 +45,16 @@ final class BackupUpload {
     Console console = job.console;
     boolean rehearses = job.parsed.has(BackupRestore.REHEARSAL);
     Consumer<byte[]> upload = rehearses ? client.backups()::rehearse : client.backups()::restore;
-    Backup restored;
-    try {
-      List<byte[]> last = new ArrayList<>();
-      restored = BackupInspector.read(name, console, "restoring", (chunk, proposal) -> {
-        if (chunk.isLast())
-          last.add(proposal);
-        else
-          upload.accept(proposal);
-      });
-      check.run();
-      try (Progress _ = Progress.start(console, "completing the restore")) {
-        last.forEach(upload);
-      }
-    } catch (SpikeException e) {
-      // A fallback for 0.2.0: this is how its empty node responds to a route that it does not know.
-      if (rehearses && String.valueOf(e.getMessage()).contains("the cluster is not initialized"))
-        throw CommandException.usage(
-            "nothing was restored: this cluster does not support " + BackupRestore.REHEARSAL
-                + "; upgrade all its nodes first.");
-      throw e;
+    List<byte[]> last = new ArrayList<>();
+    Backup restored = BackupInspector.read(name, console, "restoring", (chunk, proposal) -> {
+      if (chunk.isLast())
+        last.add(proposal);
+      else
+        upload.accept(proposal);
+    });
+    check.run();
+    try (Progress _ = Progress.start(console, "completing the restore")) {
+      last.forEach(upload);
     }
     ResultCode.RESTORED.record(console);
     console.out()

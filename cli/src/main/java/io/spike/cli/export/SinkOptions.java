@@ -35,8 +35,7 @@ record SinkOptions(ParsedArguments parsed, Console console) {
   static Command addTo(Command command) {
     return command
         .with(
-            Flag.value("FILE", "CA certificates (PEM) to verify the server (default: the system trust store)", CA)
-                .withAlias("--ca"))
+            Flag.value("FILE", "CA certificates (PEM) to verify the server (default: the system trust store)", CA))
         .with(Flag.value("FILE", "client certificate (PEM) for mutual TLS", CERT))
         .with(Flag.value("FILE",
             "private key (PEM) of the client certificate (default: read from the certificate file)", KEY))

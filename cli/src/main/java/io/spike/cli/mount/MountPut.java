@@ -58,7 +58,7 @@ final class MountPut extends ClusterVerb {
       Mount before = type == null && !isDefaultMount
           ? null
           : MountCommands.findAlias(client, request.tenant(), request.path());
-      PutMountAnswer response = client.call(MountEndpoints.toPut(request), request);
+      PutMountAnswer response = client.call(MountEndpoints.PUT_MOUNT, request);
       Mount after = new Mount(request.path(), request.folder(),
           type != null ? type : before != null ? before.type() : MountType.KV2);
       MountWarnings.ofPaths(request.path(), before, after).ifPresent(console::notice);

@@ -5,7 +5,7 @@ import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.api.wire.MemberCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -115,7 +115,7 @@ public final class OperatorMembers extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<MemberDetails> members) {
-    RawJson json = RawJson.of(MemberCodecs.ANSWER.encode(new MembersAnswer(members, null)));
+    RawJson json = RawJson.of(Codecs.of(MembersAnswer.class).encode(new MembersAnswer(members, null)));
     List<Fields> yaml = members.stream()
         .map(member -> new Fields().add("name", member.name()).add("state", member.state())
             .add("leads", member.leads()).add("address", member.address()).add("raftAddress", member.raftAddress())

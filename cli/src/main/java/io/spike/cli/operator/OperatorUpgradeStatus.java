@@ -1,7 +1,6 @@
 package io.spike.cli.operator;
 
 import io.spike.api.EmptyRequest;
-import io.spike.api.ErrorCause;
 import io.spike.api.UpgradeNode;
 import io.spike.api.UpgradeStatus;
 import io.spike.api.endpoint.OperatorEndpoints;
@@ -17,7 +16,6 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import java.io.PrintStream;
 
 /** The {@code spike operator upgrade status} command. */
@@ -47,14 +45,7 @@ final class OperatorUpgradeStatus extends ClusterVerb {
   }
 
   static UpgradeStatus fetch(SpikeClient client) throws CommandException {
-    try {
-      return client.call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest());
-    } catch (SpikeException e) {
-      if (e.errorCause() != ErrorCause.UNKNOWN_ROUTE)
-        throw e;
-      throw new CommandException(ExitCode.NOT_READY, "No node that responded runs 0.3.0 or later. Upgrade one node"
-          + " with SPIKE_UPGRADE_HOLD=true, and run this command again.");
-    }
+    return client.call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest());
   }
 
   private static void print(PrintStream out, UpgradeStatus status) {

@@ -3,7 +3,7 @@ package io.spike.cli.policy;
 import io.spike.api.EscapedIds;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
-import io.spike.api.wire.PolicyCheckCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -39,7 +39,7 @@ public final class PolicyExplain extends ClusterVerb {
         "The subject is an address, a SPIFFE ID or another name that 'spike access grant' accepts.",
         "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
             + "\n  spike policy explain ann@example.org --path app/db --action read")
-        .with(Flag.value("ID", "the subject, in place of the argument", SPIFFE_ID).withAlias("--spiffeid"))
+        .with(Flag.value("ID", "the subject, in place of the argument", SPIFFE_ID))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
@@ -78,7 +78,7 @@ public final class PolicyExplain extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, ExplainAnswer response) {
-    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(response)), () -> {
+    new Renderer(out, format).print(RawJson.of(Codecs.of(ExplainAnswer.class).encode(response)), () -> {
       ExplainAnswer.PolicyVersion policy = response.policy();
       out.println((response.allowed() ? "Allowed: " : "Denied: ") + response.reason()
           + (policy == null ? "" : ", written at " + policy.position()));

@@ -2,8 +2,8 @@ package io.spike.cli.policy;
 
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryAnswer.Change;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.GoTime;
-import io.spike.api.wire.PolicyHistoryCodecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -56,7 +56,7 @@ public final class PolicyHistory extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<Change> changes) {
-    RawJson json = RawJson.of(PolicyHistoryCodecs.ANSWER.encode(new PolicyHistoryAnswer(changes, 0, null)));
+    RawJson json = RawJson.of(Codecs.of(PolicyHistoryAnswer.class).encode(new PolicyHistoryAnswer(changes, 0, null)));
     List<Fields> yaml = changes.stream()
         .map(change -> new Fields().add("version", change.version()).add("deleted", change.deleted())
             .add("position", change.position()).add("time", change.time()).add("actor", change.actor()))

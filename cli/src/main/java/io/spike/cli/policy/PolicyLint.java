@@ -3,7 +3,7 @@ package io.spike.cli.policy;
 import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.wire.PolicyCheckCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -74,7 +74,7 @@ public final class PolicyLint extends ClusterVerb {
 
   private static void print(Console console, Format format, LintAnswer response) {
     PrintStream out = console.out();
-    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(response)), () -> {
+    new Renderer(out, format).print(RawJson.of(Codecs.of(LintAnswer.class).encode(response)), () -> {
       response.findings()
           .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.fullText()));
     });

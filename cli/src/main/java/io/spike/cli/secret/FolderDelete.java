@@ -33,7 +33,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     Set<String> warned = new HashSet<>();
     for (ListNamesAnswer.Name name : names) {
       if (name.summary() != null && name.summary().managed()) {
-        ManagedKeys.warning(name.path(), ManagedKeys.of(CurrentSecret.metadata(client, name.path())))
+        ManagedKeys.warning(name.path(), CurrentSecret.metadata(client, name.path()).managedKeys())
             .ifPresent(console::notice);
         warned.add(name.path());
       }

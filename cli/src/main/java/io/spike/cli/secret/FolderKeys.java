@@ -1,6 +1,5 @@
 package io.spike.cli.secret;
 
-import io.spike.api.ErrorCause;
 import io.spike.api.ListKeysRequest;
 import io.spike.api.ListKeysResponse;
 import io.spike.api.ListKeysResponse.SecretKeys;
@@ -48,8 +47,6 @@ record FolderKeys(String prefix, SortedMap<String, SecretKeys> secrets, boolean 
     try {
       return client.call(SecretEndpoints.SECRET_KEYS, request);
     } catch (SpikeException e) {
-      if (e.errorCause() == ErrorCause.UNKNOWN_ROUTE)
-        throw CommandException.usage("this node cannot list key names; upgrade all nodes to a release after 0.3.0.");
       throw request.prefix().isEmpty() ? CallErrors.of(e, false) : SecretsByPath.errorForPath(e, request.prefix());
     }
   }

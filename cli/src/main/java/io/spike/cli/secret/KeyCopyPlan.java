@@ -82,7 +82,7 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
 
   Optional<String> managedKeyWarning() {
     return ManagedKeys.warning(destination,
-        ManagedKeys.of(destinationMetadata).stream().filter(changed::contains).toList());
+        destinationMetadata.managedKeys().stream().filter(changed::contains).toList());
   }
 
   /** Returns the server's warning, or an empty string. */

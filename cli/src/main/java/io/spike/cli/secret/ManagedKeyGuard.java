@@ -73,7 +73,7 @@ record ManagedKeyGuard(ParsedArguments parsed, Console console, String path,
 
   /** Throws unless the change affects no such key, or is confirmed. */
   void confirm(ReadMetadataResponse metadata) throws CommandException {
-    List<String> keys = ManagedKeys.of(metadata).stream().filter(key -> isAffected.test(metadata, key)).toList();
+    List<String> keys = metadata.managedKeys().stream().filter(key -> isAffected.test(metadata, key)).toList();
     ManagedKeys.confirm(parsed, console, ManagedKeys.warning(path, keys).stream().toList());
   }
 }

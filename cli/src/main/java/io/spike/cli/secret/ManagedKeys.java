@@ -1,7 +1,5 @@
 package io.spike.cli.secret;
 
-import io.spike.api.ReadMetadataResponse;
-import io.spike.api.Rotation;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
@@ -14,14 +12,6 @@ import java.util.Optional;
 public final class ManagedKeys {
 
   private ManagedKeys() {}
-
-  /** Servers of 0.2.0 report only the rule. */
-  public static List<String> of(ReadMetadataResponse metadata) {
-    Rotation rotation = metadata.rotation();
-    if (rotation == null || !metadata.managedKeys().isEmpty())
-      return metadata.managedKeys();
-    return rotation.rule().credentialKeys();
-  }
 
   /** Empty if there are no keys. */
   public static Optional<String> warning(String path, List<String> keys) {

@@ -95,7 +95,6 @@ public final class RotationSet extends ClusterVerb {
       }
       RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed))
           .orElseThrow().rule();
-      RotationRules.requireStored(rule, stored);
       console.out().println("OK");
       if (old != null && !old.rule().target().isEmpty() && !old.rule().target().equals(rule.target()))
         console.notice("warning: nothing was revoked at target " + old.rule().target()

@@ -156,7 +156,7 @@ public final class SecretCopy extends ClusterVerb {
       console.notice(
           "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");
     ManagedKeys.confirm(parsed, console, plans.stream().filter(plan -> !plan.identical())
-        .flatMap(plan -> ManagedKeys.warning(plan.destination(), ManagedKeys.of(plan.destinationMetadata())).stream())
+        .flatMap(plan -> ManagedKeys.warning(plan.destination(), plan.destinationMetadata().managedKeys()).stream())
         .toList());
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);

@@ -49,7 +49,7 @@ public final class SecretList extends ClusterVerb {
                 + "\nWith --type, --selector or --expires-within, searches recursively and prints a table."
                 + "\n\nExamples:" + "\n  spike secret list tenants/acme -r"
                 + "\n  spike secret list tenants/acme -l app=shop --expires-within 30d")
-            .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE).withAlias("--all-below")));
+            .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE)));
     return ReadArguments.addTo(Format.addTo(command
         .with(Flag.toggle("also list deleted secrets that can be undeleted, marked as deleted", DELETED))));
   }

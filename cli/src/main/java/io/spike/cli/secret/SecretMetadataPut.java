@@ -66,7 +66,6 @@ public final class SecretMetadataPut extends ClusterVerb {
       List<String> warnings = flags.isEmpty()
           ? writeSettings(client, request)
           : write(client, request, new AttributeUpdate(client, request.path(), flags.get(), console));
-      requireKeysStored(client, request);
       console.out().println("OK");
       warnings.forEach(console::notice);
       return ExitCode.OK;
@@ -79,14 +78,6 @@ public final class SecretMetadataPut extends ClusterVerb {
     } catch (SpikeException e) {
       throw OwnerAdvice.addTo(CallErrors.of(e, /* write= */ true), e, "Changing metadata");
     }
-  }
-
-  /** A node of an earlier version ignores these fields. */
-  private static void requireKeysStored(SpikeClient client, WriteMetadataRequest request) throws CommandException {
-    if (!request.nonSecretKeys().isEmpty()
-        && !client.readMetadata(request.path()).settings().nonSecretKeys().containsAll(request.nonSecretKeys()))
-      throw new CommandException(ExitCode.CONFLICT,
-          "The non-secret keys were not stored, but any other change was. Upgrade all nodes, then run the command again.");
   }
 
   /** Settings and attributes take one request each. Returns the warnings. */

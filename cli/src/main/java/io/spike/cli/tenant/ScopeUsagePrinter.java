@@ -3,8 +3,8 @@ package io.spike.cli.tenant;
 import io.spike.api.TenantLimit;
 import io.spike.api.TenantPartsAnswer;
 import io.spike.api.TenantPartsAnswer.Part;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
-import io.spike.api.wire.TenantPartCodecs;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -19,7 +19,7 @@ final class ScopeUsagePrinter {
   private ScopeUsagePrinter() {}
 
   static void print(PrintStream out, Format format, List<Part> scopes) {
-    RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(scopes, null)));
+    RawJson json = RawJson.of(Codecs.of(TenantPartsAnswer.class).encode(new TenantPartsAnswer(scopes, null)));
     new Renderer(out, format).print(json, () -> {
       Table table = new Table("SCOPE", "RESOURCE", "USED", "LIMIT");
       for (Part scope : scopes) {

@@ -1,7 +1,8 @@
 package io.spike.cli.tenant;
 
+import io.spike.api.AuditBundle;
 import io.spike.api.TenantDetails;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
@@ -108,6 +109,6 @@ public final class TenantErase extends ClusterVerb {
 
   private static void writeCertificate(SpikeClient client, TenantDetails tenant, String file, Console console)
       throws CommandException {
-    OutputTarget.writeExport(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
+    OutputTarget.writeExport(file, console, Codecs.of(AuditBundle.class).encode(client.prove(tenant.certificate())));
   }
 }

@@ -38,7 +38,7 @@ public final class TenantExport extends ClusterVerb {
         .with(
             Flag.value("KEY", "the destination cluster's key from 'spike tenant get-import-key', or @FILE; required",
                 FOR))
-        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT).withAlias("--out"))
+        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT))
         .with(Flag.toggle("leave out the audit history, for example if the audit archive is lost", NO_HISTORY));
   }
 

@@ -2,9 +2,9 @@ package io.spike.cli.tenant;
 
 import io.spike.api.TenantGrantsAnswer;
 import io.spike.api.TenantGrantsAnswer.Grant;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
-import io.spike.api.wire.TenantGrantCodecs;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -46,7 +46,7 @@ public final class TenantGrants extends ClusterVerb {
   }
 
   private static void print(Console console, Format format, List<Grant> grants) {
-    RawJson json = RawJson.of(TenantGrantCodecs.ANSWER.encode(new TenantGrantsAnswer(grants, null)));
+    RawJson json = RawJson.of(Codecs.of(TenantGrantsAnswer.class).encode(new TenantGrantsAnswer(grants, null)));
     List<Fields> yaml = grants.stream()
         .map(grant -> new Fields().add("position", grant.position()).add("time", grant.time())
             .add("until", grant.until()).add("actor", grant.actor()).add("reason", grant.reason()))

@@ -13,7 +13,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
-import io.spike.cli.secret.ManagedKeys;
 import io.spike.cli.secret.OwnerAdvice;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -54,13 +53,13 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
         throw concurrentChangeError(path);
       CurrentSecret.requireWritable(path, info);
       requireExplicitTypeChange(info, desired);
-      return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of(), ManagedKeys.of(metadata));
+      return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of(), metadata.managedKeys());
     }
     try (CurrentSecret current = live.get()) {
       requireExplicitTypeChange(current.info(), desired);
       List<String> managedKeys = current.data().isEquivalent(desired.data())
           ? List.of()
-          : ManagedKeys.of(CurrentSecret.metadata(client, path));
+          : CurrentSecret.metadata(client, path).managedKeys();
       SecretTree.Secret kept = keepRotatedKeys(managedKeys, current, desired, console);
       List<String> changedFields = differences(current, kept);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
@@ -99,7 +98,7 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
 
   static PlannedSecretChange prune(SpikeClient client, String path) throws CommandException {
     ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
-    return new PlannedSecretChange(path, Action.PRUNED, metadata.secret(), null, List.of(), ManagedKeys.of(metadata));
+    return new PlannedSecretChange(path, Action.PRUNED, metadata.secret(), null, List.of(), metadata.managedKeys());
   }
 
   private static CommandException concurrentChangeError(String path) {

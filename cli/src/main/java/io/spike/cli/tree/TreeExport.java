@@ -56,8 +56,7 @@ public final class TreeExport extends ClusterVerb {
         .with(Flag.value("NAME", "export only this namespace, without the cluster's global secrets", NAMESPACE))
         .with(Flag.value("FORMAT", "json or yaml (default: json; yaml if a FOLDER is written to a .yaml or .yml file)",
             FORMAT).withChoices("json", "yaml"))
-        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)
-            .withAlias("--out")));
+        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)));
   }
 
   @Override

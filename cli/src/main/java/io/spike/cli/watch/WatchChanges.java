@@ -3,8 +3,8 @@ package io.spike.cli.watch;
 import io.spike.api.Change;
 import io.spike.api.Position;
 import io.spike.api.ShellWord;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
-import io.spike.api.wire.WatchCodecs;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
@@ -118,7 +118,7 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, Change change) {
-    new Renderer(out, format).printRecord(RawJson.of(WatchCodecs.CHANGE.encode(change)),
+    new Renderer(out, format).printRecord(RawJson.of(Codecs.of(Change.class).encode(change)),
         () -> out.println(change.position()
             + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
             + subject(change)

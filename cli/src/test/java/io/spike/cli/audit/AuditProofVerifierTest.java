@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.AuditBundle;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditBundle.OpenedPart;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.EntryKinds;
 import io.spike.client.audit.UnprovenException;
@@ -71,7 +71,7 @@ class AuditProofVerifierTest {
   }
 
   private static String json(AuditBundle bundle) {
-    return new String(AuditCodecs.BUNDLE.encode(bundle), UTF_8);
+    return new String(Codecs.of(AuditBundle.class).encode(bundle), UTF_8);
   }
 
   /** A bundle for every entry under the checkpoint, and one without its descriptor. */

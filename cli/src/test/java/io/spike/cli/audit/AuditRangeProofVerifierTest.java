@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.audit.SpanVerifier;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
@@ -42,7 +42,7 @@ class AuditRangeProofVerifierTest {
   }
 
   private static void assertRejected(AuditSpan span, String reason) throws Exception {
-    byte[] json = AuditCodecs.SPAN.encode(span);
+    byte[] json = Codecs.of(AuditSpan.class).encode(span);
     assertThatThrownBy(() -> SpanVerifier.verify(json, VerifierKey.parse(log.key())))
         .isInstanceOf(UnprovenException.class).hasMessageContaining(reason);
     assertThat(python(json)).startsWith("8 not proven");
@@ -98,16 +98,16 @@ class AuditRangeProofVerifierTest {
   @Test
   @Tag("slow")
   void proofWithMissingLogEntryOrAccessRecordIsRejected() throws Exception {
-    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
+    AuditSpan span = Codecs.of(AuditSpan.class).decode(log.span(3, accessEntry).getBytes(UTF_8));
     for (int i = 0; i < span.entries().size(); i++) {
       assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(),
-          without(span.entries(), i)), "");
+          without(span.entries(), i), List.of(), 0), "");
     }
     AuditSpan.Entry lastEntry = span.entries().getLast();
     List<AuditSpan.Entry> entries = new ArrayList<>(span.entries());
     entries.set(entries.size() - 1,
         new AuditSpan.Entry(lastEntry.entry(), lastEntry.parts(), lastEntry.seed(), without(lastEntry.answers(), 0)));
-    assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries),
+    assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries, List.of(), 0),
         "the access records do not match entry");
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.ConsistencyProof;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
@@ -84,7 +84,7 @@ class CheckpointVerificationTest {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));
     TreeHead older = TreeHead.of(Files.readString(SAMPLES.resolve("older.checkpoint")), key);
     byte[] response = Files.readAllBytes(SAMPLES.resolve("consistency.json"));
-    ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response);
+    ConsistencyProof proof = Codecs.of(ConsistencyProof.class).decode(response);
     TreeHead newer = TreeHead.of(proof.checkpoint(), key);
     newer.checkExtends(older, proof.consistency());
     assertThat(newer.size()).isGreaterThan(older.size());

@@ -6,9 +6,11 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
+import io.spike.api.AuditSpan;
+import io.spike.api.ConsistencyProof;
 import io.spike.api.LoginPattern;
 import io.spike.api.Mount;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.nexus.proof.Prover;
@@ -169,7 +171,7 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** The newest checkpoint and its consistency proof from {@code size}, as JSON. */
   public String consistency(long size) {
-    return new String(AuditCodecs.CONSISTENCY_PROOF.encode(new Prover(store).proveConsistency(size, 0).orElseThrow()),
+    return new String(Codecs.of(ConsistencyProof.class).encode(new Prover(store).proveConsistency(size, 0).orElseThrow()),
         UTF_8);
   }
 
@@ -314,7 +316,7 @@ public final class TestAuditLog implements AutoCloseable {
       throw new AssertionError(e);
     }
     span.addSupport();
-    return new String(AuditCodecs.SPAN.encode(span.build(store.log().checkpointState())), UTF_8);
+    return new String(Codecs.of(AuditSpan.class).encode(span.build(store.log().checkpointState())), UTF_8);
   }
 
   public AuditBundle bundle(long sequence) {
@@ -323,7 +325,7 @@ public final class TestAuditLog implements AutoCloseable {
   }
 
   public String json(long sequence) {
-    return new String(AuditCodecs.BUNDLE.encode(bundle(sequence)), UTF_8);
+    return new String(Codecs.of(AuditBundle.class).encode(bundle(sequence)), UTF_8);
   }
 
   @Override

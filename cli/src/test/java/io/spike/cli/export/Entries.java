@@ -14,7 +14,7 @@ final class Entries {
 
   static LogEntry of(long sequence, long tenant) {
     return new LogEntry(new Position(1, sequence), TIME, TIME, tenant, "t" + tenant, "SecretWritten", 0, 0, 0, 0, 1, 0,
-        "", "", "", "", "", List.of(), null, List.of());
+        "", "", "", "", "", List.of(), null, List.of(), "", 0);
   }
 
   /** With access records numbered from 1, each that many seconds after {@link #TIME}. */

@@ -13,20 +13,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The plugin's arguments and decisions, with a stub of kubectl. RunbooksIT runs it on real pods. */
 class KubectlPluginIT {
 
-  private static final String RESTORED = "echo The cluster is restored to position 1.9.";
+  private static final String RESTORED = "echo restored > results; echo The cluster is restored to position 1.9.";
   private static final String KUBECTL = """
       #!/usr/bin/env bash
       cd
       echo "$*" >> calls
       case $* in
         'get statefulsets '*) echo spike ;;
-        'get cronjob/spike-from-target '*) [ -e released ] || echo found ;;
+        'get cronjob/spike-from-target '*) echo found ;;
         *BACKUP_TARGET*) echo /backups ;;
         'get pods '*) echo pod,node,,time,true,True, ;;
         get*) echo 1 ;;
         *'backup restore'*) [[ $* != *--shard=-* ]] || cat > input; . ./restore ;;
         *'sh -c '*/tmp/spike-result-*) [ ! -e results ] || { cat results; rm results; } ;;
-        *'operator restore') cat > submitted; echo SPIKE is now restored ;;
+        *'operator restore') cat > submitted; echo unsealed > results; echo SPIKE is now restored ;;
       esac
       """;
 
@@ -67,7 +67,7 @@ class KubectlPluginIT {
   @CsvSource(delimiter = '|', textBlock = """
       --yes     | echo the target is down; exit 2 | 2
       --yes     | exit 0                          | 1
-      --to=1.5  | echo Operation canceled.        | 1
+      --to=1.5  | echo canceled > results         | 1
       --yes     | exit 9                          | 9
       --dry-run | exit 0                          | 0
       --dry-run | exit 10                         | 10
@@ -80,27 +80,17 @@ class KubectlPluginIT {
   @Test
   void restoreIsRetriedUntilNodesAreReady() throws Exception {
     assertThat(
-        run("restore ~/file ~/shard", "if mkdir first; then echo SPIKE is not ready yet; exit 6; fi; " + RESTORED)
+        run("restore ~/file ~/shard", "if mkdir first; then echo nexus-unavailable > results; exit 6; fi; " + RESTORED)
             .succeeded())
         .contains("now restored");
   }
 
   @Test
   void resultCodesDecideInsteadOfText() throws Exception {
-    assertThat(run("restore ~/file ~/shard", "echo started > results; " + RESTORED).failed())
+    assertThat(run("restore ~/file ~/shard", "echo started > results; echo The cluster is restored to position 1.9.").failed())
         .contains("without a result");
     assertThat(run("restore ~/file ~/shard", "echo restored > results; echo Reworded.").succeeded())
         .contains("now restored");
-  }
-
-  @Test
-  void releasedVersionGetsNoNewFlags() throws Exception {
-    Files.createFile(directory.resolve("released"));
-
-    run("restore --yes ~/file ~/shard", RESTORED).succeeded();
-
-    assertThat(calls()).contains("backup restore /tmp/spike.backup\n");
-    assertThat(run("backups", "").failed()).contains("cannot read a backup target; upgrade it");
   }
 
   @ParameterizedTest
@@ -115,7 +105,6 @@ class KubectlPluginIT {
       operator shards submit                | kubectl spike unseal
       operator restore                      | kubectl spike unseal
       operator raft export file             | kubectl spike recover-quorum
-      operator raft recover file            | kubectl spike recover-quorum
       unseal --rehearsal                    | unknown flag
       operator backup restore --final 1.5   | kubectl spike restore
       """)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.HealthAnswer;
 import io.spike.api.NodeRole;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,13 +69,15 @@ class KubectlPluginZonesIT {
         'delete job'*) ;;
         'delete pods'*) k "${@:1:4}" ;;
         *'"replicas": 3'*) k "$@"; create_pods nexus $(< nexus) ;;
-        exec*'raft recover'*) printf 'Cluster ab ends at term 1, index 9\\nPossibly lost\\n' ;;
+        exec*'cat "$0" && rm'*) [ ! -e results ] || { cat results; rm results; } ;;
+        exec*'raft export'*) echo exported ab 1 9 > results ;;
         exec*cksum*) cksum < /dev/null ;;
-        exec*'backup restore'*) echo The cluster is restored to position 1.9. ;;
+        exec*'backup restore'*) echo restored > results; echo The cluster is restored to position 1.9. ;;
         exec*'operator restore')
           for pod in $(k get pods --field-selector spec.nodeName=live -o name); do
             set_status "$pod" '{conditions: [{type: Ready, status: "True"}], containerStatuses: [{name: a, started: true, ready: true}]}'
           done
+          echo unsealed > results
           echo SPIKE is now restored ;;
         exec*'spike status') exit 6 ;;
         exec*/health*) cat health ;;
@@ -187,7 +189,7 @@ class KubectlPluginZonesIT {
   void quorumRecoveryRefusesClusterThatIsUnreadyButHasALeader() throws Exception {
     createServers("live live live", "live live live");
     Files.write(directory.resolve("health"),
-        ClusterCodecs.HEALTH_ANSWER.encode(new HealthAnswer(true, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
+        Codecs.of(HealthAnswer.class).encode(new HealthAnswer(true, false, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
 
     assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("has a quorum");
     Files.delete(directory.resolve("health"));

@@ -23,9 +23,9 @@ class ImportReceiptsIT {
   void storesAQuarterOfAMillionItemsOnceTheTenantExists(RealNexus nexus) {
     ImportReceipts receipts = ImportReceipts.load(nexus.admin, "receipts-many");
     IntStream.range(0, 250_000).parallel().forEach(i -> receipts.add("vault", "item " + i));
-    assertThat(receipts.save()).isFalse();
+    receipts.save();
     nexus.admin.tenants().create(TenantRequest.of("receipts-many"));
-    assertThat(receipts.save()).isTrue();
+    receipts.save();
 
     ImportReceipts loaded = ImportReceipts.load(nexus.admin, "receipts-many");
     assertThat(IntStream.rangeClosed(0, 250_000).filter(i -> loaded.sourcesOf("item " + i).isEmpty()))
@@ -38,11 +38,12 @@ class ImportReceiptsIT {
     ImportReceipts second = ImportReceipts.load(nexus.admin, "");
     first.add("a", "item");
     second.add("b", "item");
-    assertThat(first.save() && second.save()).isTrue();
+    first.save();
+    second.save();
     assertThat(ImportReceipts.load(nexus.admin, "").sourcesOf("item")).containsOnly("a", "b");
 
     first.remove("a", "item");
-    assertThat(first.save()).isTrue();
+    first.save();
     assertThat(ImportReceipts.load(nexus.admin, "").sourcesOf("item")).containsOnly("b");
   }
 
@@ -63,7 +64,7 @@ class ImportReceiptsIT {
     nexus.admin.tenants().create(TenantRequest.of("receipts-limits"));
     ImportReceipts receipts = ImportReceipts.load(nexus.admin, "receipts-limits");
     IntStream.range(0, 1000).forEach(i -> receipts.add("%300d".formatted(i), "item"));
-    assertThat(receipts.save()).isTrue();
+    receipts.save();
     receipts.add("one more", "other item");
     assertThatThrownBy(receipts::save).hasMessageContaining("1000 import sources");
     receipts.add("x".repeat(301), "other item");

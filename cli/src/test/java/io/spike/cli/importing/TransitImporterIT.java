@@ -48,7 +48,7 @@ class TransitImporterIT {
     this.nexus = nexus;
     this.mount = "m" + UUID.randomUUID() + "/";
     vault.mount(mount, "transit");
-    nexus.admin.call(MountEndpoints.PUT_TYPED_MOUNT,
+    nexus.admin.call(MountEndpoints.PUT_MOUNT,
         new PutMountRequest(TENANT, mount, "", true, false, MountType.TRANSIT));
   }
 

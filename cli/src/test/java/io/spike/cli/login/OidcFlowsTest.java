@@ -139,7 +139,7 @@ class OidcFlowsTest {
 
   private void distrust() throws Exception {
     provider.close();
-    provider = OidcProvider.discover(new LoginOptionsAnswer(issuer, "spike", List.of(), "", true, null), console);
+    provider = OidcProvider.discover(new LoginOptionsAnswer(issuer, "spike", List.of(), "", true, null, "", false), console);
   }
 
   @Test
@@ -201,7 +201,7 @@ class OidcFlowsTest {
   }
 
   private OidcProvider discover(String url) throws Exception {
-    return OidcProvider.discover(new LoginOptionsAnswer(url, "spike", List.of("email", "openid"), "", null), console);
+    return OidcProvider.discover(new LoginOptionsAnswer(url, "spike", List.of("email", "openid"), "", false, null, "", false), console);
   }
 
   private String device() throws Exception {

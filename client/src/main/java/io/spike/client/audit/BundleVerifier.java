@@ -3,8 +3,8 @@ package io.spike.client.audit;
 import io.spike.api.AuditBundle;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditBundle.OpenedPart;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.GoTime;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -62,7 +62,7 @@ public final class BundleVerifier {
   public static Proven verify(byte[] bundle, VerifierKey key) throws UnprovenException {
     AuditBundle decoded;
     try {
-      decoded = AuditCodecs.BUNDLE.decode(bundle);
+      decoded = Codecs.of(AuditBundle.class).decode(bundle);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the bundle: " + e.getMessage());
     }

@@ -4,8 +4,8 @@ import io.spike.api.AuditBundle.OpenedPart;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ public final class FindingsVerifier {
   public static Proven verify(byte[] findings, VerifierKey key) throws UnprovenException {
     AuditFindings decoded;
     try {
-      decoded = AuditCodecs.FINDINGS.decode(findings);
+      decoded = Codecs.of(AuditFindings.class).decode(findings);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the query proof: " + e.getMessage());
     }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import io.spike.client.audit.SpanVerifier.Numbered;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -144,7 +144,7 @@ public final class HistoryVerifier {
       return Optional.empty();
     }
     try {
-      return Optional.of(AuditCodecs.HISTORY.decode(readLine(firstByte, in)));
+      return Optional.of(Codecs.of(AuditHistory.class).decode(readLine(firstByte, in)));
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the history: " + e.getMessage());
     }

@@ -2,8 +2,8 @@ package io.spike.client.audit;
 
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditSpan;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -67,7 +67,7 @@ public final class SpanVerifier {
   public static Proven verify(byte[] span, VerifierKey key) throws UnprovenException {
     AuditSpan decoded;
     try {
-      decoded = AuditCodecs.SPAN.decode(span);
+      decoded = Codecs.of(AuditSpan.class).decode(span);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the span: " + e.getMessage());
     }

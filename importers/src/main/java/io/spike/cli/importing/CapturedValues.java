@@ -11,8 +11,6 @@ enum CapturedValues {
   /** Omits the characters that are separators or wildcards in Vault's paths. */
   ESCAPED("(?:[A-Za-z0-9.-]|_5f|_40)+", "letters, digits, '.', '-', '_' and '@'");
 
-  private static final int UNESCAPE_FEATURE_LEVEL = 7;
-
   final String idPattern;
   final String description;
 
@@ -27,11 +25,10 @@ enum CapturedValues {
   }
 
   /** Chooses for each role. A role keeps the choice of an earlier import, whose policies would otherwise count as revoked. */
-  static Function<VaultRole, CapturedValues> choose(VaultPolicies source, ImportTarget target,
-      ImportedPolicies existing) {
+  static Function<VaultRole, CapturedValues> choose(VaultPolicies source, ImportedPolicies existing) {
     boolean hasTemplates = source.rulesInScope(source.all().keySet()).stream()
         .anyMatch(rule -> !rule.templates().isEmpty());
-    if (!hasTemplates || !target.hasFeatureLevel(UNESCAPE_FEATURE_LEVEL))
+    if (!hasTemplates)
       return _ -> PLAIN;
     List<String> plainIds = existing.all().map(policy -> policy.values().text("spiffeidPattern"))
         .filter(ids -> ids.contains(PLAIN.idPattern)).distinct().toList();

@@ -39,7 +39,7 @@ final class GrantPlan {
     this.report = report;
     VaultScope scope = inventory.scope();
     Grantees grantees = new Grantees(inventory.policies(), inventory.identities(), target, report,
-        CapturedValues.choose(inventory.policies(), target, existing));
+        CapturedValues.choose(inventory.policies(), existing));
     List<Grantee> all = inventory.methods().stream().flatMap(method -> grantees.of(method).stream()).toList();
     for (Grantee grantee : all) {
       for (VaultMount mount : scope.mounts()) {

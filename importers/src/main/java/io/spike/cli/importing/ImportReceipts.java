@@ -36,10 +36,10 @@ final class ImportReceipts {
     this.tenant = tenant;
   }
 
-  /** Empty if the tenant does not exist, or if the cluster's version or feature level has no receipts. */
+  /** Empty if the tenant does not exist. */
   static ImportReceipts load(SpikeClient client, String tenant) {
     ImportReceipts receipts = new ImportReceipts(client, tenant);
-    if (receipts.isSupported()) {
+    if (receipts.tenantExists()) {
       for (int bucket = 0; bucket < ImportReceiptsRequest.BUCKETS; bucket++) {
         receipts.read(bucket).forEach((source, fingerprints) -> fingerprints
             .forEach(each -> receipts.stored.merge(each, Set.of(source), (sources, _) -> with(sources, source))));
@@ -61,14 +61,10 @@ final class ImportReceipts {
     set(fingerprint(item), Set.copyOf(sourcesOf(item).stream().filter(each -> !each.equals(source)).toList()));
   }
 
-  /**
-   * Sends the changes. After a failure, another call sends the rest.
-   *
-   * @return false if there are changes that the cluster cannot store, for a reason that makes {@link #load} empty
-   */
-  synchronized boolean save() {
-    if (!changed.isEmpty() && !isSupported()) {
-      return false;
+  /** Sends the changes, if the tenant exists. After a failure, another call sends the rest. */
+  synchronized void save() {
+    if (changed.isEmpty() || !tenantExists()) {
+      return;
     }
     changed.keySet().stream().collect(Collectors.groupingBy(ImportReceiptsRequest::bucketOf))
         .forEach((bucket, fingerprints) -> {
@@ -76,7 +72,6 @@ final class ImportReceipts {
               difference(fingerprints, changed, stored), difference(fingerprints, stored, changed)));
           fingerprints.forEach(each -> stored.put(each, changed.remove(each)));
         });
-    return true;
   }
 
   private void set(String fingerprint, Set<String> sources) {
@@ -87,13 +82,12 @@ final class ImportReceipts {
     }
   }
 
-  private boolean isSupported() {
+  private boolean tenantExists() {
     try {
       read(0);
       return true;
     } catch (SpikeException e) {
-      // An older server responds to an unknown route with 400.
-      if (e.kind() == SpikeException.Kind.NOT_FOUND || e.kind() == SpikeException.Kind.INVALID) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND) {
         return false;
       }
       throw e;

@@ -1,11 +1,9 @@
 package io.spike.cli.importing;
 
-import io.spike.api.EmptyRequest;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.Reason;
 import io.spike.api.TenantRequest;
-import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.config.PlaceholderSecrets;
 import io.spike.cli.config.kind.PolicyFields;
@@ -78,17 +76,6 @@ record ImportTarget(Cluster cluster, VaultApi vaultApi, String tenant, boolean d
   /** For the commands that a report suggests. */
   String tenantFlag() {
     return tenant.isEmpty() ? "" : " --tenant " + tenant;
-  }
-
-  boolean hasFeatureLevel(int level) {
-    try {
-      return client().call(OperatorEndpoints.UPGRADE_STATUS, new EmptyRequest()).featureLevel() >= level;
-    } catch (SpikeException e) {
-      // A server before 0.3.0 responds to this route with 400.
-      if (e.kind() == SpikeException.Kind.INVALID)
-        return false;
-      throw e;
-    }
   }
 
   /** As it was before the import. */

@@ -41,7 +41,7 @@ final class IssuerImporter {
     this.run = run;
     this.report = run.report();
     this.issuers = new TargetIssuers(run);
-    this.settings = new IssuerSettingsImporter(run, issuers, converted);
+    this.settings = new IssuerSettingsImporter(run, issuers);
     for (ConvertedMethod method : converted) {
       methods.put(method.source().name(), method);
       Issuer issuer = method.issuer() == null ? null : settings.settingsToWrite(method.issuer());

@@ -9,31 +9,23 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Imports the settings of issuers that need feature level 7: the default role, the expiry claim and token creation. An issuer
+ * Imports three settings of issuers: the default role, the expiry claim and token creation. An issuer
  * or role that exists without them keeps its logins, and the report names the repair. The items' texts are a stored format.
  */
 final class IssuerSettingsImporter {
-  private static final int FEATURE_LEVEL = 7;
-
   private final ImportRun run;
   private final TargetIssuers issuers;
-  private final boolean isSupported;
 
-  IssuerSettingsImporter(ImportRun run, TargetIssuers issuers, List<ConvertedMethod> methods) {
+  IssuerSettingsImporter(ImportRun run, TargetIssuers issuers) {
     this.run = run;
     this.issuers = issuers;
-    isSupported = methods.stream().allMatch(method -> method.issuer() == null)
-        || run.target().hasFeatureLevel(FEATURE_LEVEL);
-    if (!isSupported)
-      run.report().warn("logins", "below feature level " + FEATURE_LEVEL + ", a default role is copied, every role can"
-          + " create tokens, and a pod's token logs in for up to a year; 'spike operator upgrade check' lists the repairs");
   }
 
   /** The converted issuer with the settings to write, which are the stored ones if it exists. */
   Issuer settingsToWrite(Issuer converted) {
     Optional<Issuer> stored = issuers.find(converted.name());
     return converted.toBuilder().defaultRole(stored.map(Issuer::defaultRole).orElse(""))
-        .expireAtWarnAfter(stored.map(Issuer::expireAtWarnAfter).orElse(isSupported && converted.expireAtWarnAfter()))
+        .expireAtWarnAfter(stored.map(Issuer::expireAtWarnAfter).orElse(converted.expireAtWarnAfter()))
         .build();
   }
 
@@ -42,7 +34,7 @@ final class IssuerSettingsImporter {
     Optional<Issuer> stored = issuers.find(method.source().name());
     return rolesInSource(method).stream()
         .map(role -> role.withTokenCreation(stored.flatMap(issuer -> issuer.findRole(role.name()))
-            .map(IssuerRole::tokenCreation).orElse(isSupported ? role.tokenCreation() : "")))
+            .map(IssuerRole::tokenCreation).orElse(role.tokenCreation())))
         .toList();
   }
 
@@ -51,13 +43,13 @@ final class IssuerSettingsImporter {
   }
 
   private boolean copiesDefaultRole(String name) {
-    return !isSupported || (issuers.findWarning(name, IssuerWarning.COPIED_DEFAULT_ROLE).isPresent()
-        && issuers.get(name).defaultRole().isEmpty());
+    return issuers.findWarning(name, IssuerWarning.COPIED_DEFAULT_ROLE).isPresent()
+        && issuers.get(name).defaultRole().isEmpty();
   }
 
   /** Gives the source's default role to an issuer that has none, which changes no working login. */
   Issuer withMissingDefaultRole(Issuer issuer, ConvertedMethod method) {
-    return isSupported && !hasDefaultRole(issuer) && !defaultRoleOf(method).equals(IssuerRole.DEFAULT)
+    return !hasDefaultRole(issuer) && !defaultRoleOf(method).equals(IssuerRole.DEFAULT)
         ? issuer.toBuilder().defaultRole(method.defaultRole()).build()
         : issuer;
   }
@@ -97,9 +89,6 @@ final class IssuerSettingsImporter {
   void finish(Issuer issuer, ConvertedMethod method) {
     if (issuer.effectiveDefaultRole().equals(defaultRoleOf(method)))
       run.provenance().add(Provenance.LOGINS, defaultRoleItem(issuer), defaultRoleOf(method));
-    else if (!isSupported && method.logins().stream().anyMatch(role -> role.name().equals(IssuerRole.DEFAULT)))
-      run.report().skip(defaultRoleItem(issuer),
-          "logins without a role get the one named default, not " + method.defaultRole());
     Stream
         .of(IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.MISSING_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS)
         .flatMap(rule -> issuers.findWarning(issuer.name(), rule).stream())

@@ -113,7 +113,7 @@ final class MountImporter {
         alias.text("type").isEmpty() ? MountType.KV2 : MountType.fromWire(alias.text("type")));
     Predicate<String> isFromMount = name -> plan.named(name).filter(policy -> policy.mount().equals(path)).isPresent();
     run.target().cluster().check(run.target().tenant(), () -> MountWarnings
-        .ofAccess(path, run.target().client().call(MountEndpoints.toPut(dryRun), dryRun), isFromMount)
+        .ofAccess(path, run.target().client().call(MountEndpoints.PUT_MOUNT, dryRun), isFromMount)
         .ifPresent(warning -> run.report().warn(item(path), warning)));
     run.writes().put(Kinds.MOUNT, null, alias);
   }

@@ -4,7 +4,6 @@ import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 record MountIsolation(VaultApi source, ImportTarget target, ImportReceipts receipts, ImportedPolicies policies,
     Set<String> existingSecrets) {
   private static final String PATH = VaultMount.DEFAULT_PATH;
-  private static final int MIN_FEATURE_LEVEL = 7;
 
   /**
    * Returns the scope in the layout of the destination.
@@ -95,9 +93,6 @@ record MountIsolation(VaultApi source, ImportTarget target, ImportReceipts recei
         ? Optional.of("the tenants from Vault clients that use secret/tenants/")
         : existingSecrets.stream().filter(path -> folders.stream().noneMatch(path::startsWith)).findFirst()
             .map(path -> "existing secrets from Vault clients, such as " + target.fullPath(path));
-    if (!target.hasFeatureLevel(MIN_FEATURE_LEVEL))
-      throw new CommandException(ExitCode.NOT_READY,
-          "A first import of secret/ needs feature level " + MIN_FEATURE_LEVEL + "; finish the upgrade first.");
     if (hidden.isPresent())
       throw CommandException.usage("the import confines the mount secret/ to the folder secret/, which would hide "
           + hidden.get() + "; import into a new tenant with --to-tenant or, if no Vault client reads them, first run"

@@ -208,8 +208,7 @@ final class VaultImporter {
   }
 
   private void saveReceipts() {
-    if (!run.target().dryRun() && !run.provenance().receipts().save())
-      run.report().warn("--prune",
-          "this cluster records the origin of imports only from feature level 6; import again after the upgrade");
+    if (!run.target().dryRun())
+      run.provenance().receipts().save();
   }
 }

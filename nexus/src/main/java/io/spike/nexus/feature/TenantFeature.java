@@ -1,7 +1,7 @@
 package io.spike.nexus.feature;
 
+import io.spike.api.AuditHistory;
 import io.spike.api.Issuer;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SvidSource;
@@ -55,7 +55,7 @@ public final class TenantFeature {
     ManualItems manualItems = new ManualItems(store, auth.issuers(), auth.secretIds(), Codecs.of(Issuer.class)::encode);
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata,
         new ManagedKeyWarnings(store, secrets.metadata, ValuesJson::differingNames), node.clock()),
-        new TenantExport(store, reader, node.checkpoints(), manualItems, AuditCodecs.HISTORY::encode),
+        new TenantExport(store, reader, node.checkpoints(), manualItems, Codecs.of(AuditHistory.class)::encode),
         new TenantImport(store, reader, writer, lifecycle, manualItems, ValuesJson::areValues,
             trustDomain -> identity.current().bundles().containsKey(trustDomain))));
     return routes;

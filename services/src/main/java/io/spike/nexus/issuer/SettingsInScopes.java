@@ -8,11 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries an issuer's {@link ExtendedSettings} through a client that does not know them, as entries of {@code scopes}.
- * Each entry has a space, so it is never a real scope, and a node up to 0.3.0 rejects a copy that it could not enforce.
- * Exported files contain the entries, so their texts must not change.
+ * Reads four settings of an issuer from entries of {@code scopes}, where version 0.4.0 put them for some clients.
+ * Exported files contain the entries, so their texts must not change. Each has a space, so it is never a real scope.
  */
-public final class SettingsInScopes {
+final class SettingsInScopes {
   private static final String PREFIX = "(needs SPIKE 0.4.0) ";
   private static final String DEFAULT_ROLE = PREFIX + "defaultRole=";
   private static final String EXPIRE_AT_WARN_AFTER = PREFIX + "expireAtWarnAfter";
@@ -21,24 +20,7 @@ public final class SettingsInScopes {
 
   private SettingsInScopes() {}
 
-  /** The issuer in the form that clients up to 0.3.0 can parse. */
-  public static Issuer encode(Issuer issuer) {
-    List<String> scopes = new ArrayList<>(issuer.scopes());
-    if (!issuer.defaultRole().isEmpty()) {
-      scopes.add(DEFAULT_ROLE + issuer.defaultRole());
-    }
-    if (issuer.expireAtWarnAfter()) {
-      scopes.add(EXPIRE_AT_WARN_AFTER);
-    }
-    if (issuer.allowMissingIss()) {
-      scopes.add(ALLOW_MISSING_ISS);
-    }
-    issuer.roles().stream().filter(role -> !role.canCreateTokens())
-        .forEach(role -> scopes.add(NO_TOKEN_CREATION + role.name()));
-    return issuer.withoutExtendedSettings().toBuilder().scopes(scopes).build();
-  }
-
-  /** Reverses {@link #encode}. An unknown entry stays a scope, which validation then rejects. */
+  /** An unknown entry stays a scope, which validation then rejects. */
   static Issuer decode(Issuer sent, @Nullable Issuer old) throws Failure {
     Issuer.Builder decoded = sent.toBuilder();
     List<String> scopes = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.spike.nexus.policy;
 
-import io.spike.api.ExclusionMarker;
 import io.spike.api.Limits;
 import io.spike.api.Validation;
 import io.spike.nexus.access.IssuerScopedName;
@@ -48,8 +47,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions),
-        this::permissionError,
+        () -> Validation.pathPattern(pathPattern), this::permissionError,
         () -> Validation.excludePatterns(excludePatterns),
         () -> Exclusions.validationError(excludePatterns, Limits.MAX_PATH_PATTERN_BYTES),
         this::granteeError,

@@ -31,8 +31,7 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
 
   /** Whether a shard was refused only because the key needs none. */
   boolean isAlreadyUnsealed() {
-    // The text is a fallback for a leader up to 0.3.0.
-    return status == Status.REFUSED && (restored || message.contains("already has its root key"));
+    return status == Status.REFUSED && restored;
   }
 
   static ShardReceipt of(Status status, String message) {

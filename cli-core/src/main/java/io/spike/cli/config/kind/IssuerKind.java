@@ -113,7 +113,7 @@ final class IssuerKind implements ObjectKind {
         && removed.stream().anyMatch(role -> mayBeCallersRole(cluster.caller(), role)))
       throw new CommandException(ExitCode.CONFLICT,
           "you may have logged in with a role that the files omit; keep it, or use 'spike auth role delete'.");
-    IssuerWrite write = new IssuerWrite(desired, change.version(), old.hasExtendedSettings());
+    IssuerWrite write = new IssuerWrite(desired, change.version());
     Optional<IssuersAnswer> review = dryRun(cluster, change.tenant(), write);
     boolean mayWiden = review.map(IssuersAnswer::mayWidenAccess).orElse(true);
     // The server has checked a tenant that is closed now, but does not know those that this plan closes.

@@ -13,14 +13,12 @@ import java.util.OptionalLong;
  * The write of a whole issuer, for configurations and the {@code spike auth} commands.
  *
  * @param expectedVersion the version to replace, 0 to create the issuer
- * @param replacesExtendedSettings whether that version has extended settings
  */
-public record IssuerWrite(Issuer desired, long expectedVersion, boolean replacesExtendedSettings) {
+public record IssuerWrite(Issuer desired, long expectedVersion) {
 
   public IssuersAnswer send(SpikeClient client, boolean isDryRun) {
-    // A server up to 0.3.0 rejects the flag, which matters only if there are such settings to replace.
     return client.call(isDryRun ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
-        new PutIssuerRequest(desired, OptionalLong.of(expectedVersion), replacesExtendedSettings));
+        new PutIssuerRequest(desired, OptionalLong.of(expectedVersion)));
   }
 
   /** The roles whose credentials a write revokes: the server removes them, or gives them a new ID. */

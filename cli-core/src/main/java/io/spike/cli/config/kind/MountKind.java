@@ -105,7 +105,7 @@ final class MountKind implements ObjectKind {
   private static PutMountAnswer put(Cluster cluster, ObjectChange change, boolean isDryRun) {
     PutMountRequest request = new PutMountRequest(change.tenant(), change.name(), change.after().text("folder"),
         change.isCreation(), isDryRun, typeOf(change.after()));
-    return cluster.client().call(MountEndpoints.toPut(request), request);
+    return cluster.client().call(MountEndpoints.PUT_MOUNT, request);
   }
 
   @Override

@@ -39,12 +39,9 @@ public final class MountWarnings {
 
   /** Names the policies that the server found, except the expected ones. Empty if none remain. */
   public static Optional<String> ofAccess(String path, PutMountAnswer response, Predicate<String> isExpected) {
-    if (!response.changed())
-      return Optional.empty();
     MountAccess access = response.access();
     if (access == null)
-      return Optional.of("this server is too old to report which policies grant access to " + withSlash(path)
-          + "; check with 'spike audit who-can'");
+      return Optional.empty();
     List<String> policies = new ArrayList<>();
     access.policies().stream().filter(isExpected.negate()).forEach(name -> policies.add("'" + name + "'"));
     access.systemPolicies().stream().filter(isExpected.negate())

@@ -89,7 +89,6 @@ public final class PolicyFields {
   public static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern,
       List<String> markedPermissions, List<String> excludePatterns, String errorPrefix) throws CommandException {
     List<String> permissions = ExclusionMarker.removeFrom(markedPermissions, excludePatterns);
-    requireValid(ExclusionMarker.validationError(permissions), errorPrefix);
     List<String> distinctPermissions = new ArrayList<>();
     for (String permission : permissions) {
       String word = requirePermission(permission.strip(), errorPrefix);

@@ -100,9 +100,7 @@ final class RotationKind implements ObjectKind {
             "the secret " + secret + " does not exist; write it, and apply again"))
         .toList();
     SetRotationRequest request = new SetRotationRequest(path, sent, false, removed);
-    return new Step(change,
-        () -> RotationRules.requireStored(sent, cluster.client().rotations().set(request).orElseThrow().rule()), true,
-        missing);
+    return new Step(change, () -> cluster.client().rotations().set(request), true, missing);
   }
 
   /** The server gives a key to one rule at a time, so a rule must release it before another takes it. */

@@ -1,12 +1,9 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.RotationRule;
-import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** What the rotation commands and configuration files share. */
 public final class RotationRules {
@@ -15,14 +12,6 @@ public final class RotationRules {
       Duration.ofDays(1).toSeconds());
 
   private RotationRules() {}
-
-  /** An older node ignores the fields that it does not know. */
-  public static void requireStored(RotationRule sent, RotationRule stored) throws CommandException {
-    if (!stored.derivedKeys().containsAll(sent.derivedKeys())
-        || (stored.window() == null && !Objects.toString(sent.window(), "").isEmpty()))
-      throw new CommandException(ExitCode.UNAVAILABLE,
-          "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
-  }
 
   /** What removing this rule leaves behind. */
   public static List<String> removalNotices(RotationRule rule) {

@@ -1,7 +1,8 @@
 package io.spike.nexus.api.probe;
 
+import io.spike.api.HealthAnswer;
 import io.spike.api.Routes;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.cluster.Health;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.metrics.Metrics;
@@ -63,7 +64,7 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
     }
     response.setStatus(status);
     if (!path.equals(METRICS)) {
-      send(response, "application/json", ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), callback);
+      send(response, "application/json", Codecs.of(HealthAnswer.class).encode(Health.response(node)), callback);
       return true;
     }
     try {

@@ -13,7 +13,7 @@ import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
 import io.spike.api.Limits;
 import io.spike.api.endpoint.CipherEndpoints;
-import io.spike.api.wire.CipherCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -119,7 +119,7 @@ public final class CipherRoutes {
     byte[] plaintext = decrypted.value()
         .orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR, DECRYPTION_FAILED));
     try {
-      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)),
+      return Responses.json(Codecs.of(DecryptAnswer.class).encode(new DecryptAnswer(plaintext, null)),
           decrypted.position());
     } finally {
       Crypto.wipe(plaintext);

@@ -3,12 +3,13 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
+import io.spike.api.HealthAnswer;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.api.wire.ClusterCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.ClusterStatusCollector;
@@ -56,7 +57,7 @@ public final class ClusterRoutes {
         memberRoute(OperatorEndpoints.REMOVE_MEMBER, members::remove),
         memberRoute(OperatorEndpoints.OPERATOR_TRANSFER, members::transferLeadership),
         rawRoute(OperatorEndpoints.HEALTH, (_, _) -> Responses.json(Health.httpStatus(node),
-            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.logState().position()))
+            Codecs.of(HealthAnswer.class).encode(Health.response(node)), node.logState().position()))
             .servedEvenIfNotReady());
   }
 }

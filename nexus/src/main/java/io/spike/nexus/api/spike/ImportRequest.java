@@ -4,7 +4,7 @@ import io.spike.api.ImportSecretRequest;
 import io.spike.api.Limits;
 import io.spike.api.Validation;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.ImportCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.secret.ImportedVersion;
@@ -36,7 +36,7 @@ final class ImportRequest implements AutoCloseable {
   }
 
   static ImportRequest parse(byte[] body) throws BadMessageException {
-    try (ImportSecretRequest request = ImportCodecs.REQUEST.decode(body)) {
+    try (ImportSecretRequest request = Codecs.of(ImportSecretRequest.class).decode(body)) {
       byte[] json = request.json();
       if (json != null) {
         RawJson values = RawJson.parse(json);

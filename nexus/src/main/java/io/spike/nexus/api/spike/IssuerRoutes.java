@@ -15,10 +15,8 @@ import io.spike.api.endpoint.Endpoint;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.incident.LoginBlocks;
-import io.spike.nexus.issuer.ExtendedSettings;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
-import io.spike.nexus.issuer.SettingsInScopes;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,14 +34,13 @@ public final class IssuerRoutes {
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> put(issuers, call, request))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
-            (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
-                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), run.warnings(),
-                    canParseExtended(request))))),
+            (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas())
+                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), run.warnings())))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> issuers.get(call, request.tenant(), request.name())
-                .map(issuer -> response(issuers, List.of(issuer), null, List.of(), request.extendedSettings())))),
+                .map(issuer -> response(issuers, List.of(issuer), null, List.of())))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
-            .map(all -> response(issuers, all, null, List.of(), request.extendedSettings())))).validatedBy(
+            .map(all -> response(issuers, all, null, List.of())))).validatedBy(
                 request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
@@ -51,10 +48,9 @@ public final class IssuerRoutes {
   }
 
   private static Result<IssuersAnswer> put(Issuers issuers, Call call, PutIssuerRequest request) throws Exception {
-    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas(), request.extendedSettings());
+    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas());
     return written.map(
-        issuer -> response(issuers, List.of(issuer), null, issuers.warningsAboutWrite(written),
-            canParseExtended(request)));
+        issuer -> response(issuers, List.of(issuer), null, issuers.warningsAboutWrite(written)));
   }
 
   private static SpikeRoute<BlockLoginRequest> blockRoute(Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint,
@@ -87,15 +83,10 @@ public final class IssuerRoutes {
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static boolean canParseExtended(PutIssuerRequest request) {
-    return request.extendedSettings() || request.issuer().hasExtendedSettings();
-  }
-
   private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes,
-      List<IssuerWarning> aboutChange, boolean isExtended) {
-    List<IssuerWarning> warnings = found.stream().flatMap(issuer -> Stream.concat(issuers.warnings(issuer).stream(),
-        isExtended ? Stream.empty() : ExtendedSettings.warningIfHidden(issuer).stream())).toList();
-    return new IssuersAnswer(isExtended ? found : found.stream().map(SettingsInScopes::encode).toList(),
+      List<IssuerWarning> aboutChange) {
+    List<IssuerWarning> warnings = found.stream().flatMap(issuer -> issuers.warnings(issuer).stream()).toList();
+    return new IssuersAnswer(found,
         Stream.concat(aboutChange.stream(), warnings.stream()).toList(), changes, null);
   }
 }

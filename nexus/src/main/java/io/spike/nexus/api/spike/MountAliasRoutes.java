@@ -41,10 +41,7 @@ public final class MountAliasRoutes {
         (call, request) -> aliases.put(call, request)
             .map(access -> new PutMountAnswer(access.isPresent(), null, access.orElse(null))))
         .authorizedOn(request -> resource(request.tenant()))
-        .validatedBy(
-            request -> endpoint.equals(MountEndpoints.PUT_MOUNT) && !endpoint.equals(MountEndpoints.toPut(request))
-                ? "this type needs ?action=put-typed"
-                : validationError(request.tenant()));
+        .validatedBy(request -> validationError(request.tenant()));
   }
 
   private static String resource(String tenant) {

@@ -11,7 +11,7 @@ import io.spike.api.RotateRequest;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -69,7 +69,7 @@ public final class OperatorRoutes {
     SortedMap<Integer, byte[]> copies = new TreeMap<>();
     try (RecoveryShards.Shards shards = result.value(); RecoverAnswer response = new RecoverAnswer(copies, null)) {
       shards.all().forEach(shard -> copies.put(shard.index(), shard.value().copy()));
-      return Responses.json(OperatorCodecs.RECOVER_ANSWER.encode(response), result.position());
+      return Responses.json(Codecs.of(RecoverAnswer.class).encode(response), result.position());
     }
   }
 

@@ -14,7 +14,7 @@ import io.spike.api.SecretVersion;
 import io.spike.api.SecretVersionsRequest;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.ImportCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SecretCodecs;
 import io.spike.nexus.call.Call;
@@ -155,7 +155,7 @@ public final class SecretRoutes {
     Result<Boolean> imported = request.dryRun()
         ? imports.dryRun(call, request.version())
         : imports.importVersion(call, request.version());
-    return Responses.json(ImportCodecs.ANSWER.encode(new ImportSecretAnswer(imported.value(), null)),
+    return Responses.json(Codecs.of(ImportSecretAnswer.class).encode(new ImportSecretAnswer(imported.value(), null)),
         imported.position());
   }
 }

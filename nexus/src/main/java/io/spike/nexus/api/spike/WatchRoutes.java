@@ -6,7 +6,7 @@ import io.spike.api.Routes;
 import io.spike.api.WatchLine;
 import io.spike.api.WatchRequest;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.WatchCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -86,7 +86,7 @@ public final class WatchRoutes {
   private HttpResponse watch(Call call, WatchRequest request) throws Exception {
     Result<Watch> watch = watches.watch(call, request.path(), parseFrom(request), parseInclude(request),
         parseSince(request));
-    return Responses.jsonLines(new JsonLinesStream<>(watch.value(), WatchCodecs.LINE) {
+    return Responses.jsonLines(new JsonLinesStream<>(watch.value(), Codecs.of(WatchLine.class)) {
       @Override
       List<WatchLine> nextItems() throws Exception {
         return watch.value().next();
