@@ -31,12 +31,6 @@ store_unsafe_settings() {
 
 grant_itself() { as $ci "$1" policy create --name self --spiffe-id-pattern "^$ci\$" --path-pattern '^shop/.*$' --permissions read; }
 
-refused() { # exit code, command...
-  local code=0
-  "${@:2}" > "$work/refused" 2>&1 || code=$?
-  [ $code = "$1" ] || fail "'${*:2}' exited with $code, not $1: $(cat "$work/refused")"
-}
-
 check_intended_access() {
   expect shop/db as $web "$new" secret get shop/db password
   expect tenants/acme/app/db as $web "$new" secret get tenants/acme/app/db password
