@@ -17,9 +17,10 @@ stage_verify() {
 
 stage_lint() {
   shellcheck -x spike .ci/{run,*.sh} \
-    scripts/{admission-policies,chaos,coverage,find-java,kubernetes,maven-log,mutations,nightly,release,reproduce,test-tools,test-upgrade}.sh \
-    scripts/{nightly,release,test/kube}/*.sh scripts/test/{arm64,kube-cluster,nightly-runner,portable,quick-start,smoke,test-image,upgrade-records,upgrade-unsafe-settings,x86-64-v2}.sh \
-    scripts/test/{compose,docker-sandbox,init-spire,machines,publish,systemd-machines}.sh \
+    scripts/{admission-policies,chaos,coverage,find-java,kubernetes,maven-log,mutations,nightly,release,release-check,reproduce}.sh \
+    scripts/test-{old-data,tools,upgrade}.sh scripts/{release,test/kube}/*.sh \
+    scripts/test/{arm64,dev-cluster,kind,kube-cluster,portable,quick-start,smoke,steps,test-image,upgrade-records,upgrade-unsafe-settings,x86-64-v2}.sh \
+    scripts/test/{compose,docker-sandbox,init-spire,install-and-restore,machines,systemd-machines}.sh \
     console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
   actionlint
   scripts/version.py
@@ -41,8 +42,7 @@ stage_lint() {
 # Runs the tests that the arguments select, on a distribution with AOT caches.
 run_tests() {
   ./spike version
-  # Failsafe would report the failures of an earlier stage again.
-  rm -f ./*/target/failsafe-reports/{,*/}failsafe-summary.xml
+  forget_failed_tests
   # The two properties keep the distribution and its AOT caches.
   mvn -B verify -Dmaven.clean.skip -Dexec.skip "$@"
 }
@@ -64,7 +64,6 @@ stage_system() {
   slower_tests -DskipServerTests -DskipToolTests
   scripts/test/x86-64-v2.sh
   without_optimizing_compiler scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
-  scripts/test/nightly-runner.sh
   # Not in the stage lint, because Chromium has timeouts of its own that can expire at idle priority.
   npm run --silent --prefix site build
   npm run --silent --prefix site test
@@ -74,7 +73,7 @@ stage_pods() {
   if [ "${SPIKE_CI_PODS-}" = no ]; then echo "ci: the pods were NOT TESTED, because SPIKE_CI_PODS is 'no'"; else scripts/kubernetes.sh; fi
 }
 
-newest_release=$(awk 'END { print $1 }' config/releases.txt)
+newest_release=$(previous_release)
 
 # The part of the release's build that has no timeouts, and so can run at idle priority.
 compile_release() {
@@ -84,8 +83,9 @@ compile_release() {
 }
 
 stage_upgrade() {
+  scripts/test-old-data.sh
   if git cat-file -e "$(release_commit "$newest_release")"; then
-    without_optimizing_compiler scripts/test-upgrade.sh --quick "$newest_release"
+    without_optimizing_compiler scripts/test-upgrade.sh --quick
   else
     echo "ci: the upgrade from $newest_release was NOT TESTED, because this clone lacks its commit; run 'git fetch --unshallow'"
   fi

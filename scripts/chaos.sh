@@ -11,7 +11,7 @@ if [ ! -f "$harness/target/classpath" ] ||
   [ -n "$(find "$harness/pom.xml" "$harness/src/main" -newer "$harness/target/classpath" -print -quit)" ]; then
   echo "chaos: building the harness" >&2
   # The last two properties keep the distribution and its AOT caches.
-  JAVA_HOME=${java%/bin/java} mvn -B -q -f "$root/pom.xml" -pl chaos-tests -am package -DskipTests -Dmaven.clean.skip -Dexec.skip >&2 || exit 2
+  JAVA_HOME=${java%/bin/java} mvn -B -q -f "$root/pom.xml" -pl :spike-chaos-tests -am package -DskipTests -Dmaven.clean.skip -Dexec.skip >&2 || exit 2
 fi
 
 export PATH=$PATH:/usr/sbin:/sbin

@@ -50,7 +50,7 @@ load_image() {
 load_released_image() {
   local config
   . scripts/release/releases.sh
-  SPIKE_TEST_RELEASE=$(build_release "$(awk 'END { print $1 }' config/releases.txt)")
+  SPIKE_TEST_RELEASE=$(build_release "$(previous_release)")
   export SPIKE_TEST_RELEASE
   config=$("$SPIKE_TEST_RELEASE/scripts/test/test-image.sh" "$dir/image")
   cluster load-image "$dir/image" "${image%:*}:released" "$config"
@@ -78,8 +78,8 @@ fi
 
 IFS= read -r java < cli/target/dist/java
 export JAVA_HOME=${java%/bin/java} PATH=$dir/bin:$PATH KUBECONFIG=$dir/state/kubeconfig SPIKE_TEST_IMAGE=$image SPIKE_REQUIRE_TOOLS=true
-# Failsafe would report the failures of an earlier run again.
-rm -f ./*/target/failsafe-reports/failsafe-summary.xml
+. scripts/maven-log.sh
+forget_failed_tests
 # Naming the tests saves a JVM for each other module. The last two properties keep the distribution and its AOT caches.
-phase "testing" mvn -B -pl chaos-tests -am verify -Pkubernetes -Dit.test="$tests" \
+phase "testing" mvn -B -pl :spike-chaos-tests -am verify -Pkubernetes -Dit.test="$tests" \
   -Dfailsafe.failIfNoSpecifiedTests=false -Dmaven.clean.skip -Dexec.skip "$@"

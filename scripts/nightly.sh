@@ -1,101 +1,103 @@
 #!/usr/bin/env bash
-# Runs the steps of scripts/nightly/steps.sh, keeps each step's result, and writes a report. See docs/contributing/nightly.md.
+# Runs the long tests that neither CI nor the release check runs. No release waits for them. Requires root on Debian 12.
+# Usage: scripts/nightly.sh [STEP...]      default: all; SPIKE_CI_PODS=no leaves out the step pods
+# Exit codes: 0 passed, 1 a step failed, 2 the run could not start.
 set -euo pipefail
+cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
+. scripts/test/steps.sh
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-note() { echo "nightly: $*" >&2; }
-refuse() { note "$*"; exit 2; }
+steps=(modules processes histories faults examples machines integrations release pods)
+logs=$PWD/target/nightly
+tools=$PWD/target/tools
 
-usage() {
-  cat << END
-Usage: scripts/nightly.sh [--results DIRECTORY] [--all | --check | STEP...]
+# For tests that compute for minutes, so that optimizing all of their code pays off.
+optimized=-Dintegration.test.jvm.flags=-XX:TieredStopAtLevel=4
+all_tiers=('-Pslow,faults,packaging,clients,nightly' '-Dtier.default=none() | core')
 
-Run the steps that have not passed, or repeat the named steps.
-
-  --results DIRECTORY   keep the results, logs and report in DIRECTORY (default: target/nightly)
-  --all                 repeat the steps that passed on an earlier commit, too
-  --check               run nothing, and check that the results are sufficient for a release
-
-Steps: ${steps[*]}
-Groups of the steps that start with their name: ${groups[*]}
-
-Exit codes: 0 nothing failed, 1 a step or the check failed, 2 invalid arguments or a directory in use.
-Only --check tells whether the results count for a release.
-END
-}
-
-default_results=$root/target/nightly
-results=$default_results
-mode=
-names=()
-while [ $# -gt 0 ]; do
-  case $1 in
-    --results)
-      [[ ${2:--} != -* ]] || refuse '--results needs a directory'
-      results=$(realpath -m "$2")
-      shift
-      ;;
-    --help) mode=$1 && break ;;
-    --all | --check)
-      [ -z "$mode" ] || refuse "$1 cannot be combined with $mode"
-      mode=$1
-      ;;
-    -*) refuse "unknown option '$1'; see 'scripts/nightly.sh --help'" ;;
-    *) names+=("$1") ;;
-  esac
-  shift
-done
-cd "$root"
-
-. scripts/nightly/runner.sh
-. scripts/nightly/results.sh
-. scripts/nightly/report.sh
-. scripts/nightly/steps.sh
-
-[ "$mode" != --help ] || { usage && exit; }
-[ -z "$mode" ] || [ ${#names[@]} = 0 ] || refuse "$mode cannot be combined with step names"
-for name in "${names[@]}"; do
-  contains "$name" "${steps[@]}" "${groups[@]}" || refuse "unknown step '$name'; use one of: ${groups[*]} ${steps[*]}"
-done
-if [ "$mode" = --check ]; then
-  check_results
-  exit
-fi
-
-is_selected() {
-  local group
-  if [ ${#names[@]} -gt 0 ]; then
-    for group in "${groups[@]}"; do
-      if [[ $1 == "$group"-* ]] && contains "$group" "${names[@]}"; then return 0; fi
-    done
-    contains "$1" "${names[@]}"
-  elif [ "$mode" = --all ]; then
-    ! has_passed_on_head "$1" || return
-  else
-    ! has_passed "$1" || return
+# A stand-in for AWS KMS.
+install_moto() {
+  if [ ! -x "$tools/moto/bin/moto_server" ]; then
+    python3 -m venv --without-pip "$tools/moto"
+    PYTHONPATH='' python3 -m pip --python "$tools/moto/bin/python" install -q 'moto[server]==5.2.7'
   fi
+  PATH=$PATH:$tools/moto/bin
 }
 
-lock_results
-# A step that handles a signal can exit with 0. These traps run before its result is recorded.
-trap 'exit 129' HUP
-trap 'exit 130' INT
-trap 'exit 143' TERM
-if [ ${#names[@]} -gt 0 ]; then
-  for name in "${steps[@]}"; do
-    if is_selected "$name"; then request_repeat "$name"; fi
-  done
-fi
+install_mysql() {
+  install_debian_packages mariadb-server-core mariadb-client-core
+  # For its password validation plugin.
+  unpack_debian_package mariadb-server
+  [ -x "$tools/mysql/bin/mysqld" ] || micromamba create -q -y -p "$tools/mysql" -c conda-forge mysql-server
+  export SPIKE_TEST_MYSQLD=$tools/mysql/bin/mysqld SPIKE_TEST_MARIADB_PLUGINS=$tools/mariadb-server/usr/lib/mysql/plugin
+}
+
+install_keycloak() {
+  local version=26.7.3
+  export KEYCLOAK_HOME=$tools/keycloak-$version
+  [ ! -d "$KEYCLOAK_HOME" ] || return 0
+  mvn -B -q -N dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$version:tar.gz" -DoutputDirectory="$tools"
+  tar -xzf "$tools/keycloak-quarkus-dist-$version.tar.gz" -C "$tools"
+}
+
+# Every test tagged nightly outside chaos-tests. After a failure, Maven continues with the other modules, and the log fails the step.
+step_modules() {
+  install_moto
+  install_mysql
+  integration_tests -T1 -pl '!:spike-chaos-tests' -Pnightly $optimized -Dmaven.test.failure.ignore
+}
+
+# Every class of chaos-tests that has a nightly test or a larger size. They are named by path, because other modules use the same names.
+step_processes() {
+  local classes
+  install_keycloak
+  classes=$(cd chaos-tests/src/test/java && grep -rlE --include='*IT.java' --exclude-dir=kubernetes 'nightly|Scale\.' io | paste -sd ,)
+  integration_tests -pl :spike-chaos-tests -am -Dit.test="$classes" "${all_tiers[@]}" \
+    -Dspike.chaos.{nightly=true,kills=10,audit-kills=10,rotation-seconds=60,missed-writes=100000,pauses=3,pause-seconds=1260}
+}
+
+step_histories() {
+  integration_tests -T1 -pl :spike-nexus -am "${all_tiers[@]}" $optimized -Dspike.chaos.nightly=true \
+    -Dit.test=RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT,DamagedRaftFilesIT,Invariant05LinearizableReadsIT,CrossTenantMatrixIT \
+    -Dspike.property.commands=100000 -Dspike.property.seeds="$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=20 -Dspike.reads.rounds=20
+}
+
+# Each scenario once, with a new seed every night.
+step_faults() { scripts/chaos.sh --rate 40 --output "$logs/faults"; }
+step_examples() { examples/what-happens-when.sh all; }
+
+step_machines() {
+  export SPIKE_TEST_DEBIAN_ROOT=$tools/debian-root
+  install_conda_package docker-compose docker-compose
+  ./spike package
+  scripts/test/x86-64-v2.sh target/package/spike-*-linux-*.tar.gz
+  scripts/test/machines.sh target/package
+  scripts/test/compose.sh target/package
+}
+
+step_integrations() {
+  scripts/test/vault-import.sh
+  scripts/admission-policies.sh gator
+  scripts/java21.sh
+}
+
+step_release() {
+  scripts/release.sh --trial
+  deploy/check.sh target/release
+  scripts/reproduce.sh target/release
+}
+
+step_pods() { pod_tests -Dspike.chaos.nightly=true; }
+
+check_step_names "$@"
+[ $# -gt 0 ] || set -- "${steps[@]}"
+prepare "$@"
 failed=()
-kept=0
-for name in "${steps[@]}"; do
-  if is_selected "$name"; then
-    run_step "$name"
-  elif [ ${#names[@]} = 0 ] && ! has_passed_on_head "$name"; then
-    kept=$((kept + 1))
+for name in "$@"; do
+  if [ "$name" = pods ] && [ "${SPIKE_CI_PODS-}" = no ]; then
+    note "the pods were NOT TESTED, because SPIKE_CI_PODS is 'no'"
+    continue
   fi
+  run_step "$name"
+  [ "$result" = passed ] || failed+=("$name")
 done
-write_report
-[ $kept = 0 ] || note "kept $kept of ${#steps[@]} results from earlier commits; --all repeats those steps"
-note "the report is in $results/report.md"
 [ ${#failed[@]} = 0 ] || { note "failed: ${failed[*]}" && exit 1; }

@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
 # Requires JDK 25, Maven, Python 3.9, Node.js 20, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
-# Usage: scripts/release.sh [--trial | --results RESULTS] [--include PACKAGES] [DIRECTORY]
+# Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]
 # DIRECTORY: by default target/release, which is replaced; another directory must be empty
-# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog or without
-#   passing nightly results; and included packages without AOT caches
-# --results: the directory with the results of scripts/nightly.sh; default: target/nightly
+# --trial: build files for tests, which scripts/release/publish.sh refuses. It accepts a snapshot version, a commit without its section in
+#   the changelog or without a passed scripts/release-check.sh, and included packages without AOT caches.
 # --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
 set -euo pipefail
 umask 022
@@ -16,15 +15,9 @@ note() { echo "release: $*" >&2; }
 
 trial=
 other=
-results=
 while [ $# -gt 0 ]; do
   case $1 in
     --trial) trial=yes ;;
-    --results)
-      [ -d "${2:?--results needs a directory}" ] || fail "$2 is not a directory; name the one with the results of scripts/nightly.sh"
-      results=$(realpath "$2")
-      shift
-      ;;
     --include)
       [ -z "$other" ] || fail "--include is given more than once; a release has at most two architectures"
       other=$(realpath -e "${2:?--include needs a directory}")
@@ -35,13 +28,11 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
-[ -z "$trial" ] || [ -z "$results" ] || fail "--trial checks no nightly results; omit it or --results"
 if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
-  echo "Usage: scripts/release.sh [--trial | --results RESULTS] [--include PACKAGES] [DIRECTORY]" >&2
+  echo "Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]" >&2
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/release}")
-[ ! -e "$to/nightly.lock" ] || fail "$to holds nightly results; name it with --results"
 [ $# = 0 ] || [ ! -e "$to" ] || { [ -d "$to" ] && [ -z "$(ls -A "$to")" ]; } || fail "$to is not an empty directory; remove it or name another"
 cd "$root"
 
@@ -61,8 +52,7 @@ if [ -z "$trial" ]; then
     fail "the first section of CHANGELOG.md is '$heading', but the version is $version; name it '## $version - YYYY-MM-DD'"
   released=$(awk -v name="$version" '$1 == name { print $2 }' config/releases.txt)
   [ "${released:-$commit}" = "$commit" ] || fail "$version was released from commit $released; check that out, or set a new version"
-  scripts/nightly.sh --check ${results:+--results "$results"} ||
-    fail "a release needs passing nightly results; run scripts/nightly.sh, name its directory with --results, or build the files for a test with --trial"
+  scripts/release-check.sh --passed || fail "a release needs a passed release check of its own commit"
 fi
 
 work=$(mktemp -d)
@@ -105,6 +95,7 @@ else
 fi
 "$source/scripts/release/oci-archive.py" "localhost/spike:$version" "$work/image.tar" ${other:+"$other/image.tar"} "$files/spike-image-$version.oci.tar"
 
+[ -z "$trial" ] || echo "These files are a trial build of commit $commit. Do not publish them." > "$files/NOT-A-RELEASE.txt"
 (cd "$files" && sha256sum -- * > "$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
 [ $# = 1 ] || rm -rf "$to"
 mkdir -p "$to"

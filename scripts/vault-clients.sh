@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Tests unmodified Vault clients against a development cluster: the vault or bao command (VAULT_BIN), hvac, node-vault,
-# consul-template (CONSUL_TEMPLATE_BIN) and the Vault provider of External Secrets Operator. A missing client is downloaded to a
-# temporary directory if its registry is reachable; otherwise it is reported and skipped. Everything runs on loopback.
-# Exits with 1 when a client fails.
+# consul-template (CONSUL_TEMPLATE_BIN) and the Vault provider of External Secrets Operator. A missing client is downloaded.
+# Everything runs on loopback. Exits with 1 when a client fails, or cannot be installed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -13,8 +12,9 @@ finish() {
   rm -rf "$work"
 }
 trap finish EXIT
-without() { echo "$1: not installed and could not be downloaded"; }
+tools=$PWD/target/tools
 failed=0
+without() { echo "$1: not installed and could not be downloaded"; failed=1; }
 wrong() { echo "$1: FAILED"; failed=1; }
 
 ./spike dev --data-dir "$work/data" --port "${SPIKE_DEV_PORT:-18443}" > "$work/dev.txt" 2>&1 &
@@ -78,17 +78,15 @@ else
   without hvac
 fi
 
-if command -v node > /dev/null && node -e 'require("node-vault")' 2> /dev/null; then
-  client node scripts/test/clients/vault-clients.cjs || wrong node-vault
-elif command -v npm > /dev/null && npm install --silent --prefix "$work/node" node-vault > "$work/npm.txt" 2>&1; then
-  NODE_PATH=$work/node/node_modules client node scripts/test/clients/vault-clients.cjs || wrong node-vault
+if [ -d "$tools/node/node_modules/node-vault" ] || npm install --silent --ignore-scripts --prefix "$tools/node" node-vault; then
+  NODE_PATH=$tools/node/node_modules client node scripts/test/clients/vault-clients.cjs || wrong node-vault
 else
   without node-vault
 fi
 
 template=${CONSUL_TEMPLATE_BIN:-$(command -v consul-template || true)}
-if [ -z "$template" ] && command -v go > /dev/null && GOBIN="$work/bin" GOPATH="$work/go" GOFLAGS=-modcacherw go install github.com/hashicorp/consul-template@v0.41.4 > "$work/go.txt" 2>&1; then
-  template=$work/bin/consul-template
+if [ -z "$template" ] && { [ -x "$tools/bin/consul-template" ] || GOBIN=$tools/bin go install github.com/hashicorp/consul-template@v0.41.4; }; then
+  template=$tools/bin/consul-template
 fi
 if [ -z "$template" ]; then
   without consul-template
@@ -104,11 +102,11 @@ else
   fi
 fi
 
-# The operator's own code is compiled here: minutes the first time, which is why Go may keep it in its caches.
-operator=$work/external-secrets
-mkdir "$operator"
+# The operator's own code takes minutes to resolve and compile, so the result is kept.
+operator=$tools/external-secrets
+mkdir -p "$operator"
 cp scripts/test/clients/vault-clients.go "$operator/main.go"
-cat > "$operator/go.mod" << 'EOF'
+cat > "$work/go.mod" << 'EOF'
 module clients
 
 go 1.24.2
@@ -118,7 +116,9 @@ require (
 	github.com/spiffe/go-spiffe/v2 v2.5.0
 )
 EOF
-if command -v go > /dev/null && (cd "$operator" && go build -mod=mod -o client .) > "$work/operator.txt" 2>&1; then
+# Go completes its copy of the file.
+cmp -s "$work/go.mod" "$operator/requested" || tee "$operator/requested" < "$work/go.mod" > "$operator/go.mod"
+if go -C "$operator" build -mod=mod -o client .; then
   client "$operator/client" || wrong "the Vault provider of External Secrets Operator"
 else
   without "the Vault provider of External Secrets Operator"

@@ -30,7 +30,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
-          # The upgrade tests build earlier releases.
+          # The upgrade tests build the previous release.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -39,9 +39,17 @@ jobs:
           java-version: 25
       - uses: mamba-org/setup-micromamba@v2
       - name: Run
+        shell: bash
         env:
           COMMAND: ${{ inputs.command }}
-        run: bash -c "$COMMAND"
+        run: |
+          # The fault harness limits processor time. Cgroup v2 enables controllers only below a group without processes.
+          mkdir /sys/fs/cgroup/job
+          until echo '+cpu +cpuset +memory +pids' > /sys/fs/cgroup/cgroup.subtree_control; do
+            [ $((attempts += 1)) -le 10 ]
+            xargs -rn1 < /sys/fs/cgroup/cgroup.procs > /sys/fs/cgroup/job/cgroup.procs || true
+          done
+          bash -c "$COMMAND"
       - name: Keep the logs
         if: always()
         uses: actions/upload-artifact@v5
@@ -49,21 +57,18 @@ jobs:
           name: logs-${{ inputs.name }}
           include-hidden-files: true
           path: |
-            */target/*-reports
-            */target/cluster-logs
+            **/target/*-reports
+            **/target/cluster-logs
             target/*.log
             /tmp/spike-*/**/*.log
             target/chaos
             target/ci
             target/nightly
-            !target/nightly/arm64/**
-            !target/nightly/image/**
-            !target/nightly/release/**
-            !target/nightly/x86-64-v2/**
-      - name: Keep the nightly results for a release
+            target/release-check
+      - name: Keep the passed steps of the release check
         uses: actions/upload-artifact@v5
         with:
-          name: results-${{ inputs.name }}
-          path: target/nightly/*.result
+          name: passed-${{ inputs.name }}
+          path: target/release-check/*/*.passed
           if-no-files-found: ignore
           overwrite: true

@@ -1,4 +1,4 @@
-# Runs the nightly steps on a tag such as v1.2.3, builds the release, tests its files, and publishes them.
+# Runs the release check on a tag such as v1.2.3, builds the release, tests its files, and publishes them.
 # A manual run is a trial, which publishes nothing. See docs/reference/compatibility.md.
 name: Release
 
@@ -6,11 +6,6 @@ on:
   push:
     tags: ['v[0-9]+.[0-9]+.[0-9]+']
   workflow_dispatch:
-    inputs:
-      nightly:
-        description: Also run the nightly steps, which take hours
-        type: boolean
-        default: false
 
 permissions: {}
 
@@ -23,11 +18,21 @@ env:
   COSIGN_VERSION: v3.0.4
 
 jobs:
-  nightly:
-    if: github.event_name == 'push' || inputs.nightly
+  # scripts/release.sh fails if these two jobs leave out a step.
+  check:
     permissions:
       contents: read
-    uses: ./.github/workflows/nightly.yml
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: check
+      command: scripts/release-check.sh reads crash partition disk root-key old-data upgrade clients package
+
+  pods:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/pods.yml
+    with:
+      command: scripts/release-check.sh pods
 
   arm64:
     runs-on: ubuntu-24.04-arm
@@ -54,9 +59,7 @@ jobs:
           if-no-files-found: error
 
   build:
-    needs: [nightly, arm64]
-    # A trial may skip the nightly steps.
-    if: ${{ !cancelled() && needs.arm64.result == 'success' && (needs.nightly.result == 'success' || needs.nightly.result == 'skipped') }}
+    needs: [check, pods, arm64]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -64,8 +67,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The comparison with earlier releases builds their commits.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -93,15 +94,15 @@ jobs:
           name: arm64
           path: ${{ runner.temp }}/arm64
       - uses: actions/download-artifact@v6
-        if: github.event_name == 'push'
         with:
-          pattern: results-*
+          pattern: passed-*
           merge-multiple: true
-          path: ${{ runner.temp }}/nightly
+          path: target/release-check
       - name: Build
         run: |
+          scripts/release-check.sh --passed
           mode=(--trial)
-          [ "$GITHUB_EVENT_NAME" != push ] || mode=(--results "$RUNNER_TEMP/nightly")
+          [ "$GITHUB_EVENT_NAME" != push ] || mode=()
           scripts/release.sh "${mode[@]}" --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
       - name: Test the files
         run: CLIENT_JAVA_HOME=$JAVA_HOME_21_X64 deploy/check.sh "$RUNNER_TEMP/release"
@@ -109,10 +110,6 @@ jobs:
         run: scripts/release/publish.sh --dry-run "$RUNNER_TEMP/release" "ghcr.io/${GITHUB_REPOSITORY,,}"
       - name: Compare with a second build
         run: scripts/reproduce.sh "$RUNNER_TEMP/release"
-      - name: Compare with earlier releases
-        run: |
-          scripts/compatibility.py
-          scripts/test-upgrade.sh
       - name: Extract the release notes
         run: awk '/^## / { if (seen++) exit; next } seen' CHANGELOG.md > "$RUNNER_TEMP/release/notes.md"
       - uses: actions/upload-artifact@v5

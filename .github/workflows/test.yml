@@ -45,8 +45,8 @@ jobs:
           name: logs-${{ matrix.runner }}
           include-hidden-files: true
           path: |
-            */target/*-reports
-            */target/cluster-logs
+            **/target/*-reports
+            **/target/cluster-logs
             target/*.log
             /tmp/spike-*/**/*.log
 
@@ -54,7 +54,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The stage pods needs cgroup v1, which GitHub's runners lack.
+        # The stage pods needs cgroup v1, which GitHub's runners lack. The nightly run covers it.
         stage: [verify, lint, api, servers, tools, system, upgrade]
     uses: ./.github/workflows/debian.yml
     with:

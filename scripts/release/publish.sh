@@ -1,20 +1,17 @@
 #!/usr/bin/env bash
 # Pushes the image of a release to REPOSITORY:VERSION and its chart to REPOSITORY/charts/spike:VERSION, and signs both.
 # The pushed chart refers to the pushed image by its digest. Requires Helm, skopeo and cosign 3, which all use the login of `docker login`.
-# Usage: scripts/release/publish.sh [--dry-run] [--key KEY] [--plain-http] DIRECTORY REPOSITORY
+# Usage: scripts/release/publish.sh [--dry-run] [--key KEY] DIRECTORY REPOSITORY
 # DIRECTORY: the output of scripts/release.sh
 # REPOSITORY: such as ghcr.io/acme/spike
 # --dry-run: check the files and prepare the chart, but contact no registry
 # --key: sign with this cosign key and use no Sigstore service; default: sign with an OIDC identity, which Sigstore logs in public
-# --plain-http: accept a registry without TLS, for tests
 set -euo pipefail
 
 fail() { echo "publish: $*" >&2; exit 1; }
 usage() { sed -n 's/^# \(Usage: \)/\1/p' "${BASH_SOURCE[0]}" >&2; exit 1; }
 
 dry_run=
-tls=true
-helm_flags=()
 cosign_flags=(--yes)
 while [[ ${1-} == -* ]]; do
   case $1 in
@@ -22,11 +19,6 @@ while [[ ${1-} == -* ]]; do
     --key)
       cosign_flags+=(--key "${2:?--key needs a key}" --use-signing-config=false --tlog-upload=false)
       shift
-      ;;
-    --plain-http)
-      tls=false
-      helm_flags+=(--plain-http)
-      cosign_flags+=(--allow-http-registry)
       ;;
     *) usage ;;
   esac
@@ -42,6 +34,7 @@ for program in helm skopeo cosign; do
   command -v $program > /dev/null || fail "$program is not on PATH; install it"
 done
 (cd "$files" && sha256sum --check --quiet SHA256SUMS) || fail "$files is not the unchanged output of scripts/release.sh"
+[ -n "$dry_run" ] || [ ! -e "$files/NOT-A-RELEASE.txt" ] || fail "$files is a trial build; run scripts/release.sh without --trial"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -67,14 +60,14 @@ if [ -n "$dry_run" ]; then
   exit 0
 fi
 
-if skopeo inspect --raw --tls-verify=$tls "docker://$repository:$version" > "$work/published.json" 2> /dev/null; then
+if skopeo inspect --raw "docker://$repository:$version" > "$work/published.json" 2> /dev/null; then
   cmp -s "$work/index.json" "$work/published.json" || fail "$repository:$version is already another image; release a new version"
 fi
-skopeo copy --quiet --all --preserve-digests --retry-times 3 --dest-tls-verify=$tls "$archive" "docker://$repository:$version"
+skopeo copy --quiet --all --preserve-digests --retry-times 3 "$archive" "docker://$repository:$version"
 cosign sign "${cosign_flags[@]}" --recursive "$repository@$digest" >&2
 echo "Image: $image"
 
-pushed=$(helm push "${helm_flags[@]}" "$chart" "oci://$repository/charts" 2>&1) || fail "$pushed"
+pushed=$(helm push "$chart" "oci://$repository/charts" 2>&1) || fail "$pushed"
 chart_digest=$(sed -n 's/^Digest: //p' <<< "$pushed")
 [ -n "$chart_digest" ] || fail "the chart is not signed, because Helm printed no digest: $pushed"
 cosign sign "${cosign_flags[@]}" "$repository/charts/spike@$chart_digest" >&2

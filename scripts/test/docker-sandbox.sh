@@ -34,8 +34,12 @@ if [ -z "${SPIKE_TEST_SANDBOX-}" ]; then
   trap 'rm -rf --one-file-system "$work"' EXIT
   [ $# -gt 0 ] || "$root/spike" package "$work/packages"
   export SPIKE_TEST_DEBIAN_ROOT=${SPIKE_TEST_DEBIAN_ROOT:-$work/debian}
-  [ -d "$SPIKE_TEST_DEBIAN_ROOT" ] || "$root/scripts/release/debian-root.sh" "$(dpkg --print-architecture)" "$SPIKE_TEST_DEBIAN_ROOT" \
-    --include=systemd,systemd-sysv,dbus,mount,curl,openssl,swtpm,libtss2-tcti-swtpm0t64,libtss2-rc0t64,libtss2-esys-3.0.2-0t64,libtss2-tctildr0t64
+  if [ ! -d "$SPIKE_TEST_DEBIAN_ROOT" ]; then
+    # A later run must not find the files of an interrupted one.
+    "$root/scripts/release/debian-root.sh" "$(dpkg --print-architecture)" "$work/bootstrapped" \
+      --include=systemd,systemd-sysv,dbus,mount,curl,openssl,swtpm,libtss2-tcti-swtpm0t64,libtss2-rc0t64,libtss2-esys-3.0.2-0t64,libtss2-tctildr0t64
+    mv "$work/bootstrapped" "$SPIKE_TEST_DEBIAN_ROOT"
+  fi
   SPIKE_TEST_SANDBOX=$work unshare --net --mount "$0" "$(realpath -e "${1:-$work/packages}")"
   echo "${0##*/}: passed in $SECONDS s"
   exit

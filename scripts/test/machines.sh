@@ -58,11 +58,7 @@ expect 2 '--sealer key-file' on a spike init install typo/hosts/a.example.org
 on a test ! -e /etc/spike/keeper/sealer.key || fail 'a key file was created although nobody chose it'
 
 section 'The five commands of the manual'
-mapfile -t commands < <(sed -n '/^## One machine/,/^## Keep/s/^\$ \(sudo \)\?//p' "$root/docs/getting-started/production.md")
-[ ${#commands[@]} = 5 ] || fail "the manual has ${#commands[@]} commands"
-# This machine has no TPM.
-commands[0]+=' --sealer key-file'
-for command in "${commands[@]}"; do expect 0 '' on a env USER=kim sh -c "$command"; done
+install_as_documented a
 on a spike status | grep -x 'Accepted  no-redundancy'
 expect 0 '<html' on a curl -fsS --cacert /etc/spike/ca.crt https://a.example.org:8200/ui/
 on a spike audit storage | grep '^Size limit  [1-9]'

@@ -43,6 +43,16 @@ boot() {
 # Copies directory $2 of machine $1 to directory $4 of machine $3.
 copy() { on "$1" tar -C "$2" -c . | with_input=yes on "$3" sh -ec "rm -rf $4; mkdir -p $4; tar -C $4 -x"; }
 
+# Runs the manual's five commands for one machine, and leaves them in $commands.
+install_as_documented() {
+  local command
+  mapfile -t commands < <(sed -n '/^## One machine/,/^## Keep/s/^\$ \(sudo \)\?//p' "$root/docs/getting-started/production.md")
+  [ ${#commands[@]} = 5 ] || fail "the manual has ${#commands[@]} commands"
+  # This machine has no TPM.
+  commands[0]+=' --sealer key-file'
+  for command in "${commands[@]}"; do expect 0 '' on "$1" env USER=kim sh -c "$command"; done
+}
+
 print_logs() {
   local machine
   for machine in $(docker ps --format '{{.Names}}'); do

@@ -16,7 +16,7 @@ vault=${VAULT_BIN:-$(command -v bao || command -v vault || true)}
 if [ -z "$vault" ] && command -v micromamba > /dev/null && micromamba create -y -p "$work/conda" -c conda-forge vault > "$work/conda.txt" 2>&1; then
   vault=$work/conda/bin/vault
 fi
-[ -n "$vault" ] || { echo "vault or bao: not installed and could not be downloaded"; exit 0; }
+[ -n "$vault" ] || { echo "vault or bao: not installed and could not be downloaded" >&2; exit 1; }
 
 there=http://127.0.0.1:${VAULT_DEV_PORT:-18200}
 "$vault" server -dev -dev-no-store-token -dev-root-token-id=root -dev-listen-address="${there#http://}" > "$work/vault.txt" 2>&1 &

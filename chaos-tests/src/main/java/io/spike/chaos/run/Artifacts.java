@@ -17,8 +17,8 @@ record Artifacts(Path root) {
     return root.resolve("spike");
   }
 
-  Path releasedLauncher(String commit) {
-    return root.resolve("target/released-" + commit + "/spike");
+  Path releasedLauncher() {
+    return root.resolve("target/released-" + Options.PREVIOUS_RELEASE + "/spike");
   }
 
   Path image() {
@@ -41,14 +41,14 @@ record Artifacts(Path root) {
       }
       Files.move(partial, image(), StandardCopyOption.REPLACE_EXISTING);
     }
-    Path released = releasedLauncher(options.release());
+    Path released = releasedLauncher();
     if ((options.testRelease() || options.scenarios().contains(Scenario.UPGRADE))
         && !Files.exists(released.resolveSibling("cli/target/dist/built"))) {
-      System.out.println("building release " + options.release());
+      System.out.println("building release " + Options.PREVIOUS_RELEASE);
       Shell.run("bash", "-o", "pipefail", "-ec", """
           mkdir -p "${2%/*}"
           git -C "$0" archive "$1" | tar -x -C "${2%/*}"
-          "$2" version""", root, options.release(), released);
+          "$2" version""", root, Options.PREVIOUS_RELEASE, released);
     }
   }
 }

@@ -18,18 +18,16 @@ import java.util.function.Function;
  * The parsed command line of scripts/chaos.sh.
  *
  * @param runs how many consecutive seeds each scenario gets
- * @param release the commit that the upgrade scenario starts from
- * @param testRelease whether to test that release instead of this checkout
+ * @param testRelease whether to test the previous release instead of this checkout
  * @param rate requests per second
  * @param soakDuration how long to keep a cluster under load; zero to run each scenario once
  */
 record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, long seed, int runs, int rounds,
     int rate,
-    String release, boolean testRelease, Duration soakDuration, Path output) {
+    boolean testRelease, Duration soakDuration, Path output) {
 
-  /** The released commits, oldest first, that have all the routes that the workloads use. */
-  private static final List<String> RELEASES = List.of("4454067", "7814bfe", "72574ba", "e606db2", "a50dcf9");
-  private static final String FIRST_WITH_CONTINUOUS_BACKUP = "e606db2";
+  /** The commit that the upgrade scenario starts from. */
+  static final String PREVIOUS_RELEASE = "a50dcf9";
   private static final int MAX_RUNS = 1000;
   private static final int MAX_ROUNDS = 20;
   private static final int MAX_HOURS = 1000;
@@ -53,8 +51,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
           --rate N                send up to N requests per second, from %d to %d (default: %d)
           --hours N               run each scenario, and repeat them with new seeds for N hours under load in all
           --broken NAME,...|all   test the harness instead: run broken builds, and expect a violation in each
-          --upgrade-from COMMIT   start the upgrade scenario from this release: %s (default: the newest)
-          --release COMMIT        test this release instead of the checkout
+          --release               test the previous release instead of the checkout
           --output DIR            write the results to DIR (default: target/chaos/runs)
 
         Scenarios, with their faults:
@@ -63,7 +60,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         %s
         Exit codes: 0 passed, 1 a run failed or a broken build was not caught, 2 invalid options or a missing prerequisite.
         """
-        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, DEFAULT_RATE, String.join(" or ", RELEASES),
+        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, DEFAULT_RATE,
             table(Scenario.values(),
                 scenario -> scenario.faults().stream().distinct().map(String::valueOf).collect(joining(" "))),
             table(Defect.values(), defect -> "caught by " + defect.checker() + " in " + defect.scenario()));
@@ -82,7 +79,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     long seed = ThreadLocalRandom.current().nextLong(1_000_000_000);
     int runs = 1;
     int rounds = 0;
-    String release = RELEASES.getLast();
+    boolean testRelease = false;
     int rate = DEFAULT_RATE;
     Duration soakDuration = Duration.ZERO;
     Path output = root.resolve("target/chaos/runs");
@@ -99,8 +96,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         case "--broken" -> defects.addAll(chooseAll(option, value(option, words), Defect.values()));
         case "--seed" -> seed = number(option, value(option, words), Long::valueOf, 0, Long.MAX_VALUE);
         case "--runs" -> runs = number(option, value(option, words), Integer::valueOf, 1, MAX_RUNS);
-        case "--upgrade-from", "--release" ->
-          release = choose(option, value(option, words), RELEASES.toArray(String[]::new));
+        case "--release" -> testRelease = true;
         case "--rounds" -> rounds = number(option, value(option, words), Integer::valueOf, 1, MAX_ROUNDS);
         case "--rate" -> rate = number(option, value(option, words), Integer::valueOf, MIN_RATE, MAX_RATE);
         case "--hours" -> soakDuration = Duration
@@ -118,15 +114,8 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     if (seenOptions.contains("--runs") && (!soakDuration.isZero() || !defects.isEmpty())) {
       throw new IllegalArgumentException("--runs cannot be combined with --hours or --broken");
     }
-    boolean testRelease = seenOptions.contains("--release");
-    if (testRelease && (docker || scenarios.isEmpty() || scenarios.contains(Scenario.UPGRADE)
-        || seenOptions.contains("--upgrade-from"))) {
+    if (testRelease && (docker || scenarios.isEmpty() || scenarios.contains(Scenario.UPGRADE))) {
       throw new IllegalArgumentException("--release needs --backend netns, and a --scenario other than upgrade");
-    }
-    if (testRelease && scenarios.contains(Scenario.SITE_LOST)
-        && RELEASES.indexOf(release) < RELEASES.indexOf(FIRST_WITH_CONTINUOUS_BACKUP)) {
-      throw new IllegalArgumentException(
-          "--release cannot run site-lost, because " + release + " has no continuous backup");
     }
     if (scenarios.isEmpty() && defects.isEmpty()) {
       scenarios.addAll(List.of(Scenario.values()));
@@ -136,8 +125,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
       }
     }
     return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed, runs,
-        rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soakDuration,
-        output);
+        rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, testRelease, soakDuration, output);
   }
 
   /**

@@ -15,7 +15,6 @@ import io.spike.chaos.check.LinearizabilityChecker;
 import io.spike.chaos.check.ListChecker;
 import io.spike.chaos.check.PorcupineChecker;
 import io.spike.chaos.check.ProgressChecker;
-import io.spike.chaos.check.ReleaseDefects;
 import io.spike.chaos.check.RestoredHistory;
 import io.spike.chaos.check.RevocationChecker;
 import io.spike.chaos.check.StatusChecker;
@@ -62,7 +61,6 @@ final class Run {
   private final int rate;
   private final Schedule schedule;
   private final Path directory;
-  private final ReleaseDefects knownDefects;
   private final String canary = "canary-" + UUID.randomUUID();
   private final List<String> notes = new ArrayList<>();
 
@@ -73,7 +71,6 @@ final class Run {
     this.schedule = scenario.schedule(seed, options.rounds());
     this.rate = options.rate();
     this.directory = directory;
-    this.knownDefects = new ReleaseDefects(options.release());
   }
 
   /** @param launcher the build that the servers start with */
@@ -167,7 +164,7 @@ final class Run {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
     checkers.put("progress", new ProgressChecker());
-    checkers.put("status-codes", knownDefects.withoutWrongStatuses(new StatusChecker()));
+    checkers.put("status-codes", new StatusChecker());
     checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
     if (scenario == Scenario.SITE_LOST) {
       checkers.put("test-restores", _ -> cluster.searchLogs(SiteLoss.CHAIN_FAILED));
@@ -189,8 +186,8 @@ final class Run {
       checkers.put("ciphertexts", _ -> restored.checkCiphertexts());
       checkers.put("coverage", _ -> restored.checkCoverage());
     } else if (errors.isEmpty()) {
-      checkers.put("linearizability", knownDefects.withUnorderedReads(new LinearizabilityChecker()));
-      checkers.put("porcupine", knownDefects.withoutReads(new PorcupineChecker(artifacts.porcupine(), directory)));
+      checkers.put("linearizability", new LinearizabilityChecker());
+      checkers.put("porcupine", new PorcupineChecker(artifacts.porcupine(), directory));
       checkers.put("durability", new DurabilityChecker());
       checkers.put("exactly-once", new ExactlyOnceChecker());
       checkers.put("audit", new AuditChecker());

@@ -43,12 +43,10 @@ final class Suite {
     Path directory = createRunDirectory(scenario + "-" + options.backend() + "-" + seed);
     boolean usesReleasedBuild = options.testRelease() || scenario == Scenario.UPGRADE;
     Verdict verdict = new Run(artifacts, scenario, seed, options, directory).execute(backend,
-        usesReleasedBuild ? artifacts.releasedLauncher(options.release()) : artifacts.launcher());
+        usesReleasedBuild ? artifacts.releasedLauncher() : artifacts.launcher());
     report(verdict, verdict.failedCheckers().isEmpty(), scenario.toString(),
         "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed)
-            + (usesReleasedBuild
-                ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release()
-                : ""),
+            + (options.testRelease() ? " --release" : ""),
         directory);
   }
 

@@ -51,18 +51,6 @@ class HistoryCheckersTest {
   }
 
   @Test
-  void knownReadOrderBugOfOldReleaseIsToleratedOnlyDuringUpgrade() throws Exception {
-    Checker checker = new ReleaseDefects("4454067").withUnorderedReads(new LinearizabilityChecker());
-    Event upgrade = new Event.FaultWindow(0, 20 * SECOND, "upgrade-node", List.of(), false);
-    Event first = put(0, "a", OK, 1);
-    Event second = put(2, "b", UNKNOWN, 0);
-    accepts(checker, first, second, stored(2, "b"), read(4, KEY, "b"), read(6, KEY, "a"), upgrade);
-    finds("read6", checker, first, second, stored(2, "b"), read(4, KEY, "b"), read(6, KEY, "a"));
-    finds("read26", checker, first, second, stored(2, "b"), read(24, KEY, "b"), read(26, KEY, "a"), upgrade);
-    finds("read6", checker, first, put(2, "b", OK, 2), read(6, KEY, "a"), upgrade);
-  }
-
-  @Test
   void durabilityCheckerDetectsLostOrOverwrittenWrite() throws Exception {
     Checker checker = new DurabilityChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", UNKNOWN, 0), stored(1, "a"));

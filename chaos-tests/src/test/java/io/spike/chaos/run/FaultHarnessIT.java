@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A selection from docs/guarantees/fault-testing.md. */
+/** A selection of the scenarios that scripts/chaos.sh runs. */
 @Tag("chaos")
 class FaultHarnessIT {
 

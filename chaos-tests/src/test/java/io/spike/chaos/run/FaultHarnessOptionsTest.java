@@ -36,8 +36,7 @@ class FaultHarnessOptionsTest {
       "--hours NaN|--hours must be a number", "--rounds x|--rounds must be a whole number", "--seed|needs a value",
       "--fast|unknown option", "--backend docker --scenario upgrade|needs --backend netns",
       "--broken skip-fsync --hours 1|cannot be combined", "--seed 1 --seed 2|more than once",
-      "--runs 2 --hours 1|cannot be combined", "--release 7814bfe|a --scenario other than upgrade",
-      "--upgrade-from main|not 'main'"})
+      "--runs 2 --hours 1|cannot be combined", "--release|a --scenario other than upgrade"})
   void invalidOptionsAreExplained(String line, String message) {
     assertThatIllegalArgumentException().isThrownBy(() -> parse(line)).withMessageContaining(message);
   }

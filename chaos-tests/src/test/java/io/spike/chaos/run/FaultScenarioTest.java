@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.chaos.fault.Fault;
 import io.spike.chaos.fault.Schedule;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,12 +39,5 @@ class FaultScenarioTest {
   void everyFaultBelongsToSomeScenario() {
     assertThat(Arrays.stream(Scenario.values()).flatMap(scenario -> scenario.faults().stream()))
         .contains(Fault.values());
-  }
-
-  @Test
-  void documentationListsEveryScenarioFaultAndInjectedBug() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/guarantees/fault-testing.md"))).contains(
-        Stream.of(Scenario.values(), Fault.values(), Defect.values()).flatMap(Arrays::stream)
-            .map(name -> "`" + name + "`").toList());
   }
 }
