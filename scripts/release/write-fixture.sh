@@ -67,7 +67,7 @@ mkdir -p "$files/target"
 settings=()
 [ "$level" -lt 6 ] || settings=(--set "SPIKE_NEXUS_BACKUP_TARGET=$files/target" --set SPIKE_BACKUP_CONTINUOUS=true)
 # A data directory keeps its ports. These lie below the range of outgoing connections.
-start "$old" "$files/data" --port 25443 "${settings[@]}"
+start "$old" "$files/data" --port 25643 "${settings[@]}"
 {
   [ "$level" -lt 3 ] || eventually has_token
   "$old" operator rotate root "${yes[@]}"
