@@ -42,6 +42,8 @@ open_data_directory() {
   expect 'second key' "$new" cipher decrypt < "$files/ciphertext-2"
   refused 3 as $workload "$new" secret get app/db
   [ "$level" -lt 3 ] || shows '"password":"after"' vault moved/secret/data/db
+  # Lists are incomplete while a tenant is suspended.
+  [ "$level" -lt 3 ] || "$new" tenant resume paused
   [ "$level" -lt 4 ] || LEVEL=$level scripts/test/upgrade-records.sh read "$new" "$files" shop
   "$new" audit consistency "$files/checkpoint" --log-key "@$files/log.key"
   "$new" audit verify "$files/proof" --log-key "@$files/log.key"
