@@ -68,7 +68,8 @@ check_moved_tenant() {
 open_backup_and_export() {
   restore "$files/backup"
   shows errors vault moved/secret/data/db
-  "$new" tenant import "$files/moved.tenant" --log-key "@$files/log.key" --yes
+  # Below level 8, an export has no cipher keys, which the import reports with exit code 5.
+  "$new" tenant import "$files/moved.tenant" --log-key "@$files/log.key" --yes || [[ $? = 5 && $level -lt 8 ]]
   check_moved_tenant
 }
 
