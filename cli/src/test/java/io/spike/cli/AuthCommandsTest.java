@@ -97,7 +97,8 @@ class AuthCommandsTest {
   void issuerPrintedAsYamlCanBeReappliedUnchanged() {
     shell.input = shell.run("auth issuer get sso -f yaml").out().getBytes(UTF_8);
 
-    assertThat(sent("auth issuer apply -f -")).isEqualTo(Routes.ISSUERS + " {'issuer':" + SSO + ",'cas':12}");
+    assertThat(sent("auth issuer apply -f -")).isEqualTo(Routes.ISSUERS + " {'issuer':" + SSO
+        + ",'cas':12,'extendedSettings':true}");
   }
 
   @Test

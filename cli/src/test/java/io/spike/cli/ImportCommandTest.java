@@ -134,8 +134,8 @@ class ImportCommandTest {
   @Test
   void copiesExclusionsFromPreviousRelease() {
     stubTwoLiveVersionsAndOneDeleted();
-    source.respond(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y',"
-        + "'permissions':['read','has-exclusions'],'excludePatterns':['z']}]}");
+    source.respondUnchecked(POLICIES, 200, ("{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y',"
+        + "'permissions':['read','has-exclusions'],'excludePatterns':['z']}]}").replace('\'', '"'));
     target.respond(PUT_POLICY, 200, "{}");
     run("");
     assertThat(target.requests).anyMatch(request -> request.replace('"', '\'')

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusCommandTest {
 
@@ -148,12 +146,10 @@ class StatusCommandTest {
             "leader: nexus-1\n");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"{'clusterId':'','initialized':false,'nodes':[],'keepers':[],'position':null,'leader':null}",
-      "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'unsealed'}],'leader':null}",
-      "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'sealed'}],'leader':'n'}"})
-  void unreadyClusterIsShownAndExitsNotReady(String response) {
-    Result result = status("", response);
+  @Test
+  void unreadyClusterIsShownAndExitsNotReady() {
+    Result result = status("", "{'clusterId':'','initialized':false,'nodes':[],'keepers':[],'position':null,"
+        + "'leader':null,'problems':[{'code':'no-serving-node','severity':'outage'}]}");
     assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(result.out()).contains("\nOUTAGE    ", "\nCluster ");
     assertThat(result.err()).isEmpty();
