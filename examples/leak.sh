@@ -57,11 +57,11 @@ until spike audit who-read db/creds | grep -q payments; do sleep 0.2; done
 
 echo "== The password of db/creds is found in a public repository. Who read it, and who could?"
 expect "$payments" spike audit who-read db/creds
-expect '^spiffe://spike\.ist/workload/payments$' spike audit who-can db/creds
+expect '^spiffe://spike\.ist/workload/payments$' spike access list db/creds --action read
 
 echo "== The identity of payments was stolen. What else does it know?"
-expect 'secrets to rotate: 1' spike audit blast-radius "$payments" --since 1h
-expect '!db/other' spike audit blast-radius "$payments"
+expect 'db/creds' spike incident open "$payments" --since 1h --dry-run
+expect '!db/other' spike incident open "$payments" --dry-run
 
 echo "== Who would lose access if its policy were deleted? Only payments."
 exits=10 expect "$payments" spike policy simulate --without payments

@@ -44,7 +44,7 @@ show secret destroy tenants/acme/db/creds --versions 1
 "$root/spike" audit key > log.key
 
 # Look up the first write by kind, because nodes also write entries.
-written=$("$root/spike" operator log --kind SecretWritten -f json | sed -n '1s/.*"position": *"[0-9]*\.\([0-9]*\)".*/\1/p')
+written=$("$root/spike" audit query --kind SecretWritten -f json | sed -n '1s/.*"position": *"[0-9]*\.\([0-9]*\)".*/\1/p')
 "$root/spike" audit prove "$written" -o bundle.json
 
 stop

@@ -203,7 +203,7 @@ read_records() {
   local tenant
   for tenant in "$@"; do "$root/scripts/test/upgrade-records.sh" read "$RELEASED/spike" "$WORK" "$tenant" >&2; done
 }
-levels() { spike operator log --kind FeatureLevelRaised | wc -l; }
+levels() { spike audit query --kind FeatureLevelRaised | wc -l; }
 # After a release, the checkout has the same feature level until a change needs a new one.
 has_released_level() {
   local file=store/src/main/java/io/spike/store/cluster/FeatureLevel.java newest

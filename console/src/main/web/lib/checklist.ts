@@ -40,7 +40,7 @@ export function countRows(rows: Item[]): Counts {
 
 /** Older nodes count only items. */
 export function countsOf({ tasks, exposed, replaced, unknown, resolved, accepted = 0 }: Incident): Counts {
-  return tasks ?? { exposed, replaced, unknown, resolved: resolved - accepted, accepted };
+  return tasks ?? { exposed, replaced, unknown, resolved, accepted };
 }
 
 export function labelOf({ kind, name }: Item): string {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param exposed the number of items that the subject can still use
  * @param replaced the number of those that were changed, but whose revocation nobody has confirmed
  * @param unknown the number of gaps that nobody has acknowledged
- * @param resolved the number of all other items, including the accepted ones
- * @param accepted the number of resolved items that are accepted risks
+ * @param resolved the number of items that evidence or a confirmation has resolved
+ * @param accepted the number of accepted risks
  * @param tasks the same counts for the to-do list, which has credentials in place of the items that they cover; null from older nodes
  */
 @Json

@@ -67,7 +67,7 @@ public enum ProblemCode {
   ENTRIES_UNDECRYPTABLE(Severity.CRITICAL,
       "Some changes have no effect, because they cannot be decrypted.",
       "Find the entries in the node's log, and the node that wrote them.",
-      "spike operator log"),
+      "spike audit query --entries"),
 
   WRITES_REFUSED(Severity.CRITICAL,
       "Writes are refused, because the disks are filling up.",

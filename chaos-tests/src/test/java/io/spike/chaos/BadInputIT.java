@@ -69,7 +69,7 @@ class BadInputIT {
     assertFails(cluster.spikeAs(nobody, "secret", "list"), DENIED, "Unauthorized");
     assertFails(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");
     assertThat(
-        Spike.run(cluster.environment(), "operator", "log", "--kind", "AccessDenied", "-f", "json").orFail().out())
+        Spike.run(cluster.environment(), "audit", "query", "--kind", "AccessDenied", "-f", "json").orFail().out())
         .as("recorded denials").contains(nobody);
     assertFails(run(cluster, "secret", "get", "denied/by/all"), NOT_FOUND, "not found");
   }

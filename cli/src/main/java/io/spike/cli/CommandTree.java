@@ -101,13 +101,11 @@ public final class CommandTree {
     Command root = addAll(root(), TOP_LEVEL);
     StandalonePrograms.commands().forEach(root::with);
     return CommandAliases.addTo(root)
-        .withSection("Use secrets", "secret", "run", "watch", "apply", "export", "cipher", "ui")
+        .withSection("Use secrets", "secret", "run", "watch", "apply", "export", "ui")
         .withSection("Connect to a cluster", "login", "logout", "whoami", "context")
-        .withSection("Manage access and tenants", "access", "policy", "auth", "tenant", "tenancy", "mount", "config")
-        .withSection("Investigate", "audit", "incident", "why")
-        .withSection("Operate a cluster", "init", "status", "operator", "bootstrap")
-        .withSection("Run servers and controllers", "dev", "nexus", "keeper", "sync", "rotator")
-        .withSection("Other", "completion", "version");
+        .withSection("Manage access", "access", "why", "auth", "tenant", "config")
+        .withSection("Investigate", "audit", "incident")
+        .withSection("Run a cluster", "dev", "init", "status", "version");
   }
 
   private static Command addAll(Command parent, CommandTable table) {
@@ -115,7 +113,7 @@ public final class CommandTree {
       case CommandTable.Leaf leaf -> withHelp(leaf.verb().get().command());
       case CommandTable.Group group -> addAll(group(name, group.table().get()), group.table().get());
     }));
-    return parent;
+    return table.everyday().isEmpty() ? parent : parent.withSection("Commands", table.everyday().toArray(String[]::new));
   }
 
   private static Command root() {

@@ -116,23 +116,23 @@ class AccessCommandsIT {
         "serviceaccount:web:shop", pod("web", "default"),
         "role:pods:job", pod("ci", "job"));
     tokens.forEach((subject, token) -> {
-      String explain = "policy explain --path tenants/same/app/db --action read " + subject;
+      String explain = "why " + subject + " tenants/same/app/db";
       access.run(3, explain);
       assertThat(followAdvice(access.send(token, "same", "GET secret/data/app/db", Map.of())))
           .endsWith(subject + " tenants/same/app/db --as reader");
       assertThat(access.canRead(token, "tenants/same/app/db")).isTrue();
       access.run(0, explain);
       access.run(0, "access revoke " + subject + " tenants/same/app/db");
-      for (String command : List.of("audit query --actor", "audit blast-radius", "audit rotation-debt --actor",
-          "incident open --dry-run"))
+      for (String command : List.of("audit query --actor", "audit rotation-debt --actor",
+          "incident open --dry-run --all-keys", "incident open --dry-run"))
         assertThat(access.nexus.shell().run(command + " " + subject).out()).as("%s %s", command, subject)
             .contains("tenants/same/app/db");
     });
     access.run(0, "access grant group:same:ops tenants/same/ --as reader");
-    access.run(0, "policy explain --path tenants/same/app/db --action read group:same:ops");
-    assertThat(access.run(3, "policy explain --path tenants/same/app/db --action read --spiffe-id ann@same.test"))
+    access.run(0, "why group:same:ops tenants/same/app/db");
+    assertThat(access.run(3, "why ann@same.test tenants/same/app/db"))
         .contains("group:same:ops");
-    assertThat(access.run(1, "audit blast-radius group:same:ops")).contains("spike access list group:same:ops");
+    assertThat(access.run(1, "incident open --dry-run group:same:ops")).contains("spike access list group:same:ops");
   }
 
   @Test
@@ -390,10 +390,10 @@ class AccessCommandsIT {
     access.run(0, "access grant ann@opaque.test opaque/ --as reader");
     assertThat(access.canRead(access.logIn("ann@opaque.test"), "opaque/db")).isTrue();
     access.nexus.run("access revoke ann@opaque.test opaque/", "access grant role:opaque:ops opaque/ --as reader");
-    for (String command : List.of("audit blast-radius ", "audit blast-radius opaque:",
-        "incident open --dry-run opaque:"))
+    for (String command : List.of("incident open --dry-run --all-keys ", "incident open --dry-run --all-keys opaque:",
+        "incident open --dry-run ", "incident open --dry-run opaque:"))
       assertThat(access.nexus.shell().run(command + "ann@opaque.test").out()).as(command).contains("opaque/db");
-    assertThat(access.run(3, "policy explain ann@opaque.test --path opaque/db --action read"))
+    assertThat(access.run(3, "why ann@opaque.test opaque/db"))
         .contains("role:opaque:ops");
   }
 

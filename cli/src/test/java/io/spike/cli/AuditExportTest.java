@@ -126,7 +126,7 @@ class AuditExportTest {
       assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\npending 7 1\n");
     }
     shell.stdoutClosed = true;
-    assertThat(shell.run("audit tail --from 1.0").err())
+    assertThat(shell.run("audit query --follow --from 1").err())
         .startsWith("spike: tenant t7 is sealed: its entries starting at 1.1");
     shell.stdoutClosed = false;
 
@@ -240,11 +240,10 @@ class AuditExportTest {
   }
 
   @Test
-  void tailExitsWhenStdoutCloses() {
+  void followExitsWhenStdoutCloses() {
     shell.stdoutClosed = true;
-    assertThat(shell.run("audit tail --from 1.0")).isEqualTo(
+    assertThat(shell.run("audit query --follow --from 1")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
-    assertThat(shell.run("operator log --from 1 --follow").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
   }
 
   @Test
@@ -253,6 +252,6 @@ class AuditExportTest {
         .isEqualTo("Error: --state is required; give the file in which to record the last exported position.\n");
     assertThat(export("ftp://a/b").err())
         .isEqualTo("Error: unsupported sink ftp://a/b; use a file name, syslog+tls://... or https://...\n");
-    assertThat(shell.run("audit tail --from x").err()).startsWith("Error: --from: position 'x'");
+    assertThat(shell.run("audit export x --state state --from x").err()).startsWith("Error: --from: position 'x'");
   }
 }

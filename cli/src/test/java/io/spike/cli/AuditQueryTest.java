@@ -36,7 +36,8 @@ class AuditQueryTest {
   void whoCanSaysHowToListCreatorsOfSecretIds() {
     nexus.respond("/v1/audit/who-can", 200,
         "{'roles':[{'issuer':'approle','role':'web','policy':'p','secretIdsPath':'secret-id:approle/web'}]}");
-    assertThat(shell.run("audit who-can a").err()).contains("spike audit who-can secret-id:approle/web --action put");
+    assertThat(shell.run("access list a --action read").err())
+        .contains("spike access list secret-id:approle/web --action put");
   }
 
   @Test
@@ -114,8 +115,6 @@ class AuditQueryTest {
     assertThat(shell.run("audit rotation-debt").err()).isEqualTo("spike: no secrets need rotation\n");
     shell.terminal = false;
     assertThat(shell.run("audit who-read a").err()).isEmpty();
-    assertThat(shell.run("audit blast-radius spiffe://a/b").err())
-        .isEqualTo("spike: no requests by spiffe://a/b are recorded\nspike: no secrets need rotation\n");
   }
 
   @Test
@@ -126,25 +125,22 @@ class AuditQueryTest {
   }
 
   @Test
-  void blastRadiusReportIncludesTenantExportedByIdentity() {
-    nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
+  void allKeysPreviewIncludesTenantExportedByIdentity() {
+    nexus
         .respond(USES, 200,
             "{'copies':true,'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
                 + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
                 + "'grant':'0.0','state':'current','allowed':true}],'next':''}");
-    Result radius = shell.run("audit blast-radius spiffe://a/b -f json");
+    Result radius = shell.run("incident open spiffe://a/b --dry-run --all-keys -f json");
     assertThat(radius.out()).startsWith(
         "{\"path\":\"tenants/acme/\",\"version\":0,\"state\":\"current\",\"how\":\"exported\",");
-    assertThat(radius.err()).isEqualTo(
-        """
-            spike: requests by this identity: tenant export 1
-            spike: this identity exported tenants/acme/, most recently at 2026-01-02T03:04:05Z; rotate every secret there that still has a value from that time
-            """);
+    assertThat(nexus.requests).singleElement().asString().contains("'allKeys':true");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"audit query", "audit query -f json", "audit query -f yaml", "audit query --csv",
-      "audit query --group-by actor", "audit who-read a", "audit who-can a", "audit blast-radius spiffe://a/b",
+      "audit query --group-by actor", "audit who-read a", "access list a --action read",
+      "access list a --as-of 1.1", "incident open spiffe://a/b --dry-run --all-keys",
       "audit rotation-debt", "audit unused", "audit diff --from 1.1", "audit diff --from 1.1 -f json", "why r",
       "policy simulate --without p", "policy simulate --without p --format json"})
   @Tag("slow")
@@ -188,11 +184,11 @@ class AuditQueryTest {
         .respond("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
         .respond("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,
             "{'entries':[{'position':'2.80'}],'next':81,'newest':90}");
-    assertThat(shell.run("operator log --from 1.14 --to 2.85").exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(shell.run("audit query --entries --from 1.14 --to 2.85").exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/audit/log {'from':14,'to':85,'kind':''}");
     shell.run("audit prove 1.14");
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/audit/prove {'sequence':14}");
-    for (String command : List.of("audit prove 1.80", "audit prove 2.14 3.15", "operator log --from 1.80",
+    for (String command : List.of("audit prove 1.80", "audit prove 2.14 3.15", "audit query --entries --from 1.80",
         "audit query --to 3.1")) {
       Result result = shell.run(command);
       assertThat(result.exitCode()).as(command).isEqualTo(ExitCode.CONFLICT);
@@ -211,7 +207,7 @@ class AuditQueryTest {
   @CsvSource(delimiter = '|', textBlock = """
       audit query --limit -1       | --limit must be 0 or more.
       audit query --actor web      | invalid SPIFFE ID: 'web' does not begin with spiffe://.
-      audit blast-radius web       | invalid SPIFFE ID: 'web' does not begin with spiffe://.
+      incident open web --dry-run --all-keys | invalid SPIFFE ID: 'web' does not begin with spiffe://.
       audit query --from x         | --from: 'x' is not a log position such as 1.42 or a sequence number of 1 or more.
       audit query --from 9 --to 8  | invalid range: the last entry, 8, is before the first.
       audit query --count --limit 5 | --limit cannot be used with --count or --group-by, which count all records.

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
-import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,38 +159,6 @@ class AuthCommandsTest {
   }
 
   @Test
-  void applyWritesIssuerAndGroupPolicies() throws Exception {
-    nexus.respond(PolicyEndpoints.LINT.target(), 200, "{}").respond(PolicyEndpoints.LIST_POLICIES.target(), 200, "{}")
-        .respond(Routes.POLICIES, 200, "{}");
-    String file = """
-        - name: sso
-          issuer: https://sso.example.org
-          discoveryUrl: https://sso.example.org
-          clientId: spike
-          audiences: [spike]
-          scopes: [email]
-          subjectClaim: email
-          boundClaims: {email_verified: ["true"], email: ["*@example.org"]}
-          roles:
-            - {name: default, spiffeId: "/people/{email|lower|escape}", groupsClaim: groups, maxTtlSeconds: 28800}
-            - {name: admin, spiffeId: "/spike/pilot/role/superuser/{email|lower|escape}", boundClaims: {groups: [sre]}, maxTtlSeconds: 3600}
-        - {name: pay, group: "sso:pay", pathPattern: ^tenants/pay/.*$, permissions: [read]}
-        - {name: web, group: "sso:web", pathPattern: ^tenants/web/.*$, permissions: [read]}
-        - {name: data, group: "sso:data", pathPattern: ^tenants/data/.*$, permissions: [read]}
-        - {name: pay-leads, group: "sso:pay-leads", pathPattern: ^tenants/pay/.*$, permissions: [read, write]}
-        - {name: web-leads, group: "sso:web-leads", pathPattern: ^tenants/web/.*$, permissions: [read, write]}
-        - {name: data-leads, group: "sso:data-leads", pathPattern: ^tenants/data/.*$, permissions: [read, write]}
-        """;
-    shell.input = file.replace("name: web,", "name: pay,").getBytes(UTF_8);
-    assertThat(shell.run("auth apply -f -").err()).contains("more than once");
-    assertThat(wrote()).isFalse();
-
-    shell.input = file.getBytes(UTF_8);
-    assertThat(sent("auth apply -f -")).contains("'spiffeidPattern':'group:sso:web-leads'");
-    assertThat(nexus.requests).anyMatch(request -> request.contains("'groupsClaim':'groups'"));
-  }
-
-  @Test
   void revokeTokensNamesWhatStillWorks() {
     nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 200,
         "{'revokedUntil':'2026-01-01T00:00:00Z','otherSubjects':['old']}");
@@ -219,6 +186,7 @@ class AuthCommandsTest {
     assertThat(blocked.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
     assertThat(nexus.requests).anyMatch(request -> request.endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}"));
     assertThat(shell.run("auth block sso:*").exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(shell.run("audit blast-radius sso:ignored-by-older-node").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(shell.run("incident open sso:ignored-by-older-node --dry-run --all-keys").exitCode())
+        .isEqualTo(ExitCode.INCOMPLETE);
   }
 }

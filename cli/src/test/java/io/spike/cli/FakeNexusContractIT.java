@@ -107,8 +107,8 @@ class FakeNexusContractIT {
     expect("""
         why denied | 0 | spiffe://spike.ist/app | p1
         why x | 4 | No denial with the reference 'x' was found
-        policy explain --spiffe-id spiffe://spike.ist/app --path tenants/db/a --action read | 0 | policy p1 version 1
-        policy explain --spiffe-id spiffe://spike.ist/app --path other --action read | 3 | no policy allows read | p1
+        why spiffe://spike.ist/app tenants/db/a | 0 | policy p1 version 1
+        why spiffe://spike.ist/app other | 3 | no policy allows read | p1
         policy simulate --without p1 | 10 | spiffe://spike.ist/app | secret get
         policy delete p1 --yes
         policy history p1 | 0 | deleted
@@ -117,14 +117,14 @@ class FakeNexusContractIT {
         secret patch tenants/db/a password=2
         audit rotation-debt | 0 | not listed: at least 1 secret that shares only ordinary settings
         audit rotation-debt --all-keys | 0 | still in version 2: user
-        audit blast-radius spiffe://spike.ist/app --ignore-key user | 0 | no secrets need rotation
-        audit blast-radius spiffe://a/b | 9 | INCOMPLETE
+        incident open spiffe://spike.ist/app --dry-run --all-keys | 0 | still in version 2: user
+        incident open spiffe://a/b --dry-run | 9 | identity_unknown
         audit who-read tenants/db/a | 0 | policy p1 version 1
         audit query --tenant nosuch | 4 | Tenant 'nosuch' does not exist
         audit diff --from %1$s | 0 | tenants/db/a | p1
         audit prove %1$s
         audit storage set --size-limit 2MiB --yes | 0 | MiB
-        operator log --kind SecretWritten | 0 | SecretWritten
+        audit query --kind SecretWritten | 0 | SecretWritten
         """.formatted(start));
   }
 
@@ -143,7 +143,7 @@ class FakeNexusContractIT {
         tenant usage acme --parts | 0 | team-a
         audit recording acme strict
         tenant export acme --for %2$s -o acme.tenant
-        audit blast-radius spiffe://spike.ist/spike/pilot/role/superuser | 0 | this identity exported tenants/acme/
+        incident open spiffe://spike.ist/spike/pilot/role/superuser --dry-run --all-keys | 0 | exported
         tenant suspend acme | 0 | suspended
         secret get tenants/acme/a | 6 | The tenant is unavailable | suspended
         tenant resume acme

@@ -86,7 +86,8 @@ class IncidentCommandsIT {
   void dryRunStoresNothing() {
     nexus.run("secret put tenants/dry/db password=dry-run-1");
 
-    assertThat(nexus.run("incident open tenants/dry/ --dry-run").out()).contains("would be open", "tenants/dry/db");
+    assertThat(nexus.shell().run("incident open tenants/dry/ --dry-run").out())
+        .contains("would be open", "tenants/dry/db");
     assertThat(nexus.run("incident list --all").out()).doesNotContain("tenants/dry/");
     assertThat(exitCode("incident open nobody@example.org --dry-run")).isEqualTo(ExitCode.INCOMPLETE);
     assertThat(exitCode("incident open tenants/dry/typo")).isEqualTo(ExitCode.NOT_FOUND);
@@ -116,7 +117,7 @@ class IncidentCommandsIT {
     String create = "policy create --name ci --permissions read --path-pattern ^tenants/pay/ci$ --spiffe-id-pattern ^spiffe://spike\\.ist/tenant/pay/ci$";
     nexus.run(create);
     assertThat(nexus.shell(leaver).run(create).exitCode()).isZero();
-    String step = nexus.run("incident open spiffe://spike.ist/" + leaver + " --dry-run").out()
+    String step = nexus.shell().run("incident open spiffe://spike.ist/" + leaver + " --dry-run").out()
         .replaceFirst("(?s).*\n +spike (policy delete [^\n]*).*", "$1 --yes");
 
     Shell.Result asSuperuser = nexus.shell().run(step);

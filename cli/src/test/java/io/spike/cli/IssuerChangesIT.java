@@ -101,8 +101,7 @@ class IssuerChangesIT {
 
     assertRefused("auth role put ci deploy --spiffe-id /tenant/" + tenant + "/ci --tenant " + tenant, "y\n");
     assertRefused("auth issuer apply -f -", loose);
-    assertRefused("config apply -f -", config);
-    assertRefused("auth apply -f -", before.replace("name: ci", "name: first") + "---\n" + loose);
+    assertRefused("config apply -f -", config.replace("name: ci\n", "name: first\n") + "---\n" + config);
 
     assertThat(run("auth issuer get ci -f yaml").out()).isEqualTo(before);
     assertThat(run("auth issuer list").out()).doesNotContain("first");

@@ -11,17 +11,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code blast-radius} and {@code who-read} give no all-clear for requests that used a key instead of a secret, or for
+ * An incident's preview and {@code who-read} give no all-clear for requests that used a key instead of a secret, or for
  * values that they cannot follow.
  */
 @ExtendWith(RealNexus.Shared.class)
 class KeyUseReportsIT {
 
   @Test
-  void blastRadiusReportsExportedShards(RealNexus nexus, @TempDir Path directory) throws IOException {
+  void previewReportsExportedShards(RealNexus nexus, @TempDir Path directory) throws IOException {
     nexus.exportShard(directory.resolve("shard"));
-    Shell.Result result = nexus.shell().run("audit blast-radius spiffe://spike.ist/spike/pilot/role/recover");
-    assertThat(result.err()).contains("recovery shards", "spike incident open").doesNotContain("no secrets need");
+    String preview = "incident open spiffe://spike.ist/spike/pilot/role/recover --dry-run";
+    assertThat(nexus.shell().run(preview).out()).contains("root key");
+    Shell.Result result = nexus.shell().run(preview + " --all-keys");
+    assertThat(result.err()).contains("recovery shards");
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
   }
 
@@ -83,8 +85,7 @@ class KeyUseReportsIT {
     user.input = new byte[]{1};
     assertThat(user.run("cipher encrypt").exitCode()).isZero();
 
-    assertThat(nexus.run("audit blast-radius spiffe://spike.ist/key-user").err()).contains("used the cipher")
-        .doesNotContain("no secrets need");
+    assertThat(nexus.shell().run("incident open spiffe://spike.ist/key-user --dry-run").out()).contains("cipher");
     assertThat(nexus.run("audit who-read spike/system/cipher/exec").out()).contains("key-user");
   }
 }

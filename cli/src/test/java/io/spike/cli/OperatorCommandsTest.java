@@ -197,26 +197,6 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void promoteCommandSucceedsOnlyIfMemberIsAlreadyVoter() {
-    nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
-        + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
-        + "]}");
-    Result voter = shell.run("operator members check nexus-1");
-    assertThat(voter.out()).isEqualTo("Node nexus-1 is a voter.\n");
-    assertThat(voter.exitCode()).isEqualTo(ExitCode.OK);
-    Result joining = shell.run("operator members check nexus-2");
-    assertThat(joining.err()).contains("nexus-2 will become a voter automatically", "it has 3 of 7 entries")
-        .hasLineCount(1);
-    assertThat(joining.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    Result requesting = shell.run("operator members check nexus-3");
-    assertThat(requesting.err()).contains("nexus-3 is not a voter: let it join").hasLineCount(1);
-    assertThat(requesting.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    Result unknown = shell.run("operator members check nexus-9");
-    assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
-    assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
-  }
-
-  @Test
   void memberAdditionWaitsForRequestAndPromotion() {
     String add = "/v1/cluster/members?action=add";
     nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Message", NOT_REQUESTED);

@@ -212,7 +212,7 @@ class PagedResultsIT {
   private void assertAllComplete() {
     List.of("secret list " + FOLDER, "secret list --type raw " + FOLDER, "audit query --limit 0 --actor " + WRITER,
         "secret search paged --folder " + FOLDER, "audit diff --from " + start,
-        "operator log --kind SecretWritten --from " + start, "tenant restore paged --dry-run --as-of " + start,
+        "audit query --kind SecretWritten --from " + start, "tenant restore paged --dry-run --as-of " + start,
         "audit rotation-debt")
         .forEach(this::assertPrinted);
     assertComplete("unused", admin.audit().unused(Instant.now()).secrets().stream().map(UnusedAnswer.Unused::name));
@@ -233,7 +233,7 @@ class PagedResultsIT {
 
   private void assertRecordsCounted() {
     assertThat(nexus.run("audit query --count --actor " + WRITER).out()).isEqualTo(paths.size() + "\n");
-    assertPrinted("audit blast-radius " + WRITER);
+    assertPrinted("incident open --dry-run --all-keys " + WRITER);
     assertPrinted("policy simulate --without writer --format json");
   }
 

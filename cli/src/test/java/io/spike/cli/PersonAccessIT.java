@@ -37,7 +37,7 @@ class PersonAccessIT {
     assertThat(access.run(0, "access list " + path)).containsPattern("person:alice +reader");
     InProcessCluster.await("the read is recorded",
         () -> access.run(0, "audit query --actor person:alice").contains(path));
-    assertThat(access.run(0, "audit who-can " + path)).contains(id);
+    assertThat(access.run(0, "access list --action read " + path)).contains(id);
     assertThat(access.nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
     assertThat(access.run(0, "incident open person:alice")).contains("spike auth block " + id);
 
@@ -48,7 +48,7 @@ class PersonAccessIT {
         () -> access.nexus.shell().run("why alice-blocked").exitCode() == 0);
     assertThat(access.run(0, "why alice-blocked")).contains("ID is blocked").doesNotContain("now be", "To allow");
     assertThat(access.run(0, "auth blocked-ids")).containsPattern(id + " +20.*superuser");
-    assertThat(access.run(0, "audit who-can " + path)).doesNotContain(id);
+    assertThat(access.run(0, "access list --action read " + path)).doesNotContain(id);
     assertThat(access.run(0, "access list " + path)).contains("ID is blocked");
     assertThat(access.nexus.shell().run("access list person:alice " + path).out()).contains("ID is blocked");
     assertThat(access.nexus.shell().run("audit rotation-debt").out()).contains(path);

@@ -187,7 +187,7 @@ class PointInTimeRestoreIT {
       assertThat(nexus.shell().run("secret get tenants/gone/db").err()).contains("erased");
       assertThat(nexus.shell().run("secret get tenants/acme/leaked").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
       assertThat(nexus.sendVault("GET", "acme/secret/metadata/leaked", "", "").body()).contains("\"destroyed\":true");
-      assertThat(nexus.run("operator log --kind PolicyDeleted -f json").out()).contains("backup-restore",
+      assertThat(nexus.run("audit query --kind PolicyDeleted -f json").out()).contains("backup-restore",
           "restore: repeats 1.");
     }
   }

@@ -317,7 +317,7 @@ class PolicyCommandsTest {
   @Test
   void explainNamesDecidingPolicyAndSetsExitCode() {
     String explain = "/v1/acl/explain";
-    String command = "policy explain --spiffe-id spiffe://a/b --path db/x --action read";
+    String command = "why spiffe://a/b db/x";
     String p1 = "{'name':'p1','version':3,'position':'1.42'}";
     nexus.respond(explain, 200, "{'allowed':true,'reason':'policy p1 version 3','policy':" + p1 + ",'near':[]}");
     assertDone(shell.run(command), "Allowed: policy p1 version 3, written at 1.42\n");
@@ -345,9 +345,8 @@ class PolicyCommandsTest {
           ]
         }
         """);
-    assertThat(shell.run("policy explain --path db --action read").err())
-        .isEqualTo("Error: a subject or --spiffe-id is required.\n");
-    assertThat(shell.run("policy explain --spiffe-id a --path db --action fetch").err())
+    assertThat(shell.run("why db --action read").err()).contains("require a subject and a path");
+    assertThat(shell.run("why a db --action fetch").err())
         .startsWith("Error: [access_invalid_permission] invalid permission: 'fetch'");
   }
 

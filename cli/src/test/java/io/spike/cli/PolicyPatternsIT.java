@@ -80,7 +80,7 @@ class PolicyPatternsIT {
         nexus.run(job + wildcard);
         run(nexus.shell("job"), 3, NEW_POLICY);
       }
-      assertThat(run(nexus.shell(), 3, "policy explain spiffe://spike.ist/job --path spike/system/acl --action write"))
+      assertThat(run(nexus.shell(), 3, "why spiffe://spike.ist/job spike/system/acl --action write"))
           .contains("does not spell out spike/system/acl");
       nexus.run(job + "^spike/system/(acl|secret)$");
       run(nexus.shell("job"), 0, NEW_POLICY);
@@ -126,7 +126,7 @@ class PolicyPatternsIT {
       run(nexus.shell("job"), 3, NEW_POLICY);
       run(nexus.shell("job"), 0, "secret put shop/db k=v");
       run(nexus.shell("admin"), 0, NEW_POLICY);
-      String explain = "policy explain spiffe://spike.ist/job --path spike/system/acl --action write --as-of ";
+      String explain = "why spiffe://spike.ist/job spike/system/acl --action write --as-of ";
       run(nexus.shell(), 0, explain + beforeFinalizing);
       run(nexus.shell(), 3, explain + position(nexus));
 

@@ -60,10 +60,6 @@ class PromotionIT {
     assertThat(admin("secret diff -r @/staging @/prod -f json", ExitCode.CHANGES)).contains("\"complete\": true")
         .doesNotContain("hunter");
     assertThat(admin("secret diff @/staging/web @/prod/web --show-values", ExitCode.CHANGES))
-        .endsWith("- env: \"A=1\\nB=hunter2\\nC=3\"\n+ env: \"A=1\\nB=hunter3\\nC=3\"\n");
-    admin("secret diff @/staging/web @/prod/web --by-line", ExitCode.USAGE);
-    admin("secret diff @/staging/web @/prod/web --show-values --by-line -f json", ExitCode.USAGE);
-    assertThat(admin("secret diff @/staging/web @/prod/web --show-values --by-line", ExitCode.CHANGES))
         .endsWith("- env, line 2: B=hunter2\n+ env, line 2: B=hunter3\n");
     admin("secret diff -r @/typo @/other", ExitCode.NOT_FOUND);
     admin("secret diff -r @/prod @/prod/eu", ExitCode.USAGE);
@@ -136,12 +132,13 @@ class PromotionIT {
     grant("get", "^@/b/.*$");
     assertThat(user("secret diff -r @/a @/b --keys-only", ExitCode.OK)).contains("Values were not compared");
     user("secret search pasted-password --folder @", ExitCode.OK);
-    assertThat(nexus.shell().run("audit blast-radius " + userId).out()).doesNotContain("/web");
+    assertThat(nexus.shell().run("incident open --dry-run " + userId).out()).doesNotContain("/web");
     assertThat(nexus.shell().run("audit query -f json --actor " + userId).out()).contains("secret names")
         .doesNotContain("pasted-password", "secret get");
 
     assertThat(user("secret diff -r @/a @/b", ExitCode.OK)).contains("same keys and values in 1 secret");
-    assertThat(nexus.shell().run("audit blast-radius " + userId).out()).contains(root + "/a/web", root + "/b/web");
+    assertThat(nexus.shell().run("incident open --dry-run --all-keys " + userId).out())
+        .contains(root + "/a/web", root + "/b/web");
   }
 
   @Test
@@ -190,7 +187,10 @@ class PromotionIT {
       assertThat(admin("secret search --folder @ " + word, ExitCode.OK)).startsWith("No path");
     }
     assertThat(admin("secret search" + " w".repeat(17), ExitCode.USAGE)).contains("at most 16 words");
-    assertThat(admin("secret find prod api", ExitCode.USAGE)).contains("spike secret search");
+    admin("secret delete @/staging/api", ExitCode.OK);
+    assertThat(admin("secret search staging --folder @", ExitCode.OK)).startsWith("No path");
+    assertThat(admin("secret search staging --folder @ --deleted", ExitCode.OK))
+        .isEqualTo("- @/staging/api (deleted)\n");
   }
 
   @Test

@@ -199,7 +199,7 @@ class SecretCommandsTest {
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).startsWith("Error: " + message).hasLineCount(1);
+    assertThat(result.err()).startsWith("Error: " + message).hasLineCount(status == 404 ? 2 : 1);
   }
 
   @ParameterizedTest(name = "status {0} ends with {1}")
@@ -475,11 +475,11 @@ class SecretCommandsTest {
   }
 
   @Test
-  void notFoundErrorIncludesNextStepFromServer() {
+  void notFoundErrorIncludesServerMessage() {
     nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 404, "{'err':'api_not_found'}", "X-Spike-Message",
-        "there is no such issuer; see the list");
+        "there is no such issuer");
     assertThat(shell.run("auth revoke-tokens ci:job").err()).startsWith("Error: Resource not found.\n")
-        .contains("there is no such issuer; see the list");
+        .contains("there is no such issuer");
   }
 
   @Test
@@ -540,10 +540,8 @@ class SecretCommandsTest {
       secret list b                | {'prefix':'b/','deep':false}                       | - b/c/^- b/d^
       secret list b/ -r            | {'prefix':'b/','deep':true}                        | - b/c/^- b/d^
       secret list `` --deleted     | {'prefix':'','deep':false,'withDeleted':true}      | - b/c/^- b/d (deleted)^
-      secret find B                | {'prefix':'','deep':true,'contains':'B'}           | - b/c/^- b/d^
-      secret find b --deleted -f y | {'prefix':'','deep':true,'contains':'b','withDeleted':true} | - path: b/c/^  deleted: false^- path: b/d^  deleted: true^
       """)
-  void listAndFindSendFilters(String command, String body, String out) {
+  void listSendsFilters(String command, String body, String out) {
     boolean deleted = command.contains("--deleted");
     nexus.respond(NAMES, 200,
         "{'names':[{'path':'b/c/','folder':true},{'path':'b/d','deleted':" + deleted + "}],'next':''}");

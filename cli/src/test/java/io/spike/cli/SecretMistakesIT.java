@@ -34,7 +34,7 @@ class SecretMistakesIT {
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("path").doesNotContain("hunter2");
     // This report flushes the journals.
-    nexus.shell().run("audit blast-radius spiffe://spike.ist/nobody");
+    nexus.shell().run("incident open spiffe://spike.ist/nobody --dry-run");
     assertThat(nexus.shell().run("audit query --group-by path").out()).doesNotContain("hunter2");
   }
 

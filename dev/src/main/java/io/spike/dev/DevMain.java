@@ -45,7 +45,7 @@ public final class DevMain {
   private static Command commandTree(DevSubcommand top) {
     Command dev = withHelp(top.command());
     SUBCOMMANDS.forEach(subcommand -> dev.with(withHelp(subcommand.command())));
-    return dev;
+    return dev.withSection("Commands", "env", "as", "ps");
   }
 
   private static Command withHelp(Command command) {

@@ -3,12 +3,14 @@ package io.spike.dev;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.cli.CommandTree;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parser;
+import io.spike.cli.line.RemovedNames;
 import io.spike.cli.line.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +47,21 @@ class CommandNamingTest {
     assertThat(root.sections().values().stream().flatMap(List::stream))
         .containsExactlyInAnyOrderElementsOf(root.subcommands());
     assertThat(Usage.of(root)).contains("\nInvestigate:\n  audit ");
+  }
+
+  @Test
+  void longListsOfCommandsEndWithAdvancedOnes() {
+    assertThat(commands).filteredOn(group -> group.subcommands().size() > 8).isNotEmpty()
+        .allSatisfy(group -> assertThat(group.sections().keySet()).as(group.path()).last().isEqualTo("Advanced"));
+  }
+
+  @Test
+  void removedCommandSuggestsItsReplacement() throws CommandException {
+    for (var removed : RemovedNames.COMMANDS.entrySet()) {
+      assertThatThrownBy(() -> Parser.parse(root, removed.getKey().split(" ", -1)))
+          .hasMessageEndingWith("did you mean 'spike " + removed.getValue() + "'?");
+      assertThat(Parser.parse(root, removed.getValue().split(" ", -1)).command().subcommands()).isEmpty();
+    }
   }
 
   @Test

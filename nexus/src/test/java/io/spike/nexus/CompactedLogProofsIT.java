@@ -202,7 +202,7 @@ class CompactedLogProofsIT {
   }
 
   private void assertRemovalIsReported(long batch) throws Exception {
-    assertThatThrownBy(() -> admin.reports().span(write, batch)).hasMessageContaining("spike operator log")
+    assertThatThrownBy(() -> admin.reports().span(write, batch)).hasMessageContaining("spike audit query --entries")
         .isInstanceOfSatisfying(SpikeException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.ENTRY_REMOVED));
     assertThat(admin.log(1, batch, "").entries().stream().mapToLong(item -> Math.max(1, item.removedEntries())).sum())
         .isEqualTo(batch);

@@ -116,7 +116,7 @@ class RunbooksIT {
     assertThat(runningContainers()).containsExactlyInAnyOrderElementsOf(others);
     writer.stopAndVerify();
     assertThat(writer.failures()).isEmpty();
-    assertThat(pods.run("spike operator log --kind MemberChanged")).contains("spike-nexus-3 joins",
+    assertThat(pods.run("spike audit query --kind MemberChanged")).contains("spike-nexus-3 joins",
         "spike-nexus-4 joins",
         "spike-nexus-3 leaves", "spike-nexus-4 leaves");
     // The command fails if a removed node took access records with it.

@@ -49,13 +49,11 @@ public final class CallErrors {
     };
   }
 
-  /** The first line is Go SPIKE's. The server's message follows if it has a next step, which comes after a semicolon. */
+  /** The first line is Go SPIKE's. The server's message follows, with the cause and often a next step. */
   private static CommandException notFound(SpikeException e) {
     if (e.neighbour() != null)
       return new CommandException(ExitCode.NOT_FOUND, "Resource not found; did you mean '" + e.neighbour() + "'?");
-    String message = String.valueOf(e.getMessage());
-    return new CommandException(ExitCode.NOT_FOUND, "Resource not found.",
-        message.contains("; ") ? List.of(message) : List.of());
+    return new CommandException(ExitCode.NOT_FOUND, "Resource not found.", List.of(String.valueOf(e.getMessage())));
   }
 
   /** Whether the caller has permission, but the secret has expired or is not yet valid. */

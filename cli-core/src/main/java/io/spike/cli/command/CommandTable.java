@@ -21,6 +21,7 @@ public final class CommandTable {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   private @Nullable Supplier<Verb> own;
+  private List<String> everyday = List.of();
 
   /** Registers what runs if no subcommand is named. Its help and flags become the group's. */
   public CommandTable withOwnCommand(Supplier<Verb> verb) {
@@ -35,6 +36,17 @@ public final class CommandTable {
   /** Registers a subgroup; its summary is in {@code CommandTree}. */
   public CommandTable group(String name, Supplier<CommandTable> group) {
     return put(name, new Group(group));
+  }
+
+  /** Help lists these commands first, in this order, and the others under "Advanced". */
+  public CommandTable withEveryday(String... names) {
+    everyday = List.of(names);
+    return this;
+  }
+
+  /** Empty if help has one list. */
+  public List<String> everyday() {
+    return everyday;
   }
 
   private CommandTable put(String name, Entry entry) {

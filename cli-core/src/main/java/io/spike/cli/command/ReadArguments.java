@@ -16,7 +16,7 @@ public final class ReadArguments {
   /** Set by {@code spike audit replay}: acts as {@code --as-of} and makes commands reject all writes. */
   public static final String AS_OF_VARIABLE = "SPIKE_AS_OF";
 
-  private static final String AS_OF = "--as-of";
+  public static final String AS_OF = "--as-of";
   private static final String CONSISTENCY = "--consistency";
 
   private ReadArguments() {}
@@ -41,6 +41,11 @@ public final class ReadArguments {
     if (parsed.has(CONSISTENCY))
       options = options.withConsistency(parse(parsed, CONSISTENCY, Consistency::parse));
     return options;
+  }
+
+  /** Whether the command reads an earlier state, by its flag or within {@code spike audit replay}. */
+  public static boolean isForThePast(ParsedArguments parsed, Console console) {
+    return parsed.has(AS_OF) || !console.variable(AS_OF_VARIABLE).isEmpty();
   }
 
   /** Parses a flag as a point in time, in any {@code --as-of} format. */

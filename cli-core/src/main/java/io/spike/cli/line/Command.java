@@ -64,13 +64,13 @@ public final class Command {
     return this;
   }
 
-  /** The subcommands by heading; those in no section come last, under "Commands". */
+  /** The subcommands by heading. In a group with sections, those in none come last, under "Advanced". */
   public Map<String, List<Command>> sections() {
     Map<String, List<Command>> all = new LinkedHashMap<>(sections);
     List<Command> others = new ArrayList<>(subcommands.values());
     sections.values().forEach(others::removeAll);
     if (!others.isEmpty())
-      all.put("Commands", others);
+      all.put(sections.isEmpty() ? "Commands" : "Advanced", others);
     return all;
   }
 

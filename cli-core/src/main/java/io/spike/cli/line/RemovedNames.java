@@ -8,11 +8,19 @@ import java.util.Optional;
 /** The commands and flags that the previous release had, each with the replacement that its usage error suggests. */
 public final class RemovedNames {
 
-  /** By path without {@code spike}. A replacement can have flags. */
+  /** By path without {@code spike}. A replacement can have flags and placeholders. */
   public static final Map<String, String> COMMANDS = Map.ofEntries(
+      entry("audit blast-radius", "incident open --dry-run"),
+      entry("audit tail", "audit query --follow -f json"),
+      entry("audit who-can", "access list --action read"),
+      entry("auth apply", "config apply"),
       entry("context show", "context get"),
+      entry("operator log", "audit query --entries"),
+      entry("operator members check", "operator members list"),
       entry("operator members promote", "operator members list"),
       entry("operator raft recover", "operator raft export"),
+      entry("policy explain", "why SUBJECT PATH"),
+      entry("secret find", "secret search"),
       entry("tenant import-key", "tenant get-import-key"),
       entry("tenant show", "tenant get"));
 

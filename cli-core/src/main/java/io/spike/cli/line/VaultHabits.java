@@ -24,7 +24,7 @@ final class VaultHabits {
       entry("auth enable", "auth issuer create"),
       entry("auth disable", "auth issuer delete"),
       entry("token lookup", "whoami"),
-      entry("token capabilities", "policy explain"),
+      entry("token capabilities", "why"),
       entry("token revoke", "auth revoke-tokens"),
       entry("operator init", "bootstrap"),
       entry("operator step-down", "operator transfer"),

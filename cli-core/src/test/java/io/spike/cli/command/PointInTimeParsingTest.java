@@ -17,7 +17,7 @@ class PointInTimeParsingTest {
   @ParameterizedTest
   @CsvSource({
       "1.42, 1.42",
-      // secret metadata get, policy get, operator log, and each with -f json
+      // secret metadata get, policy get, audit query --entries, and each with -f json
       "2026-12-23 10:12:15 UTC, 2026-12-23T10:12:15.999999999Z",
       "2026-12-23T10:12:15Z, 2026-12-23T10:12:15.999999999Z",
       "2026-12-23T10:12:15.123Z, 2026-12-23T10:12:15.123999999Z",

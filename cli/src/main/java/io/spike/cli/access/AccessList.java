@@ -3,8 +3,10 @@ package io.spike.cli.access;
 import io.spike.api.ListAccessRequest;
 import io.spike.api.ListAccessResponse;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.cli.audit.RowPrinter;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -12,12 +14,14 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
+import io.spike.client.CallOptions;
 import java.util.List;
 
 /** {@code spike access list}: who has access to a path, or what a subject has access to. */
 final class AccessList extends ClusterVerb {
 
   private static final String PATH = "--path";
+  private static final String ACTION = "--action";
 
   AccessList() {
     super(/* write= */ false);
@@ -25,16 +29,25 @@ final class AccessList extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("list", "[subject] [path]",
+    return ReadArguments.addTo(RowPrinter.addTo(Command.named("list", "[subject] [path]",
         "Show who has access to a path, or what a subject has access to.",
         "Includes grants, other policies, groups, login roles and administrators. With both arguments, it also shows what the",
-        "subject has read there. Exits with 9 if entries may be missing.\n\n" + AccessCommands.NAMES_HELP + """
+        "subject has read there. With --action or --as-of, it lists the identities, patterns and login roles that have one",
+        "permission on one path. Exits with 9 if entries may be missing.\n\n" + AccessCommands.NAMES_HELP + """
 
 
             Examples:
               spike access list tenants/shop/stripe
-              spike access list ann@example.org""")
-        .with(Flag.value("PATH", "the path, if it could be taken for a subject", PATH)));
+              spike access list ann@example.org
+              spike access list tenants/shop/stripe --action write --as-of 2d""")
+        .with(Flag.value("PATH", "the path, if it could be taken for a subject", PATH))
+        .with(Flag.value("ACTION", "list who has this permission on the path (default with --as-of: read)", ACTION)
+            .withChoices("read", "get", "write", "put", "delete", "undelete", "list", "metadata", "execute"))));
+  }
+
+  @Override
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
@@ -43,10 +56,19 @@ final class AccessList extends ClusterVerb {
     if (arguments.contains(""))
       throw CommandException.usage("an argument is empty; give a subject, a path or both.");
     String first = arguments.isEmpty() ? "" : arguments.getFirst();
+    Format format = RowPrinter.format(parsed);
+    if (parsed.has(ACTION) || ReadArguments.isForThePast(parsed, console)) {
+      if (arguments.size() != (parsed.has(PATH) ? 0 : 1) || (!parsed.has(ACTION) && isSubject(first)))
+        throw CommandException.usage("with " + ACTION
+            + " or for an earlier time, give only a path; to check one subject, run 'spike why SUBJECT PATH'.");
+      return new WhoCanCall(parsed.value(PATH, first), parsed.value(ACTION, "read"), format, console);
+    }
+    if (format == Format.CSV)
+      throw CommandException.usage("--csv requires " + ACTION + "; add it, or use -f json.");
     ListAccessRequest request = arguments.size() == 2 || parsed.has(PATH) || isSubject(first)
         ? new ListAccessRequest(first, arguments.size() == 2 ? arguments.getLast() : parsed.value(PATH, ""))
         : new ListAccessRequest("", first);
-    Renderer renderer = new Renderer(console.out(), Format.of(parsed));
+    Renderer renderer = new Renderer(console.out(), format);
     return client -> {
       ListAccessResponse response = client.call(PolicyEndpoints.LIST_ACCESS, request);
       renderer.print(AccessPrinter.json(response), () -> {

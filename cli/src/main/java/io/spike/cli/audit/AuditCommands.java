@@ -2,16 +2,15 @@ package io.spike.cli.audit;
 
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.export.AuditExport;
-import io.spike.cli.export.AuditTail;
 
 /** The {@code spike audit} commands. */
 public final class AuditCommands {
 
   private AuditCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .withEveryday("query", "who-read", "rotation-debt", "export", "verify")
         .add("checkpoint", () -> AuditCheckpointOrKey.checkpoint())
         .add("consistency", () -> new AuditConsistency())
         .add("key", () -> AuditCheckpointOrKey.key())
@@ -19,8 +18,6 @@ public final class AuditCommands {
         .add("verify", () -> new AuditVerify())
         .add("query", () -> new AuditQueryCommand())
         .add("who-read", () -> AuditExposureReport.whoRead())
-        .add("who-can", () -> new AuditWhoCan())
-        .add("blast-radius", () -> AuditExposureReport.blastRadiusCommand())
         .add("rotation-debt", () -> AuditExposureReport.rotationDebt())
         .add("non-secret-keys", () -> new AuditNonSecretKeys())
         .add("unused", () -> new AuditUnused())
@@ -29,7 +26,6 @@ public final class AuditCommands {
         .add("storage", () -> new AuditStorageCommand())
         .add("diff", () -> new AuditDiff())
         .add("replay", () -> new AuditReplay())
-        .add("tail", () -> new AuditTail())
         .add("export", () -> new AuditExport());
   }
 }

@@ -1,12 +1,9 @@
 package io.spike.cli.audit;
 
-import io.spike.api.AuditQuery;
 import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
-import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
-import io.spike.api.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.TimeRangeFlags;
@@ -18,26 +15,23 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: report which identity has
+ * The commands {@code spike audit who-read} and {@code rotation-debt}: report which identity has
  * seen which version of which secret. A {@link SecretUse} sums up one identity's reads or writes of one version; its
  * {@code carried} field says which of those values another version still has.
  */
 public final class AuditExposureReport extends ClusterVerb {
 
   private static final String IGNORE_KEY = "--ignore-key";
-  private static final String ALL_KEYS = "--all-keys";
+  static final String ALL_KEYS = "--all-keys";
   private static final String COPIES = "--copies";
   private static final String NO_COPIES = "--no-copies";
   private static final int TABLE_COLUMNS = 9;
@@ -53,13 +47,13 @@ public final class AuditExposureReport extends ClusterVerb {
   }
 
   /** @param audit reports to {@code gaps} */
-  private record QueryContext(SpikeClient client, Audit audit, AuditGapCollector gaps, Console console,
+  private record QueryContext(Audit audit, AuditGapCollector gaps, Console console,
       List<String> arguments,
       TimeRangeFlags timeRange,
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys, ReportNotes notes) {
 
-    List<SecretUse> fetchUses(String path, String actor) {
-      return fetch(audit, console, request(path, actor), notes);
+    List<SecretUse> fetchDebt() {
+      return fetch(audit, console, request(""), notes);
     }
 
     List<SecretUse> fetchUsesOfLogin(String login) {
@@ -69,8 +63,8 @@ public final class AuditExposureReport extends ClusterVerb {
           notes);
     }
 
-    SecretUsesRequest request(String path, String actor) {
-      return new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "", copies,
+    SecretUsesRequest request(String path) {
+      return new SecretUsesRequest(path, "", timeRange.since(), timeRange.until(), "", ignoredKeys, "", copies,
           allKeys, 0);
     }
   }
@@ -87,24 +81,13 @@ public final class AuditExposureReport extends ClusterVerb {
   public static AuditExposureReport whoRead() {
     return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("who-read", "<path>",
         "Show who read a secret: which version, how often and under which policy.",
-        "The GRANT column is the log position at which the policy was written; 'spike operator log' shows its author."
+        "The GRANT column is the log position at which the policy was written; 'spike audit query --entries' shows its author."
             + "\nWith the policy path of a transit action or of the cipher, it shows who used that."
             + "\n\nExamples:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d"
             + "\n  spike audit who-read tenants/acme/spike/system/transit/decrypt/orders")),
         1,
         "no reads of this secret are recorded",
         AuditExposureReport::readers);
-  }
-
-  /** {@code blast-radius}. */
-  public static AuditExposureReport blastRadiusCommand() {
-    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<subject>",
-        "List the secrets exposed to an identity, and which of them to rotate.",
-        "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
-        "version that is still readable does. The subject is one identity, spelled as in 'spike access grant'.\nAn address or a login covers all its SPIFFE IDs."
-            + "\n\nExample:"
-            + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
-        1, "no secrets are recorded as exposed to this identity", AuditExposureReport::blastRadius);
   }
 
   /** {@code rotation-debt}. */
@@ -118,7 +101,7 @@ public final class AuditExposureReport extends ClusterVerb {
             "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))))
         .with(Flag.toggle("exit with 10 if there is debt, or an incident is open", IncidentGet.CHECK)),
         0,
-        "no secrets need rotation", context -> context.fetchUses("", ""));
+        "no secrets need rotation", QueryContext::fetchDebt);
   }
 
   private static List<SecretUse> fetch(Audit audit, Console console, SecretUsesRequest request,
@@ -134,46 +117,8 @@ public final class AuditExposureReport extends ClusterVerb {
     if (path.isEmpty())
       throw CommandException.usage("the path is empty.");
     // The API follows the copies of one path only on request.
-    return fetch(context.audit, context.console, context.request(path, "").withCopies(context.copies == null),
+    return fetch(context.audit, context.console, context.request(path).withCopies(context.copies == null),
         context.notes).stream().filter(SecretUse::read).toList();
-  }
-
-  private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
-    String target = context.arguments.getFirst();
-    context.console.hint("without an incident, this lists only secrets; 'spike incident open " + ShellWord.of(target)
-        + " --dry-run' adds credentials, policies and keys");
-    ResolveSubjectResponse subject = AuditSubject.parse(target).resolve(context.client, "");
-    if (!subject.login().isEmpty())
-      return context.fetchUsesOfLogin(subject.login());
-    String id = subject.actor();
-    Console console = context.console;
-    TimeRangeFlags timeRange = context.timeRange;
-    List<SecretUse> uses = context.fetchUses("", id);
-    Map<String, Long> operations = context.audit.count(
-        AuditQuery.builder().actor(id).since(timeRange.since()).until(timeRange.until()).groupBy("operation").build());
-    boolean complete = context.gaps.isEmpty();
-    if (!operations.isEmpty()) {
-      console.notice((complete ? "requests by this identity: " : "requests by this identity (incomplete): ")
-          + operations.entrySet().stream()
-              .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
-    } else if (complete) {
-      console.notice("no requests by " + id + " are recorded");
-    }
-    List<SecretUse> usesToRotate = uses.stream().filter(use -> use.state() == State.CURRENT).toList();
-    List<SecretUse> tenantExports = usesToRotate.stream().filter(use -> use.exported() && use.version() == 0).toList();
-    tenantExports.forEach(use -> console.notice(
-        "this identity exported " + use.path() + ", most recently at " + use.last().truncatedTo(ChronoUnit.SECONDS)
-            + "; rotate every secret there that still has a value from that time"));
-    long secrets = usesToRotate.stream().filter(use -> use.version() != 0).map(SecretUse::path).distinct()
-        .count();
-    if (secrets > 0) {
-      console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
-    } else if (usesToRotate.isEmpty() && !(complete && context.notes.hasNotes())) {
-      console.notice(complete
-          ? "no secrets need rotation"
-          : "cannot determine whether secrets need rotation: the records are incomplete");
-    }
-    return uses;
   }
 
   private static @Nullable String noteColumn(SecretUse use) {
@@ -232,7 +177,7 @@ public final class AuditExposureReport extends ClusterVerb {
     if (parsed.has(COPIES) && parsed.has(NO_COPIES))
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
     Boolean copies = parsed.has(NO_COPIES) ? Boolean.FALSE : null;
-    BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(client,
+    BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(
         gaps.listenTo(client.audit()), gaps,
         console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS), new ReportNotes());
     if (isDebt())
@@ -281,6 +226,19 @@ public final class AuditExposureReport extends ClusterVerb {
         return ExitCode.CHANGES;
       return exitCode == ExitCode.OK && rotation != null && (!debt.isEmpty() || !isDone) ? ExitCode.CHANGES : exitCode;
     };
+  }
+
+  /** Prints each version that a subject has read or written, counting all its keys, and returns the exit code. */
+  static int printAllKeys(SpikeClient client, Console console, Format format, AuditSubject who, TimeRangeFlags period)
+      throws CommandException {
+    ResolveSubjectResponse subject = who.resolve(client, "");
+    AuditGapCollector gaps = new AuditGapCollector();
+    ReportNotes notes = new ReportNotes();
+    List<SecretUse> uses = fetch(gaps.listenTo(client.audit()), console, new SecretUsesRequest("", subject.actor(),
+        period.since(), period.until(), "", List.of(), subject.login(), null, true, 0), notes);
+    int exitCode = print(console, format, uses, "no secrets are recorded as exposed to this identity", gaps);
+    notes.print(console);
+    return exitCode;
   }
 
   /** Prints the blast radius of a login as a table, and returns the exit code. */

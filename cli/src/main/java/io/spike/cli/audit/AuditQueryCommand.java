@@ -7,6 +7,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.EntryPosition;
 import io.spike.cli.command.TimeRangeFlags;
+import io.spike.cli.export.EntryListing;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -42,6 +43,9 @@ public final class AuditQueryCommand extends ClusterVerb {
   private static final String COUNT = "--count";
   private static final String GROUP_BY = "--group-by";
   private static final String PROVE = "--prove";
+  private static final String ENTRIES = "--entries";
+  private static final String KIND = "--kind";
+  private static final String FOLLOW = "--follow";
   private static final String EMPTY_MESSAGE = "no matching records";
   private static final int LIMIT_DEFAULT = 100;
   private static final int TABLE_COLUMNS = 9;
@@ -58,10 +62,13 @@ public final class AuditQueryCommand extends ClusterVerb {
         "Search the audit log, newest first.",
         "Reads appear after about a second. Identical reads within a second may share one record with a count.",
         "--prove also writes the results to a file, with all other records in the same range of log entries",
-        "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'."
+        "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'.",
+        "With --entries, --kind or --follow, it prints whole log entries instead of records, oldest first, and takes no other",
+        "filter than --from and --to. -f json prints one entry per line, with all details. Secret values are never shown."
             + "\n\nExamples:" + "\n  spike audit query --path tenants/acme/db/creds --since 1h"
             + "\n  spike audit query --actor alice@example.com --since 1d"
-            + "\n  spike audit query --outcome denied --since 1d --group-by actor")
+            + "\n  spike audit query --outcome denied --since 1d --group-by actor"
+            + "\n  spike audit query --kind SecretWritten --from 100" + "\n  spike audit query --follow -f json")
         .with(Flag.value("SUBJECT", "filter by caller: one identity, spelled as in 'spike access grant'", ACTOR))
         .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
         .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
@@ -85,13 +92,26 @@ public final class AuditQueryCommand extends ClusterVerb {
                 "count records by one of: " + String.join(", ", AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size())),
                 GROUP_BY)
             .withChoices(AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size()).toArray(String[]::new)))
+        .with(Flag.toggle("print log entries instead of records", ENTRIES))
+        .with(Flag.value("KIND", "print the log entries of one kind, such as SecretWritten", KIND))
+        .with(Flag.toggle("print new log entries until interrupted, or those since --from", FOLLOW))
         .with(Flag.value("FILE", "write a proof of the results to this file", PROVE)))));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return parsed.has(FOLLOW);
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Format format = RowPrinter.format(parsed);
+    EntryPosition from = EntryPosition.of(parsed, FROM);
+    EntryPosition to = EntryPosition.of(parsed, TO);
+    from.requireNotAfter(to);
+    if (parsed.has(ENTRIES) || parsed.has(KIND) || parsed.has(FOLLOW))
+      return prepareEntryCall(parsed, console, format, from, to);
     int limit = parsed.number(LIMIT);
     if (limit < 0)
       throw CommandException.usage(LIMIT + " must be 0 or more.");
@@ -103,9 +123,6 @@ public final class AuditQueryCommand extends ClusterVerb {
     if (parsed.has(LIMIT) && !group.isEmpty())
       throw CommandException
           .usage(LIMIT + " cannot be used with " + COUNT + " or " + GROUP_BY + ", which count all records.");
-    EntryPosition from = EntryPosition.of(parsed, FROM);
-    EntryPosition to = EntryPosition.of(parsed, TO);
-    from.requireNotAfter(to);
     AuditQuery.Builder filters = AuditQuery.builder().tenant(parsed.has(TENANT) ? parsed.value(TENANT, "") : null)
         .path(parsed.value(PATH, "")).prefix(parsed.value(PREFIX, "")).operation(parsed.value(OPERATION, ""))
         .outcome(parsed.value(OUTCOME, "")).policy(parsed.value(POLICY, "")).request(parsed.value(REQUEST, ""))
@@ -137,6 +154,23 @@ public final class AuditQueryCommand extends ClusterVerb {
               : "Tenant '" + query.tenant() + "' does not exist.");
         throw e;
       }
+    };
+  }
+
+  private static Call prepareEntryCall(ParsedArguments parsed, Console console, Format format, EntryPosition from,
+      EntryPosition to) throws CommandException {
+    for (String flag : List.of(ENTRIES, KIND, FOLLOW)) {
+      parsed.rejectTogether(flag, ACTOR, LOGIN, PATH, PREFIX, TENANT, OPERATION, OUTCOME, POLICY, REQUEST, NODE,
+          "--since", "--until", LIMIT, COUNT, GROUP_BY, PROVE, "--witness");
+    }
+    parsed.rejectTogether(FOLLOW, TO);
+    if (format == Format.YAML || format == Format.CSV)
+      throw CommandException.usage("log entries cannot be printed as YAML or CSV; use -f json for one object per line.");
+    return client -> {
+      from.requireInLog(client);
+      to.requireInLog(client);
+      EntryListing listing = new EntryListing(client, console, format, parsed.value(KIND, ""));
+      return parsed.has(FOLLOW) ? listing.follow(from.sequence()) : listing.list(from.sequence(), to.sequence());
     };
   }
 

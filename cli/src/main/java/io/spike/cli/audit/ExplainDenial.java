@@ -2,6 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.EscapedIds;
+import io.spike.api.ExplainRequest;
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.ShellWord;
 import io.spike.api.WhyAnswer;
@@ -9,19 +10,26 @@ import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
+import io.spike.cli.config.kind.PolicyFields;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
+import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
-/** The {@code spike why} command: explains why a request was denied, from the audit record of the denial. */
+/** The {@code spike why} command: explains a recorded denial, or checks the access of a subject. */
 public final class ExplainDenial extends ClusterVerb {
+
+  private static final String ACTION = "--action";
 
   public ExplainDenial() {
     super(/* write= */ false);
@@ -29,17 +37,41 @@ public final class ExplainDenial extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("why", "<reference>", "Explain why a request was denied.",
-        "The reference is the request ID that the denied command printed. Shows the rule that applied, the",
-        "closest policies and their authors, the change that revoked access, and the narrowest grant that would allow it."
-            + "\n\nExample:"
-            + "\n  spike why REQUEST_ID"));
+    return ReadArguments.addTo(Format.addTo(Command.named("why", "<reference> | <subject> <path>",
+        "Explain why a request was denied, or whether a subject has access to a path.",
+        """
+            The reference is the request ID that the denied command printed. The result has the rule that applied, the
+            closest policies and their authors, the change that revoked access, and the narrowest grant that would allow it.
+            With a subject, spelled as in 'spike access grant', and a path, it shows the policy that allows the action, or
+            those that almost match, and exits with 3 if it is denied. The path can also be spike/system/acl (manage
+            policies), spike/system/secret (list all secrets) or spike/system/cipher/exec (encrypt and decrypt).
+
+            Examples:
+              spike why REQUEST_ID
+              spike why ann@example.org app/db --action write""")
+        .with(Flag.value("ACTION",
+            "permission to check: read or get (values), metadata, list, put (add versions), delete, undelete, "
+                + "write (also destroy), execute (encrypt and decrypt) or super (all)",
+            ACTION).withDefault("read"))));
+  }
+
+  @Override
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    String reference = parsed.arguments(1, 1).getFirst();
+    List<String> arguments = parsed.arguments(1, 2);
+    if (arguments.contains(""))
+      throw CommandException.usage("an argument is empty; give a reference, or a subject and a path.");
     Format format = Format.of(parsed);
+    if (arguments.size() == 2)
+      return new PermissionCheck(new ExplainRequest(EscapedIds.fromReadable(arguments.getFirst()), arguments.getLast(),
+          PolicyFields.requirePermission(parsed.value(ACTION, ""), "")), format, console);
+    if (parsed.has(ACTION) || parsed.has(ReadArguments.AS_OF))
+      throw CommandException.usage(ACTION + " and --as-of require a subject and a path: spike why SUBJECT PATH");
+    String reference = arguments.getFirst();
     if (format == Format.YAML)
       throw CommandException.usage("this command does not support YAML; use -f json.");
     return client -> {

@@ -7,9 +7,9 @@ public final class IncidentCommands {
 
   private IncidentCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .withEveryday("open", "list", "get", "replace", "rotate", "resolve", "close")
         .add("open", () -> new IncidentOpen())
         .add("list", () -> new IncidentList())
         .add("get", () -> new IncidentGet())

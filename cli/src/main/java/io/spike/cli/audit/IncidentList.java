@@ -43,7 +43,7 @@ final class IncidentList extends ClusterVerb {
           after -> client.call(IncidentEndpoints.LIST_INCIDENTS, new ListIncidentsRequest(after)),
           ListIncidentsResponse::next);
       List<Incident> shown = response.incidents().stream().filter(each -> each.isOpen() || parsed.has(ALL)).toList();
-      RowPrinter rows = format == Format.HUMAN ? printTable(console, shown) : printRecords(console, format, shown);
+      RowPrinter rows = print(console, format, shown);
       AuditGapCollector gaps = new AuditGapCollector();
       response.gaps().forEach(gaps);
       int exitCode = rows.finish(console, "no incident is open", gaps);
@@ -53,27 +53,16 @@ final class IncidentList extends ClusterVerb {
     };
   }
 
-  private static RowPrinter printTable(Console console, List<Incident> incidents) {
-    RowPrinter rows = new RowPrinter(console.out(), Format.HUMAN, 9, "id", "state", "subject", "exposed", "replaced",
-        "unknown", "resolved", "accepted", "opened");
+  private static RowPrinter print(Console console, Format format, List<Incident> incidents) {
+    RowPrinter rows = new RowPrinter(console.out(), format, 9, "id", "state", "subject", "exposed", "replaced",
+        "unknown", "resolved", "accepted", "opened", "openedBy", "reason");
     for (Incident incident : incidents) {
       IncidentCounts counts = IncidentPrinter.counts(incident);
-      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", EscapedIds.toReadable(incident.subject()),
-          counts.exposed(), counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(),
-          Objects.requireNonNull(incident.opened()).time());
-    }
-    return rows;
-  }
-
-  /** The released fields count items, and {@code resolved} includes the accepted ones. */
-  private static RowPrinter printRecords(Console console, Format format, List<Incident> incidents) {
-    RowPrinter rows = new RowPrinter(console.out(), format, 0, "id", "state", "subject", "exposed", "replaced",
-        "unknown", "resolved", "opened", "openedBy", "reason", "accepted");
-    for (Incident incident : incidents) {
       IncidentEvent opened = Objects.requireNonNull(incident.opened());
-      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed", incident.subject(), incident.exposed(),
-          incident.replaced(), incident.unknown(), incident.resolved(), opened.time(), IncidentPrinter.author(opened),
-          opened.reason(), incident.accepted());
+      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed",
+          format == Format.HUMAN ? EscapedIds.toReadable(incident.subject()) : incident.subject(), counts.exposed(),
+          counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(), opened.time(),
+          IncidentPrinter.author(opened), opened.reason());
     }
     return rows;
   }

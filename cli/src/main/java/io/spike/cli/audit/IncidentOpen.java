@@ -60,7 +60,10 @@ final class IncidentOpen extends ClusterVerb {
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
         .with(Flag.toggle("block its logins, or the certificate of person:NAME, without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
-        .with(Flag.toggle("list the items without storing or blocking anything", DRY_RUN)));
+        .with(Flag.toggle("list the items without storing or blocking anything; exit with 9 if some may be missing",
+            DRY_RUN))
+        .with(Flag.toggle("with --dry-run, list each version that an identity knows instead, also counting ordinary "
+            + "settings and keys that are marked as not secret", AuditExposureReport.ALL_KEYS)));
   }
 
   @Override
@@ -71,6 +74,8 @@ final class IncidentOpen extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     TimeRangeFlags period = TimeRangeFlags.of(parsed);
+    parsed.rejectDependentsWithout(DRY_RUN, AuditExposureReport.ALL_KEYS);
+    parsed.rejectTogether(AuditExposureReport.ALL_KEYS, VALUE, TENANT);
     if (parsed.has(VALUE))
       return prepareValueCall(parsed, period, console);
     if (parsed.arguments().isEmpty())
@@ -80,6 +85,10 @@ final class IncidentOpen extends ClusterVerb {
     IncidentPrinter printer = new IncidentPrinter(console, Format.of(parsed));
     if (parsed.has(DRY_RUN) && parsed.has(BLOCK))
       throw CommandException.usage("use either " + DRY_RUN + " or " + BLOCK + ".");
+    if (parsed.has(AuditExposureReport.ALL_KEYS)) {
+      AuditSubject who = AuditSubject.parse(parsed.arguments().getFirst());
+      return client -> AuditExposureReport.printAllKeys(client, console, printer.format(), who, period);
+    }
     return client -> {
       IncidentCalls calls = new IncidentCalls(client, console);
       IncidentCalls.Scan scan;
@@ -97,9 +106,11 @@ final class IncidentOpen extends ClusterVerb {
         scan = logins.isEmpty() ? scan : calls.get(opened.id());
       }
       printer.print(scan, false);
-      boolean isUnknown = scan.items().stream()
-          .anyMatch(item -> item.name().startsWith(AuditGap.IDENTITY_UNKNOWN) && item.resolution() == null);
-      return !isBlocked ? ExitCode.CHANGES : isUnknown ? ExitCode.INCOMPLETE : ExitCode.OK;
+      // A stored incident tracks its gaps, but a preview is a report.
+      boolean isIncomplete = scan.items().stream()
+          .filter(item -> item.kind().equals("gap") && item.resolution() == null)
+          .anyMatch(gap -> parsed.has(DRY_RUN) || gap.name().startsWith(AuditGap.IDENTITY_UNKNOWN));
+      return !isBlocked ? ExitCode.CHANGES : isIncomplete ? ExitCode.INCOMPLETE : ExitCode.OK;
     };
   }
 

@@ -44,10 +44,10 @@ record IncidentPrinter(Console console, Format format) {
         + (incident.isOpen() ? "open" : "closed") + ": " + counts.describe() + ".";
   }
 
-  /** Older nodes count only items. */
+  /** The to-do list's counts. A signed report of 0.3.0 has only those of its items. */
   static IncidentCounts counts(Incident incident) {
     return Objects.requireNonNullElse(incident.tasks(), new IncidentCounts(incident.exposed(), incident.replaced(),
-        incident.unknown(), incident.resolved() - incident.accepted(), incident.accepted()));
+        incident.unknown(), incident.resolved(), incident.accepted()));
   }
 
   void printTable(List<IncidentItem> items) {
@@ -71,25 +71,17 @@ record IncidentPrinter(Console console, Format format) {
     return event.login().isEmpty() ? EscapedIds.toReadable(event.actor()) : event.login();
   }
 
-  static Fields fields(Incident incident) {
+  static Fields fields(IncidentCalls.Scan scan) {
+    Incident incident = scan.incident();
+    IncidentCounts counts = checklist(scan).counts();
     return new Fields().add("id", incident.id()).add("state", incident.isOpen() ? "open" : "closed")
         .add("subject", incident.subject()).add("subjectType", incident.subjectType()).add("since", incident.since())
         .add("until", incident.until()).add("opened", fields(incident.opened()))
         .add("closed", fields(incident.closed()))
-        .add("exposed", incident.exposed()).add("replaced", incident.replaced()).add("unknown", incident.unknown())
-        .add("resolved", incident.resolved());
-  }
-
-  static Fields fields(IncidentCalls.Scan scan) {
-    return fields(scan.incident()).add("accepted", scan.items().stream().filter(IncidentItem::isAccepted).count())
-        .add("tasks", fields(checklist(scan).counts())).add("notes", scan.response().notes())
+        .add("exposed", counts.exposed()).add("replaced", counts.replaced()).add("unknown", counts.unknown())
+        .add("resolved", counts.resolved()).add("accepted", counts.accepted()).add("notes", scan.response().notes())
         .add("items", scan.items().stream().map(IncidentPrinter::fields).toList())
         .add("credentials", scan.response().credentials().stream().map(IncidentPrinter::fields).toList());
-  }
-
-  private static Fields fields(IncidentCounts counts) {
-    return new Fields().add("exposed", counts.exposed()).add("replaced", counts.replaced())
-        .add("unknown", counts.unknown()).add("resolved", counts.resolved()).add("accepted", counts.accepted());
   }
 
   private static Fields fields(IncidentItem item) {

@@ -18,10 +18,6 @@ final class ReportNotes implements Consumer<SecretUsesAnswer> {
     notes.addAll(page.notes());
   }
 
-  boolean hasNotes() {
-    return !notes.isEmpty();
-  }
-
   boolean hasOpenIncidents() {
     return !openIncidents.isEmpty();
   }

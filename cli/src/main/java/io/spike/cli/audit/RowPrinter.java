@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Prints the rows of an audit report as a table with selected columns, or streams them with all columns as JSON, YAML
  * or CSV.
  */
-final class RowPrinter {
+public final class RowPrinter {
 
   private static final String CSV = "--csv";
 
@@ -42,7 +42,7 @@ final class RowPrinter {
    * @param tableColumnCount number of leading columns that a table shows
    * @param columns the JSON field names
    */
-  RowPrinter(PrintStream out, Format format, int tableColumnCount, String... columns) {
+  public RowPrinter(PrintStream out, Format format, int tableColumnCount, String... columns) {
     this.out = out;
     this.format = format;
     this.renderer = new Renderer(out, format);
@@ -52,11 +52,11 @@ final class RowPrinter {
       renderer.printCsvLine(this.columns);
   }
 
-  static Command addTo(Command command) {
+  public static Command addTo(Command command) {
     return Format.addTo(command).with(Flag.toggle("print the results as CSV", CSV));
   }
 
-  static Format format(ParsedArguments parsed) throws CommandException {
+  public static Format format(ParsedArguments parsed) throws CommandException {
     Format format = Format.of(parsed);
     if (parsed.has(CSV) && format != Format.HUMAN)
       throw CommandException.usage(CSV + " cannot be used with another output format.");
@@ -75,7 +75,7 @@ final class RowPrinter {
   }
 
   /** One value per column: string, number, boolean, time or null. */
-  void printRow(@Nullable Object... values) {
+  public void printRow(@Nullable Object... values) {
     hasRows = true;
     if (format == Format.CSV) {
       renderer.printCsvLine(Arrays.stream(values).map(Renderer::text).toList());
@@ -101,7 +101,7 @@ final class RowPrinter {
    * @param emptyMessage the hint for a complete result without rows
    * @return the exit code
    */
-  int finish(Console console, String emptyMessage, AuditGapCollector gaps) {
+  public int finish(Console console, String emptyMessage, AuditGapCollector gaps) {
     if (format == Format.HUMAN)
       table().print(out);
     int exitCode = gaps.finishOutput(console, format, columns.size());

@@ -7,10 +7,9 @@ public final class AuthCommands {
 
   private AuthCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
-        .add("apply", () -> new AuthApply())
+        .withEveryday("issuer", "role", "block", "unblock")
         .add("block", () -> new LoginBlocking(true))
         .add("unblock", () -> new LoginBlocking(false))
         .add("blocked-ids", () -> new BlockedIdList())

@@ -53,11 +53,8 @@ final class IssuerApply extends ClusterVerb {
     List<YamlFile.Mapping> documents = YamlFile.mappings(file, TextFile.read(file, console), "an issuer");
     if (documents.size() > 1)
       throw CommandException.usage(documents.get(1).location() + ": the file contains more than one issuer, but "
-          + "this command applies only one; put each issuer in a separate file.");
-    return parse(documents.getFirst());
-  }
-
-  static Issuer parse(YamlFile.Mapping document) throws CommandException {
+          + "this command applies only one; use 'spike config apply' for several.");
+    YamlFile.Mapping document = documents.getFirst();
     try {
       return Codecs.of(Issuer.class).decode(Renderer.json(document.fields()));
     } catch (BadMessageException e) {

@@ -17,7 +17,6 @@ import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a trusted JWT issuer in the cluster for a {@code spike auth} command, or only checks it in a dry run, and
@@ -50,49 +49,21 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
 
   /** Prints the server's review of the change, and needs a confirmation if it removes something. */
   void replace(Issuer old, Issuer desired) throws CommandException {
-    Change change = review(old, desired, "this change");
-    if (confirmIf(change.removes()))
-      write(change);
+    IssuersAnswer review = send(replacement(old, desired), true);
+    boolean removes = printChanges(review);
+    if (isDryRun())
+      printOutcome(old, desired, review);
+    else if (!removes || Confirmation.confirm(parsed, console, "Continue?"))
+      replaceConfirmed(old, desired);
   }
 
   /** Creates or replaces the issuer. */
   void apply(Issuer desired) throws CommandException {
-    Change change = review(desired, "this change");
-    if (confirmIf(change.removes()))
-      write(change);
-  }
-
-  /**
-   * A change that has not been made yet.
-   *
-   * @param old null for a new issuer, like {@code dryRun}
-   */
-  record Change(@Nullable Issuer old, Issuer desired, @Nullable IssuersAnswer dryRun, boolean removes) {}
-
-  /** @param title what the printed review calls the change */
-  Change review(Issuer desired, String title) throws CommandException {
     Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
-    return old.isPresent() ? review(old.get(), desired, title) : new Change(null, desired, null, false);
-  }
-
-  private Change review(Issuer old, Issuer desired, String title) throws CommandException {
-    IssuersAnswer dryRun = send(replacement(old, desired), true);
-    return new Change(old, desired, dryRun, printChanges(dryRun, title));
-  }
-
-  /** Returns whether to proceed. */
-  boolean confirmIf(boolean removes) throws CommandException {
-    return !removes || isDryRun() || Confirmation.confirm(parsed, console, "Continue?");
-  }
-
-  void write(Change change) throws CommandException {
-    Issuer old = change.old();
-    if (old == null)
-      create(change.desired(), "");
-    else if (isDryRun())
-      printOutcome(old, change.desired(), Objects.requireNonNull(change.dryRun()));
+    if (old.isPresent())
+      replace(old.get(), desired);
     else
-      replaceConfirmed(old, change.desired());
+      create(desired, "");
   }
 
   private static IssuerWrite replacement(Issuer old, Issuer desired) {
@@ -100,13 +71,13 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   }
 
   /** Returns whether the change may remove a role or a condition. */
-  private boolean printChanges(IssuersAnswer review, String title) {
+  private boolean printChanges(IssuersAnswer review) {
     List<IssuerChange> changes = Objects.requireNonNullElse(review.changes(), List.of());
     List<IssuerChange> removals = changes.stream().filter(IssuerChange::removal).toList();
     if (!removals.isEmpty())
-      printList(title + " removes", removals);
+      printList("this change removes", removals);
     if (review.mayWidenAccess())
-      printList(title + " may widen access", changes.stream().filter(change -> !change.removal()).toList());
+      printList("this change may widen access", changes.stream().filter(change -> !change.removal()).toList());
     return !removals.isEmpty();
   }
 

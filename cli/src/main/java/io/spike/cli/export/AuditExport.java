@@ -1,5 +1,6 @@
 package io.spike.cli.export;
 
+import io.spike.api.Position;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuditExport extends ClusterVerb {
 
   private static final String STATE = "--state";
+  private static final String FROM = "--from";
   private static final String ONCE = "--once";
   /** With the backoff, about half a minute: a scheduled job must end. */
   private static final int MAX_ATTEMPTS_WITH_ONCE = 6;
@@ -32,15 +34,15 @@ public final class AuditExport extends ClusterVerb {
   protected Command declareCommand() {
     return SinkOptions.addTo(Command.named("export", "<sink>",
         "Stream the audit log to a file, a syslog server or an HTTP endpoint.",
-        "The sink is a file name, syslog+tls://host:6514 or https://host/path. It receives each line of",
-        "'spike audit tail' at least once. The state file records progress, so the next run resumes there.",
+        "The sink is a file name, syslog+tls://host:6514 or https://host/path. It receives each log entry as a line",
+        "of JSON, at least once. The state file records progress, so the next run resumes there.",
         "Entries of a sealed tenant are sent after it is unsealed. Exits with 9 if the export is incomplete,\n"
             + "and reports what is missing on standard error." + "\n\nExample:"
             + "\n  spike audit export syslog+tls://siem.example.org:6514 --state export.state")
         .with(Flag.value("FILE", "file that records the last exported position; required", STATE))
         .with(Flag.value("POSITION",
             "start after this position if there is no state file yet (default: the start of the log)",
-            AuditTail.FROM))
+            FROM))
         .with(Flag.toggle("exit at the end of the log instead of waiting for new entries", ONCE)));
   }
 
@@ -82,6 +84,10 @@ public final class AuditExport extends ClusterVerb {
     } catch (IOException | IllegalArgumentException e) {
       throw CommandException.usage(STATE + ": '" + stateFile + "' is not a valid state file: " + e.getMessage() + ".");
     }
-    return parsed.has(AuditTail.FROM) ? new ExportCursor(AuditTail.position(parsed, AuditTail.FROM)) : null;
+    try {
+      return parsed.has(FROM) ? new ExportCursor(Position.parse(parsed.value(FROM, ""))) : null;
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(FROM + ": " + e.getMessage() + ".");
+    }
   }
 }

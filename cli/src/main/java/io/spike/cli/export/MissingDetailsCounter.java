@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Counts the log entries that were output without their details (such as actor and path), because their tenant is
  * sealed or the details were removed, so that a command can report that its output is incomplete.
  */
-public final class MissingDetailsCounter {
+final class MissingDetailsCounter {
 
   private final Map<String, Gap> gaps = new LinkedHashMap<>();
   private final Consumer<String> notices;
@@ -23,7 +23,7 @@ public final class MissingDetailsCounter {
   /** The entries of one tenant that lack their details for one reason. */
   private record Gap(long count, Position first, Position last) {}
 
-  public MissingDetailsCounter(Consumer<String> notices) {
+  MissingDetailsCounter(Consumer<String> notices) {
     this.notices = notices;
   }
 
@@ -49,7 +49,7 @@ public final class MissingDetailsCounter {
   }
 
   /** Counts an entry that was output, if it lacks its details. */
-  public void recordOutput(LogEntry entry) {
+  void recordOutput(LogEntry entry) {
     if (entry.removedEntries() > 0) {
       recordRemovedRange(entry);
       return;
@@ -72,7 +72,7 @@ public final class MissingDetailsCounter {
   }
 
   /** A one-clause summary; empty if none. */
-  public String summary() {
+  String summary() {
     Stream<String> removed = removedEntries == 0
         ? Stream.empty()
         : Stream.of("retention or the size limit removed " + removedEntries + " of the entries from " + firstRemoved

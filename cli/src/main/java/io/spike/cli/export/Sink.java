@@ -15,5 +15,5 @@ interface Sink extends AutoCloseable {
   void send(List<LogEntry> entries) throws IOException, InterruptedException;
 
   @Override
-  void close() throws IOException;
+  default void close() throws IOException {}
 }

@@ -15,10 +15,9 @@ public final class OperatorCommands {
 
   private OperatorCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
-        .add("log", () -> new OperatorLog())
+        .withEveryday("backup", "members", "upgrade", "holders")
         .add("import", () -> new OperatorImport())
         .add("import-cipher-key", () -> new OperatorImportCipherKey())
         .group("rotate", () -> rotate())
@@ -91,7 +90,6 @@ public final class OperatorCommands {
     return new CommandTable()
         .add("list", () -> OperatorMembers.list())
         .add("add", () -> OperatorMembers.add())
-        .add("check", () -> new OperatorMembersCheck())
         .add("remove", () -> OperatorMembers.remove());
   }
 }

@@ -110,15 +110,8 @@ public final class PolicyApply extends ClusterVerb {
     return ExitCode.OK;
   }
 
-  /** Creates or updates policies for another command, and deletes none. */
-  public static void write(SpikeClient client, Console console, SortedMap<String, PutPolicyRequest> desired,
-      List<ObjectChange> changes, boolean isDryRun) throws CommandException {
-    PolicyWarnings.check(client, List.copyOf(desired.values()), console);
-    writeOrPrint(client, console, desired.keySet(), changes, isDryRun);
-  }
-
   /** Returns whether a policy that stays loses an exclusion, which needs a confirmation. */
-  public static boolean printRemovedExclusions(Console console, List<ObjectChange> changes) {
+  private static boolean printRemovedExclusions(Console console, List<ObjectChange> changes) {
     List<String> removals = changes.stream().filter(change -> change.action() != ObjectChange.Action.REMOVE)
         .flatMap(change -> PolicyKind.removedExclusions(change).stream()
             .map(pattern -> change.name() + ": this change removes the exclusion " + pattern))

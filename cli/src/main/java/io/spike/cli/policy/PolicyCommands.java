@@ -7,16 +7,15 @@ public final class PolicyCommands {
 
   private PolicyCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .withEveryday("create", "apply", "get", "list", "delete")
         .add("create", () -> new PolicyCreate())
         .add("apply", () -> new PolicyApply())
         .add("get", () -> new PolicyGet())
         .add("history", () -> new PolicyHistory())
         .add("list", () -> new PolicyList())
         .add("delete", () -> new PolicyDelete())
-        .add("explain", () -> new PolicyExplain())
         .add("lint", () -> new PolicyLint())
         .add("simulate", () -> new PolicySimulate());
   }

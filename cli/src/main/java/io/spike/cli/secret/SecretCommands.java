@@ -7,14 +7,13 @@ public final class SecretCommands {
 
   private SecretCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .withEveryday("put", "patch", "get", "list", "search", "diff", "copy", "move", "delete", "undelete", "rollback", "rotate")
         .add("put", () -> SecretWrite.put())
         .add("patch", () -> SecretWrite.patch())
         .add("get", () -> new SecretGet())
-        .add("list", () -> SecretList.list())
-        .add("find", () -> SecretList.find())
+        .add("list", () -> new SecretList())
         .add("search", () -> new SecretWordSearch())
         .add("diff", () -> new SecretDiff())
         .add("rollback", () -> new SecretRollback())

@@ -30,7 +30,6 @@ public final class SecretDiff extends ClusterVerb {
   private static final String TO = "--to";
   private static final String AS_OF = "--as-of";
   private static final String SHOW_VALUES = "--show-values";
-  private static final String BY_LINE = "--by-line";
 
   /** A key that differs; a value is null on the side that lacks the key. */
   private record KeyChange(String key, @Nullable RawJson from, @Nullable RawJson to) {}
@@ -56,8 +55,7 @@ public final class SecretDiff extends ClusterVerb {
         .with(Flag.value("N", "version to compare to, of [other-path] if given (default: the current version)", TO))
         .with(Flag.value("MOMENT",
             "compare from <path> as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
-        .with(Flag.toggle("also print the values that differ, as JSON", SHOW_VALUES))
-        .with(Flag.toggle("with --show-values, print only the changed lines of a text", BY_LINE)));
+        .with(Flag.toggle("also print the values that differ; of a text, only the changed lines", SHOW_VALUES)));
   }
 
   @Override
@@ -69,7 +67,6 @@ public final class SecretDiff extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(FolderOperations.RECURSIVE, FROM, TO, AS_OF, SHOW_VALUES);
     parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderDiff.KEYS_ONLY);
-    parsed.rejectDependentsWithout(SHOW_VALUES, BY_LINE);
     if (parsed.has(FolderOperations.RECURSIVE))
       return FolderDiff.of(parsed, console);
     List<String> paths = parsed.arguments(1, 2);
@@ -80,8 +77,6 @@ public final class SecretDiff extends ClusterVerb {
     AsOf asOf = parsed.has(AS_OF) ? ReadArguments.parseAsOf(parsed, AS_OF) : null;
     boolean comparesWithPrevious = paths.size() == 1 && !parsed.has(FROM) && asOf == null;
     Format format = Format.of(parsed);
-    if (parsed.has(BY_LINE) && format != Format.HUMAN)
-      throw CommandException.usage("JSON and YAML always have the whole values; omit " + BY_LINE + " or --format.");
     return client -> {
       SpikeClient baselineClient = asOf == null ? client : client.with(client.options().withAsOf(asOf));
       try (TypedSecret to = TypedSecret.read(client, second, toVersion);
@@ -93,7 +88,7 @@ public final class SecretDiff extends ClusterVerb {
         Fields document = new Fields().add("from", pathAndVersion(from)).add("to", pathAndVersion(to)).add("changes",
             changes.stream().map(change -> fields(change, showValues)).toList());
         new Renderer(console.out(), format, showValues ? Renderer.Style.SECRET : Renderer.Style.DEFAULT).print(document,
-            () -> print(console.out(), from, to, changes, showValues, parsed.has(BY_LINE)));
+            () -> print(console.out(), from, to, changes, showValues));
         return changes.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
       }
     };
@@ -140,13 +135,13 @@ public final class SecretDiff extends ClusterVerb {
   }
 
   private static void print(PrintStream out, TypedSecret from, TypedSecret to, List<KeyChange> changes,
-      boolean showValues, boolean byLine) {
+      boolean showValues) {
     if (changes.isEmpty())
       return;
     out.println("--- " + from.path() + " (version " + from.version() + ")");
     out.println("+++ " + to.path() + " (version " + to.version() + ")");
     for (KeyChange change : changes) {
-      List<LineDiff.ChangedLine> lines = byLine ? LineDiff.between(change.from, change.to) : List.of();
+      List<LineDiff.ChangedLine> lines = showValues ? LineDiff.between(change.from, change.to) : List.of();
       if (!lines.isEmpty()) {
         lines.forEach(line -> out
             .println((line.isAdded() ? "+ " : "- ") + change.key + ", line " + line.number() + ": " + line.text()));

@@ -17,33 +17,19 @@ import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import java.util.List;
 
-/** {@code spike secret list} and {@code find}. Names are printed page by page, however many there are. */
+/** {@code spike secret list}. Names are printed page by page, however many there are. */
 public final class SecretList extends ClusterVerb {
 
   private static final String RECURSIVE = "--recursive";
-  private static final String DELETED = "--deleted";
+  static final String DELETED = "--deleted";
 
-  private final boolean isFind;
-
-  private SecretList(boolean isFind) {
+  public SecretList() {
     super(/* write= */ false);
-    this.isFind = isFind;
-  }
-
-  public static SecretList list() {
-    return new SecretList(false);
-  }
-
-  public static SecretList find() {
-    return new SecretList(true);
   }
 
   @Override
   protected Command declareCommand() {
-    Command command = isFind
-        ? Command.named("find", "<text>", "Find secrets whose path contains the text, ignoring case.",
-            "For key names or several words, use 'spike secret search'.")
-        : SecretSearch.addTo(Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
+    Command command = SecretSearch.addTo(Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
             "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
                 + "trailing slash."
                 + "\nWith --type, --selector or --expires-within, searches recursively and prints a table."
@@ -61,32 +47,22 @@ public final class SecretList extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    if (isFind && parsed.arguments(1, Integer.MAX_VALUE).size() > 1)
-      throw CommandException.usage("'find' takes one text; for several words, use 'spike secret search'.");
-    List<String> arguments = parsed.arguments(isFind ? 1 : 0, 1);
+    List<String> arguments = parsed.arguments(0, 1);
     String argument = arguments.isEmpty() ? "" : arguments.getFirst();
-    if (isFind && argument.isEmpty())
-      throw CommandException.usage("the search text is empty; use 'spike secret list' to list all secrets.");
-    boolean recursive = isFind || arguments.isEmpty() || parsed.has(RECURSIVE);
-    String folder = isFind || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
+    boolean recursive = arguments.isEmpty() || parsed.has(RECURSIVE);
+    String folder = argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     if (SecretSearch.isRequested(parsed)) {
       parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);
       return SecretSearch.of(folder, parsed, console);
     }
-    boolean deleted = parsed.has(DELETED);
-    ListNamesRequest request = new ListNamesRequest(isFind ? "" : folder, recursive, isFind ? argument : "", deleted,
-        "", 0);
+    ListNamesRequest request = new ListNamesRequest(folder, recursive, "", parsed.has(DELETED), "", 0);
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
       if (!print(client, request, renderer, console) && arguments.isEmpty()) {
         // Report a denial, not an empty list, if the caller may not list anything.
         client.list();
       }
-      renderer.endList(() -> {
-        console.out().print("No secrets found.\n");
-        if (isFind)
-          console.notice("only paths were searched; for key names or several words, use 'spike secret search'");
-      });
+      renderer.endList(() -> console.out().print("No secrets found.\n"));
       return ExitCode.OK;
     };
   }

@@ -18,7 +18,7 @@ import io.spike.client.SpikeClient;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code spike secret search}. It is separate from {@code find}, whose results scripts expect to match by path. */
+/** {@code spike secret search}. */
 public final class SecretWordSearch extends ClusterVerb {
 
   private static final String FOLDER = "--folder";
@@ -34,7 +34,8 @@ public final class SecretWordSearch extends ClusterVerb {
             "Each word must occur in the path or in a top-level key name of the current version. Values are neither",
             "searched nor read. Covers only what you may see. Exits with 9 if a sealed or suspended tenant was skipped.",
             "\nExamples:\n  spike secret search STRIPE_SECRET_KEY\n  spike secret search prod api --folder tenants/shop")
-        .with(Flag.value("FOLDER", "search only this folder", FOLDER))));
+        .with(Flag.value("FOLDER", "search only this folder", FOLDER))
+        .with(Flag.toggle("also search the paths of deleted secrets that can be undeleted", SecretList.DELETED))));
   }
 
   @Override
@@ -49,7 +50,8 @@ public final class SecretWordSearch extends ClusterVerb {
       throw CommandException.usage("the search text is empty; use 'spike secret list' to list all secrets.");
     String prefix = parsed.has(FOLDER) ? FolderOperations.prefix(parsed.value(FOLDER, "")) : "";
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
-    return client -> search(client, ListKeysRequest.below(prefix, words), renderer, console);
+    ListKeysRequest request = new ListKeysRequest(prefix, words, "", null, parsed.has(SecretList.DELETED), "", 0);
+    return client -> search(client, request, renderer, console);
   }
 
   private static int search(SpikeClient client, ListKeysRequest first, Renderer renderer, Console console)
@@ -59,9 +61,10 @@ public final class SecretWordSearch extends ClusterVerb {
     for (ListKeysRequest request = first;;) {
       ListKeysResponse page = FolderKeys.fetchPage(client, request);
       for (ListKeysResponse.SecretKeys secret : page.secrets()) {
-        renderer.printListElement(new Fields().add("path", secret.path()).add("keys", secret.keys()),
-            () -> console.out().println(
-                "- " + secret.path() + (secret.keys().isEmpty() ? "" : " (" + String.join(", ", secret.keys()) + ")")));
+        Fields fields = new Fields().add("path", secret.path()).add("keys", secret.keys());
+        String note = secret.deleted() ? "deleted" : String.join(", ", secret.keys());
+        renderer.printListElement(first.withDeleted() ? fields.add("deleted", secret.deleted()) : fields,
+            () -> console.out().println("- " + secret.path() + (note.isEmpty() ? "" : " (" + note + ")")));
       }
       console.flush();
       skipped.addAll(page.skippedTenants());

@@ -43,7 +43,7 @@ enum StoreIsolationCheck {
   },
   /** Identities of another tenant, or of none, cannot read or change a tenant's secrets. Evaluated by the cluster. */
   FOREIGN_IDENTITY_ALLOWED("foreign-identity-allowed", "isolation", 1,
-      "find the policy with 'spike policy explain', and restrict its spiffeidPattern to the tenant") {
+      "find the policy with 'spike why SUBJECT PATH', and restrict its spiffeidPattern to the tenant") {
     @Override
     List<String> findViolations(StoreState store) {
       List<String> violations = new ArrayList<>();

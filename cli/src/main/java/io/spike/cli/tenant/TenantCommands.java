@@ -9,9 +9,9 @@ public final class TenantCommands {
 
   private TenantCommands() {}
 
-  /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .withEveryday("create", "list", "get", "update", "usage")
         .add("create", () -> TenantWrite.create())
         .add("list", () -> TenantGet.list())
         .add("get", () -> TenantGet.get())

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
 record AccessStatus(ScanContext scan) {
 
-  /** Identifies this kind of evidence in stored incidents, so it must not change. */
-  private static final String EXPIRED = "the tokens have expired";
-
   /** With more, the item advises blocking their role. */
   private static final int MAX_REVOKE_COMMANDS = 20;
 
@@ -172,7 +169,8 @@ record AccessStatus(ScanContext scan) {
         ? Long.MAX_VALUE
         : issuedUntil + Tokens.MAX_TTL.toNanos() + ScanContext.CLOCK_SKEW_NANOS;
     if (expiry < Math.min(revoked, scan.now())) {
-      return Status.resolved(name, detail, scan.evidence(EXPIRED, expiry));
+      return Status.resolved(name, detail,
+          new Evidence(Evidence.Kind.TOKENS_EXPIRED, "the tokens have expired", scan.now(), expiry, 0));
     }
     if (revoked != Long.MAX_VALUE) {
       return Status.resolved(name, detail, scan.evidence("the tokens were revoked", revoked));
@@ -219,7 +217,7 @@ record AccessStatus(ScanContext scan) {
         && IssuerScopedName.parse(item.finding.name()).flatMap(this::issuerOf).filter(issuer -> !issuer.isAppRole())
             .isPresent();
     return !acceptsEarlierJwt && evidence.endedAt() >= item.finding.last()
-        + (evidence.text().equals(EXPIRED) ? Tokens.MAX_TTL.toNanos() : 0);
+        + (evidence.kind() == Evidence.Kind.TOKENS_EXPIRED ? Tokens.MAX_TTL.toNanos() : 0);
   }
 
   /** A token keeps its type when its role changes. */

@@ -7,6 +7,7 @@ import io.spike.nexus.incident.CredentialSearch.Coverage;
 import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding.Kind;
+import io.spike.store.incident.IncidentChange.Evidence;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -90,7 +91,7 @@ final class CredentialReview {
     return secret.decision()
         .map(decision -> decision.isAccepted() || decision.entry() > absentAt || credential.isNewerThan(decision))
         .orElseGet(() -> absentAt == 0
-            || secret.evidence().filter(each -> !each.text().equals(MarkHistory.EVIDENCE)).isPresent());
+            || secret.evidence().filter(each -> each.kind() != Evidence.Kind.MARKED_NOT_SECRET).isPresent());
   }
 
   private boolean hasUnlistedValues(Item secret) {

@@ -5,7 +5,6 @@ import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.incident.ActivitySearch.Activity;
 import io.spike.nexus.inspect.exposure.Exposure;
-import io.spike.nexus.issuer.SecretIds;
 import io.spike.store.PointInTimeView;
 import io.spike.store.StoredMetadata;
 import io.spike.store.audit.AccessRecord;
@@ -17,7 +16,6 @@ import io.spike.store.incident.Finding.Kind;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.SecretIdCreation;
-import io.spike.store.metadata.StoredSecretId;
 import io.spike.store.policy.Policy;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
@@ -200,10 +198,7 @@ final class FindingCollector {
       return;
     }
     DecryptedDescriptor descriptor = names.descriptor(header.sequence());
-    String role = RecordKind.SECRET_ID_CREATOR.keyOf(descriptor.path()).map(SecretIdCreation::roleOf)
-        .or(() -> RecordKind.SECRET_IDS.keyOf(descriptor.path())
-            .filter(_ -> descriptor.reason().startsWith(SecretIds.CREATED)).map(StoredSecretId::roleOf))
-        .orElse(null);
+    String role = SecretIdCreation.findRole(descriptor.path(), descriptor.reason()).orElse(null);
     if (role == null) {
       return;
     }

@@ -109,15 +109,15 @@ final class IncidentScan {
     Opening opening = incident.opening;
     EntryNames names = scan.names();
     IncidentCounts counts = IncidentCounts.of(rows.items().values());
-    long resolved = counts.resolved() + counts.accepted();
+    boolean isClosed = incident.isClosed() && counts.resolved() + counts.accepted() == rows.items().size();
     return new Incident(incident.head() == 0 ? "" : incident.id.toString(),
         new Subjects(scan.store(), names).describe(opening),
         opening.type().name().toLowerCase(Locale.ROOT).replace('_', '-'),
         opening.since() == 0 ? null : Clocks.instant(opening.since()),
         opening.until() == 0 ? null : Clocks.instant(opening.until()),
         incident.head() == 0 ? null : names.step(incident.steps().getFirst()),
-        incident.isClosed() && resolved == rows.items().size() ? names.step(incident.closingEntry()) : null,
-        counts.exposed(), counts.replaced(), counts.unknown(), resolved, counts.accepted(), rows.countTasks());
+        isClosed ? names.step(incident.closingEntry()) : null,
+        counts.exposed(), counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(), rows.countTasks());
   }
 
   private static List<String> notes(ScanContext scan, ScanRows rows, Depth depth) {
@@ -138,7 +138,8 @@ final class IncidentScan {
     int settings = scan.values().settingMatches();
     if (settings > 0) {
       notes.add(settings + (settings == 1 ? " other secret shares" : " other secrets share")
-          + " only ordinary settings with these, such as a port; 'spike audit blast-radius --all-keys' lists them");
+          + " only ordinary settings with these, such as a port; to list them, add --all-keys to"
+          + " 'spike incident open WHO --dry-run' or 'spike audit who-read'");
     }
     return notes;
   }

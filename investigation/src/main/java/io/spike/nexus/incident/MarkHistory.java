@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 /** Finds the entries that set non-secret marks, and so their authors. Thread-safe. */
 record MarkHistory(EventStore store) {
 
-  static final String EVIDENCE = "marked as not secret";
-
   /** The present marks of a secret, or of a tenant's root. Whoever removes a mark and sets it again becomes its author. */
   Map<String, Long> entriesByName(String path) {
     int tenant = store.tenants().number(TenantPath.tenantOfPrefix(path)).orElseThrow();
@@ -36,6 +34,6 @@ record MarkHistory(EventStore store) {
   Evidence evidenceFor(String path, List<String> names, long now) {
     long entry = Stream.of(path, DerivedKey.tenantRoot(path)).map(this::entriesByName)
         .flatMapToLong(marks -> names.stream().mapToLong(name -> marks.getOrDefault(name, 0L))).max().orElse(0);
-    return new Evidence(EVIDENCE, now, 0, entry);
+    return new Evidence(Evidence.Kind.MARKED_NOT_SECRET, "marked as not secret", now, 0, entry);
   }
 }

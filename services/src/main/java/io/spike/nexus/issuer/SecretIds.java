@@ -42,8 +42,6 @@ public final class SecretIds {
   /** Vault's wording. It does not reveal which of the two is wrong. */
   public static final String INVALID = "invalid role or secret ID";
 
-  /** Starts the reason in the entry of a creation. Reports parse it, so it is part of the stored format. */
-  public static final String CREATED = "created secret ID ";
 
   private static final int MAX_PER_BUCKET = 64;
   /** Each generated secret ID falls into a random bucket, which may be full. */
@@ -115,7 +113,8 @@ public final class SecretIds {
     StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
     LogWriter.WriteAuthorizer authorizer = view -> authorizeCreation(call, role, view);
     table.recordCreator(call, role, authorizer);
-    boolean isCreated = table.change(call, role, stored.hash(), CREATED + details.accessor(), authorizer,
+    boolean isCreated = table.change(call, role, stored.hash(), "created secret ID " + details.accessor(),
+        authorizer,
         (current, bucket) -> current.role().equals(role.role()) && !current.isBlocked() && add(bucket, stored));
     return isCreated
         ? Optional.of(new CreateSecretIdResponse(settings.roleId(), secretId, describe(details), null))

@@ -148,7 +148,7 @@ public final class LogProofs {
   private static LoggedEntry requireVisible(Call call, VisibleEntries visible, AuditLogReader log, long sequence)
       throws Exception {
     LoggedEntry logged = log.entry(sequence).orElseThrow(() -> Failure.of(ErrorCode.ENTRY_REMOVED, "entry " + sequence
-        + " was removed by audit retention or the size limit; run 'spike operator log --from " + sequence
+        + " was removed by audit retention or the size limit; run 'spike audit query --entries --from " + sequence
         + "' to see which entries remain, or restore an older backup to a separate cluster"));
     if (!visible.includes(logged)) {
       call.permissions().deny("entry " + sequence + " is outside of the caller's scope");

@@ -50,9 +50,19 @@ public sealed interface IncidentChange {
   /**
    * Why an item needs no decision.
    *
-   * @param text contains no name
+   * @param text for people; contains no name
    * @param endedAt when the credential permanently stopped working; 0 if the evidence holds only while the state lasts
    * @param entry the entry that shows it; 0 for none
    */
-  record Evidence(String text, long time, long endedAt, long entry) {}
+  record Evidence(Kind kind, String text, long time, long endedAt, long entry) {
+
+    /** The kinds of evidence that a scan treats differently. */
+    public enum Kind {
+      TOKENS_EXPIRED, MARKED_NOT_SECRET, OTHER
+    }
+
+    public Evidence(String text, long time, long endedAt, long entry) {
+      this(Kind.OTHER, text, time, endedAt, entry);
+    }
+  }
 }

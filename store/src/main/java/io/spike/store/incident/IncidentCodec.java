@@ -15,6 +15,11 @@ import java.util.Map;
 /** Converts an {@link IncidentChange} to and from the content of its entry. */
 public final class IncidentCodec {
 
+  /** The format has no field for the kind of evidence: these texts encode it, and so must never change. */
+  private static final Map<Evidence.Kind, String> KIND_TEXTS = Map.of(
+      Evidence.Kind.TOKENS_EXPIRED, "the tokens have expired",
+      Evidence.Kind.MARKED_NOT_SECRET, "marked as not secret");
+
   private IncidentCodec() {}
 
   public static byte[] encode(IncidentChange change) {
@@ -28,7 +33,8 @@ public final class IncidentCodec {
       case Findings findings -> {
         IncidentEntry.Findings.Builder found = out.getFindingsBuilder().addAllReopened(findings.reopened());
         findings.added().forEach(each -> found.addAdded(encode(each)));
-        findings.evidence().forEach((item, each) -> found.addEvidenceBuilder().setItem(item).setText(each.text())
+        findings.evidence().forEach((item, each) -> found.addEvidenceBuilder().setItem(item)
+            .setText(KIND_TEXTS.getOrDefault(each.kind(), each.text()))
             .setTime(each.time()).setEnded(each.endedAt()).setEntry(each.entry()));
       }
       case Decision decision ->
@@ -63,7 +69,7 @@ public final class IncidentCodec {
       case FINDINGS -> {
         Map<Long, Evidence> evidence = new LinkedHashMap<>();
         in.getFindings().getEvidenceList().forEach(each -> evidence.put(each.getItem(),
-            new Evidence(each.getText(), each.getTime(), each.getEnded(), each.getEntry())));
+            new Evidence(kindOf(each.getText()), each.getText(), each.getTime(), each.getEnded(), each.getEntry())));
         yield new Findings(in.getFindings().getAddedList().stream().map(IncidentCodec::decode).toList(),
             List.copyOf(in.getFindings().getReopenedList()), evidence);
       }
@@ -72,6 +78,11 @@ public final class IncidentCodec {
       case CLOSING -> new Closing();
       case CHANGE_NOT_SET -> throw new IOException("the entry has no change");
     };
+  }
+
+  private static Evidence.Kind kindOf(String text) {
+    return KIND_TEXTS.keySet().stream().filter(kind -> text.equals(KIND_TEXTS.get(kind))).findFirst()
+        .orElse(Evidence.Kind.OTHER);
   }
 
   private static Finding decode(IncidentEntry.Finding in) {

@@ -2,6 +2,7 @@ package io.spike.store.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.incident.IncidentChange.Evidence;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,6 +14,22 @@ class IncidentCodecTest {
   private static void assertStoredAs(IncidentChange change, String hex) throws IOException {
     assertThat(HexFormat.of().formatHex(IncidentCodec.encode(change))).isEqualTo(hex);
     assertThat(IncidentCodec.decode(HexFormat.of().parseHex(hex))).usingRecursiveComparison().isEqualTo(change);
+  }
+
+  @Test
+  void storedTextDecidesKindOfEvidence() throws IOException {
+    for (var kind : Map.of(Evidence.Kind.TOKENS_EXPIRED, "the tokens have expired", Evidence.Kind.MARKED_NOT_SECRET,
+        "marked as not secret").entrySet()) {
+      byte[] released = encodeFindings(new Evidence(kind.getValue(), 1, 2, 3));
+
+      assertThat(((IncidentChange.Findings) IncidentCodec.decode(released)).evidence().values())
+          .extracting(Evidence::kind).containsExactly(kind.getKey());
+      assertThat(encodeFindings(new Evidence(kind.getKey(), "reworded", 1, 2, 3))).isEqualTo(released);
+    }
+  }
+
+  private static byte[] encodeFindings(Evidence evidence) {
+    return IncidentCodec.encode(new IncidentChange.Findings(List.of(), List.of(), Map.of(1L, evidence)));
   }
 
   @Test

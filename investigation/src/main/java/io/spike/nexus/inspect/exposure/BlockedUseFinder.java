@@ -94,7 +94,7 @@ final class BlockedUseFinder {
     return gapIds.isEmpty()
         ? gaps
         : Stream.concat(gaps.stream(), Stream.of(new AuditGap(AuditGap.SHARED_IDENTITY, "",
-            "a login that is blocked or has lost its role may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each such login",
+            "a login that is blocked or has lost its role may have shared a SPIFFE ID that has too many records to search; run 'spike incident open --dry-run' for each such login",
             List.copyOf(gapIds))))
             .toList();
   }

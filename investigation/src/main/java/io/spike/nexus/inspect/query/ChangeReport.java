@@ -209,7 +209,7 @@ public final class ChangeReport {
                 logEntry)));
       } else if (coverage.gapIfUnavailable(header.tenant()).isEmpty()) {
         gaps.add(new AuditGap(AuditGap.RECORDS_MISSING, tenant,
-            "some changes cannot be read; 'spike operator log --kind NoteWritten' lists their entries"));
+            "some changes cannot be read; 'spike audit query --kind NoteWritten' lists their entries"));
       }
     }
 
