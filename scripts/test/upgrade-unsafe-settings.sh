@@ -49,7 +49,7 @@ print(re.search(sys.argv[3], text)[1])' "$work/findings" "$1" "$2")
 }
 
 follow_upgrade_steps() {
-  local meant='probably meant: (.*)'
+  local meant='probably meant, run:\n *(.*)'
   check_intended_access
   expect good as $web "$new" secret get shop/undone password
   refused 10 "$new" status --check
@@ -57,7 +57,7 @@ follow_upgrade_steps() {
   refused 10 "$new" operator upgrade finalize --yes
 
   "$new" operator upgrade check -f json > "$work/findings" || [ $? = 10 ]
-  repair shop/undone "'(spike secret rollback [^']*)'"
+  repair shop/undone '(spike secret rollback .*)'
   repair glob "$meant"
   repair exclusion "$meant"
   repair tenant-glob "$meant" $tenant_pilot

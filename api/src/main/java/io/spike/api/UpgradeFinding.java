@@ -6,7 +6,7 @@ package io.spike.api;
  * @param rule the check that found it, such as {@code policy-outside-scope}; {@code not-checked} if checks could not run
  * @param tenant empty for the system tenant and for nodes
  * @param name the policy, issuer, secret or node; empty for a whole tenant
- * @param text the cause and the next step
+ * @param text the cause and the next step; can have several lines
  * @param holds whether it is an unsafe system setting, which keeps the feature level from rising
  */
 @Json

@@ -140,6 +140,30 @@ class CliContextsTest {
   }
 
   @Test
+  void contextVariableAndAddressOfAnotherClusterAreRefused() {
+    login(nexus, "");
+    shell.environment.putAll(Map.of("SPIKE_ADDR", other.address().toString(), "SPIKE_CA_BUNDLE", "ca.pem",
+        "SPIKE_TOKEN", "t", "SPIKE_CONTEXT", "default"));
+    Result refused = shell.run("secret put db password=real");
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains("unset SPIKE_CONTEXT", "unset SPIKE_ADDR, SPIKE_TOKEN, SPIKE_CA_BUNDLE");
+    assertThat(other.requests).isEmpty();
+
+    shell.environment.put("SPIKE_ADDR", nexus.address().toString());
+    assertThat(receiver("whoami")).isSameAs(nexus);
+    shell.environment.put("SPIKE_CONTEXT", "nosuch");
+    assertThat(shell.run("whoami").err()).contains("no context 'nosuch'");
+  }
+
+  @Test
+  void contextListSaysThatEnvironmentOverridesCurrentContext() {
+    login(nexus, "");
+    assertThat(shell.run("context list").err()).isEmpty();
+    shell.environment.put("SPIKE_ADDR", other.address().toString());
+    assertThat(shell.run("context list").err()).contains("unset SPIKE_ADDR");
+  }
+
+  @Test
   void currentContextBesideDevClusterIsRefused() throws IOException {
     login(nexus, "");
     Path control = home.resolve("c.sock");

@@ -42,6 +42,25 @@ class KeyUseReportsIT {
   }
 
   @Test
+  void whoReadGivesNoAllClearForUnknownPath(RealNexus nexus) {
+    String db = "tenants/mistyped/shop/db";
+    nexus.run("tenant create mistyped", "secret put " + db + " k=v");
+    for (String path : List.of(db + "/", "/shop/db", db + "b", "tenants/mistyped/shop/", "tenants/mistyped/shop/*",
+        "tenants/mistypedd/shop/db", "spike/system/transit/decrypt/mistyped")) {
+      Shell.Result result = nexus.shell().run("audit who-read " + path);
+      assertThat(result.exitCode()).as(path).isEqualTo(ExitCode.INCOMPLETE);
+      assertThat(result.err()).as(path).contains("check its spelling");
+    }
+    Shell outsider = nexus.shell("spike/pilot/scope/tenants/mistyped/blog");
+    for (String path : List.of(db, db + "b")) {
+      assertThat(outsider.run("audit who-read " + path).exitCode()).isEqualTo(ExitCode.DENIED);
+    }
+    String report = "audit who-read --no-copies " + db;
+    nexus.run(report, "secret get " + db, "secret delete " + db, report, "secret destroy " + db + " --all --yes");
+    assertThat(nexus.run(report).out()).contains("superuser");
+  }
+
+  @Test
   void whoReadListsDecryptions(RealNexus nexus) {
     nexus.callVault("POST", "transit/keys/who-read", "{}");
     String ciphertext = nexus.sendVault("POST", "transit/encrypt/who-read", "{'plaintext':'YQ=='}", "").body()
@@ -54,7 +73,7 @@ class KeyUseReportsIT {
     nexus.sendVault("POST", "transit/decrypt/who-read",
         "{'batch_input':[{'ciphertext':'" + ciphertext + "'},{'ciphertext':'invalid'}]}", "");
     assertThat(nexus.run(report).out()).contains("role/superuser").containsPattern("\"count\": ?2");
-    assertThat(nexus.run("audit who-read transit/decrypt/who-read").err())
+    assertThat(nexus.shell().run("audit who-read transit/decrypt/who-read").err())
         .contains("spike/system/transit/decrypt/who-read");
   }
 
@@ -74,7 +93,8 @@ class KeyUseReportsIT {
       assertThat(viewer.run(report).out()).contains("scope/tenants/cipher-a").doesNotContain("cipher-b");
     }
     assertThat(nexus.shell("spike/pilot/scope/tenants/cipher-b").run(report).exitCode()).isEqualTo(ExitCode.DENIED);
-    assertThat(nexus.run("audit who-read tenants/no-cipher/spike/system/cipher/exec").out()).doesNotContain("pilot");
+    assertThat(nexus.shell().run("audit who-read tenants/no-cipher/spike/system/cipher/exec").exitCode())
+        .isEqualTo(ExitCode.INCOMPLETE);
   }
 
   @Test

@@ -116,9 +116,12 @@ class PolicyPatternsIT {
       run(nexus.shell(), 1, web + "read,write --path-pattern shop/*");
       nexus.run(web + "read --path-pattern shop/*", web + "read --path-pattern ^shop.*$");
 
-      String findings = nexus.shell().run("operator upgrade check -f json").out().replace("\\\\", "\\");
-      assertThat(findings).contains("policy-unsafe-pattern", "policy-writes-policies");
-      repair(nexus.shell(), findings, "web", 0);
+      String findings = nexus.shell().run("operator upgrade check").out();
+      String review = "audit query --policy job --operation policy --limit 0";
+      assertThat(findings).doesNotContain("\\n").contains("policy-unsafe-pattern", "policy-writes-policies",
+          "\n\nThese checks hold", " spike " + review + "\n");
+      assertThat(nexus.run(review).out()).containsPattern("policy put .*new").doesNotContain("superuser");
+      repair(nexus.shell(), findings, "web", 1);
       repair(nexus.shell(), findings, "admin", 0);
       nexus.run("operator upgrade finalize --force --yes");
 
@@ -139,7 +142,7 @@ class PolicyPatternsIT {
         run(outsider, 3, repairCommand(findings, "dev", 0));
         run(outsider, 4, "policy get dev");
       }
-      repair(nexus.shell(PILOT + "acme"), findings, "dev", 1);
+      repair(nexus.shell(PILOT + "acme"), findings, "dev", 0);
       run(nexus.shell("dev"), 3, "secret get tenants/acme/prod/db");
       run(nexus.shell(PILOT + "acme"), 0, NEW_POLICY);
       nexus.run("operator upgrade check", "policy lint --risky");
@@ -162,8 +165,7 @@ class PolicyPatternsIT {
   }
 
   private static String repairCommand(String findings, String policy, int choice) {
-    Matcher commands = Pattern.compile("spike (policy apply --name " + policy + " .*?--permissions [a-z,]+( --yes)?)")
-        .matcher(findings);
+    Matcher commands = Pattern.compile("(?m)^ +spike (policy apply --name " + policy + " .*)$").matcher(findings);
     return commands.results().toList().get(choice).group(1).replace("'", "");
   }
 }

@@ -193,6 +193,17 @@ class SecretMistakesIT {
   }
 
   @Test
+  void listingUnknownTenantFails(RealNexus nexus) {
+    nexus.run("tenant create listed", "secret list tenants/listed/");
+    for (String arguments : List.of("/", "", "/app -r -f json", " -l app=shop")) {
+      assertThat(fail(nexus, ExitCode.NOT_FOUND, "secret list tenants/listedd" + arguments)).contains("no such tenant");
+    }
+    for (Shell outsider : List.of(nexus.shell("web"), nexus.shell("spike/pilot/scope/tenants/other"))) {
+      assertThat(outsider.run("secret list tenants/listedd/")).isEqualTo(outsider.run("secret list tenants/listed/"));
+    }
+  }
+
+  @Test
   void tenantRestoreDoesNotPublishRetiredVersion(RealNexus nexus) {
     String path = "tenants/retiring/db";
     nexus.run("tenant create retiring", "secret put " + path + " k=leaked", "secret put " + path + " k=new",

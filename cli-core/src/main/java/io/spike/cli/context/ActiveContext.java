@@ -15,13 +15,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The context (named connection settings, as in kubectl) that a command uses. It is applied by turning its settings
  * into the equivalent environment variables. In order of precedence: {@code --addr}, the context named by
- * {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, the current context. Beside a
- * running development cluster, the current context is refused, because the user could mean either.
+ * {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, the current context. Two cases are
+ * refused, because the user could mean either cluster: the current context beside a running development cluster, and
+ * {@code SPIKE_CONTEXT} beside another cluster's address in the environment.
  *
  * @param context null if no context applies
  * @param console has the resulting environment, which is not for child processes
@@ -54,6 +56,8 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
   public static ActiveContext of(Console console, String contextFlag, List<String> addresses) throws CommandException {
     if (!contextFlag.isEmpty())
       return overridingEnvironment(ConfigFile.read(console).require(contextFlag).validated(), console);
+    if (addresses.isEmpty())
+      requireOneCluster(console);
     boolean hasCredential = !definedVariables(console, CREDENTIALS).isEmpty();
     boolean needsBundle = !console.variable(TOKEN).isEmpty() && definedVariables(console, AUTHORITIES).isEmpty();
     if (hasCredential && !needsBundle && !(addresses.isEmpty() && definedVariables(console, ADDRESSES).isEmpty()))
@@ -67,6 +71,22 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
           + "in this directory; pass --context " + name + ", or select the development cluster with: "
           + "eval \"$(spike dev env)\"");
     return applyAsDefaults(config.require(name).validated(), console);
+  }
+
+  private static void requireOneCluster(Console console) throws CommandException {
+    String name = console.variable(CONTEXT_VARIABLE);
+    List<String> variables = definedVariables(console, ADDRESSES);
+    if (name.isEmpty() || variables.isEmpty())
+      return;
+    String address = variables.getFirst();
+    if (ConfigFile.read(console).require(name)
+        .hasAddresses(Stream.of(console.variable(address).split(",", -1)).map(String::strip).toList()))
+      return;
+    variables.addAll(definedVariables(console, CREDENTIALS));
+    variables.addAll(definedVariables(console, AUTHORITIES));
+    throw CommandException.usage(CONTEXT_VARIABLE + " selects the context '" + name + "', but " + address
+        + " has an address that is not in it. To use the context, pass --context " + name + " or unset "
+        + String.join(", ", variables) + "; to use the address, unset " + CONTEXT_VARIABLE + ".");
   }
 
   /** Applies {@code context} in place of the environment's address, credential and trust settings. */
@@ -168,8 +188,8 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       variables.add(CONTEXT_VARIABLE);
     String advice = "pass --context " + context.name();
     if (!variables.isEmpty()) {
-      console.notice("the environment takes precedence over this context; unset " + String.join(", ", variables)
-          + ", or " + advice);
+      console.notice("the environment takes precedence over context '" + context.name() + "'; unset "
+          + String.join(", ", variables) + ", or " + advice);
     } else if (!isSelected) {
       console.notice("to use this context, run 'spike context use " + context.name() + "' or " + advice);
     }

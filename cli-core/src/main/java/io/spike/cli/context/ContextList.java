@@ -37,6 +37,10 @@ final class ContextList implements Verb {
         .print(documents.isEmpty()
             ? "No contexts. Create one with 'spike login' or 'spike context set'.\n"
             : table.toString()));
+    for (Context context : config.contexts()) {
+      if (context.name().equals(config.selectedName("", console)))
+        ActiveContext.warnIfUnused(context, console);
+    }
     return ExitCode.OK;
   }
 

@@ -63,7 +63,7 @@ record DebtFilter(List<String> paths, String actor, String login) {
     List<String> unknown = paths.stream()
         .filter(path -> debt.stream().noneMatch(use -> isWithin(use.path(), path)) && !exists(client, path)).toList();
     if (!unknown.isEmpty())
-      gaps.accept(new AuditGap("path_unknown", "", "no secret that you can list is at or under "
+      gaps.accept(new AuditGap(AuditGap.PATH_UNKNOWN, "", "no secret that you can list is at or under "
           + String.join(", ", unknown) + "; check the spelling of " + PATH));
   }
 

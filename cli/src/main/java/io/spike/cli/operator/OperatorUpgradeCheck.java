@@ -15,7 +15,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
-import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -94,11 +93,14 @@ final class OperatorUpgradeCheck extends ClusterVerb {
       out.println("No policy, issuer or node needs attention.");
       return;
     }
-    Table table = new Table("CHECK", "TENANT", "NAME", "PROBLEM");
-    findings.forEach(finding -> table.row(finding.rule(), finding.tenant(), finding.name(), finding.text()));
-    table.print(out);
+    for (UpgradeFinding finding : findings) {
+      out.println(finding.rule() + (finding.name().isEmpty() ? "" : ": " + finding.name())
+          + (finding.tenant().isEmpty() ? "" : " in tenant " + finding.tenant()));
+      finding.text().lines().forEach(line -> out.println("  " + line));
+      out.println();
+    }
     if (findings.stream().anyMatch(UpgradeFinding::holds))
-      out.println("\nThese checks hold an upgrade until you repair what they found: " + findings.stream()
+      out.println("These checks hold an upgrade until you repair what they found: " + findings.stream()
           .filter(UpgradeFinding::holds).map(UpgradeFinding::rule).distinct().collect(Collectors.joining(", ")));
   }
 }

@@ -15,6 +15,7 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import java.util.List;
 
 /** {@code spike secret list}. Names are printed page by page, however many there are. */
@@ -58,13 +59,33 @@ public final class SecretList extends ClusterVerb {
     ListNamesRequest request = new ListNamesRequest(folder, recursive, "", parsed.has(DELETED), "", 0);
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
-      if (!print(client, request, renderer, console) && arguments.isEmpty()) {
+      if (!print(client, request, renderer, console)) {
         // Report a denial, not an empty list, if the caller may not list anything.
-        client.list();
+        if (arguments.isEmpty())
+          client.list();
+        requireTenant(client, request.prefix());
       }
       renderer.endList(() -> console.out().print("No secrets found.\n"));
       return ExitCode.OK;
     };
+  }
+
+  /** Fails if an empty folder's tenant does not exist. Asks only for a caller who may know, which avoids a denial. */
+  static void requireTenant(SpikeClient client, String folder) throws CommandException {
+    if (!folder.matches("tenants/[^/]+/.*"))
+      return;
+    String tenant = folder.split("/", 3)[1];
+    SpikeClient now = client.with(client.options().withAsOf(null));
+    List<String> roles = now.whoAmI().roles();
+    try {
+      if (roles.contains("superuser") || roles.contains("scope tenants/" + tenant))
+        now.tenants().get(tenant);
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.NOT_FOUND)
+        throw e;
+      throw new CommandException(ExitCode.NOT_FOUND,
+          "There is no such tenant; check the name '" + tenant + "' against 'spike tenant list'.");
+    }
   }
 
   /** Whether any name was printed. */

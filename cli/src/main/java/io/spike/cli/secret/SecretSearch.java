@@ -79,6 +79,8 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
         break;
       request = request.next(page);
     }
+    if (!foundAny)
+      SecretList.requireTenant(client, folder);
     if (foundAny && format == Format.HUMAN)
       table.print(console.out());
     renderer.endList(() -> console.out().print("No secrets found.\n"));

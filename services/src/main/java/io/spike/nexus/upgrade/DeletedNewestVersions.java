@@ -70,8 +70,8 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
     String word = ShellWord.of(path);
     findings.accept(new UpgradeFinding(RULE, name, path, "version " + secret.highest()
         + " is deleted, so once the upgrade is finalized, only Go SPIKE's clients get version " + secret.current()
-        + "; to serve it to all, run 'spike secret rollback " + word + " -v " + secret.current()
-        + "'; to keep the secret deleted, run 'spike secret delete " + word + " --all'"));
+        + "." + PolicyPatternChecks.step("To serve it to all", "spike secret rollback " + word + " -v " + secret.current())
+        + PolicyPatternChecks.step("To keep the secret deleted", "spike secret delete " + word + " --all")));
   }
 
   private static String manualSearch(String root) {

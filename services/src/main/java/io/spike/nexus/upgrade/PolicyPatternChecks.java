@@ -1,5 +1,6 @@
 package io.spike.nexus.upgrade;
 
+import io.spike.api.Printable;
 import io.spike.api.ShellWord;
 import io.spike.api.UpgradeFinding;
 import io.spike.store.policy.ActivePolicy;
@@ -34,24 +35,38 @@ record PolicyPatternChecks(String tenant, Consumer<UpgradeFinding> findings) {
     List<PatternMistake> mistakes = policy.mistakes(tenant);
     PolicyText narrow = PolicyRepair.narrow(tenant, policy.text());
     PolicyText explicit = PolicyRepair.explicit(tenant, policy.text());
-    if (tenant.isEmpty() && policy.writesPoliciesByWildcard()) {
+    boolean writesPolicies = tenant.isEmpty() && policy.writesPoliciesByWildcard();
+    if (writesPolicies) {
       explicit = PolicyRepair.withPolicyWrites(explicit);
     }
     findings.accept(new UpgradeFinding("policy-unsafe-pattern", tenant, policy.name(),
-        mistakes.stream().map(each -> each.cause() + ": " + each.example()).collect(Collectors.joining("; "))
+        mistakes.stream().map(each -> Printable.line(each.cause() + ": " + each.example() + "."))
+            .collect(Collectors.joining("\n"))
             + (tenant.isEmpty()
                 ? ""
-                : ". Until the tenant's pilot repairs it, the finalized cluster accepts no new policy in this tenant")
-            + ". To keep its access as it is, run: " + command(policy, explicit)
-            + (narrow.equals(explicit) ? "" : "  # or, for what was probably meant: " + command(policy, narrow))));
+                : "\nUntil the tenant's pilot repairs it, the finalized cluster accepts no new policy in this tenant.")
+            + (narrow.equals(explicit) ? "" : step("For what was probably meant", command(policy, narrow)))
+            + step("To keep its access as it is", command(policy, explicit))
+            + (writesPolicies ? reviewStep(policy) : "")));
   }
 
   private void reportWildcard(ActivePolicy policy) {
     findings.accept(new UpgradeFinding("policy-writes-policies", tenant, policy.name(),
-        "its wildcard lets its holders write policies, which ends when the upgrade is finalized. If they must not, run "
-            + "'spike operator upgrade finalize --force' once nothing else is listed"
-            + ". To let them write " + ReservedPaths.ACL + ", and so give themselves any access, run: "
-            + command(policy, PolicyRepair.withPolicyWrites(policy.text()))));
+        "its wildcard lets its holders write policies, which ends when the upgrade is finalized." + reviewStep(policy)
+            + step("If they must not write policies, then once nothing else is listed",
+                "spike operator upgrade finalize --force")
+            + step("To let them write " + ReservedPaths.ACL + ", and so give themselves any access",
+                command(policy, PolicyRepair.withPolicyWrites(policy.text())))));
+  }
+
+  private static String reviewStep(ActivePolicy policy) {
+    return step("To review the policies that its holders have written, which stay in force",
+        "spike audit query --policy " + ShellWord.of(policy.name()) + " --operation policy --limit 0");
+  }
+
+  /** Puts a command on its own line, so that copying the line runs nothing else. */
+  static String step(String purpose, String command) {
+    return "\n" + purpose + ", run:\n  " + Printable.line(command);
   }
 
   /** Names the tenant, because a superuser would otherwise store a system policy. */

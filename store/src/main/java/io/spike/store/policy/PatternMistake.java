@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import com.google.re2j.Pattern;
 import io.spike.store.policy.PatternSpelling.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +26,17 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
   /** @param tenant the policy's own; empty for the system tenant */
   public static List<PatternMistake> findAll(String tenant, PolicyText text) {
     List<PatternMistake> found = new ArrayList<>();
-    findLooseId(text).ifPresent(loose -> found
-        .add(of(loose, ID_FIELD, example("", loose, "/web"),
-            new PatternSpelling(text.spiffeIdPattern(), Use.ID, false, ""))));
-    findLoosePath(tenant, text)
-        .ifPresent(loose -> found.add(of(loose, PATH_FIELD, example(rootOfExample(tenant, text, loose), loose, "/db"),
-            new PatternSpelling(text.pathPattern(), isFullInTenant(tenant, text) ? Use.FULL_PATH_IN_TENANT : Use.PATH,
-                CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern()), tenant))));
+    findLooseId(text).ifPresent(loose -> {
+      PatternSpelling spelling = new PatternSpelling(text.spiffeIdPattern(), Use.ID, false, "");
+      found.add(of(loose, ID_FIELD, example("", loose, "/web", spelling.narrow()), spelling));
+    });
+    findLoosePath(tenant, text).ifPresent(loose -> {
+      PatternSpelling spelling = new PatternSpelling(text.pathPattern(),
+          isFullInTenant(tenant, text) ? Use.FULL_PATH_IN_TENANT : Use.PATH,
+          CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern()), tenant);
+      found.add(of(loose, PATH_FIELD, example(rootOfExample(tenant, text, loose), loose, "/db",
+          CallerSegments.widen(text.spiffeIdPattern(), spelling.narrow())), spelling));
+    });
     text.excludePatterns().forEach(exclusion -> findGlob(tenant, text, exclusion)
         .or(() -> findIneffective(tenant, text, exclusion)).ifPresent(found::add));
     return found;
@@ -94,10 +99,15 @@ public record PatternMistake(PolicyLint.Rule rule, String field, String pattern,
     }, example, spelling.narrow(), spelling.explicit());
   }
 
-  private static String example(String root, LoosePattern loose, String child) {
-    return loose.unintended().isEmpty()
-        ? loose.isLiteral() ? "it does not match " + root + loose.stem() + child : "the * matches no other text"
-        : "it also matches " + root + loose.unintended();
+  /** Names nothing that the {@code narrow} spelling matches too, because that would not repair the example. */
+  private static String example(String root, LoosePattern loose, String child, String narrow) {
+    if (loose.unintended().isEmpty()) {
+      return loose.isLiteral() ? "it does not match " + root + loose.stem() + child : "the * matches no other text";
+    }
+    boolean isStillMatched = PolicyPattern.validationError(PATH_FIELD, narrow, Integer.MAX_VALUE) == null
+        && Stream.of(loose.unintended(), root + loose.unintended())
+            .anyMatch(name -> Pattern.compile(narrow).matcher(name).find());
+    return isStillMatched ? "it does not show which names it matches" : "it also matches " + root + loose.unintended();
   }
 
   /** An exclusion that matches too much grants nothing, so of the loose patterns only a glob is a mistake there. */

@@ -4,6 +4,8 @@ import io.spike.store.policy.PatternSource.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Rewrites a {@link LoosePattern} so that it shows what it matches.
@@ -16,6 +18,7 @@ record PatternSpelling(String pattern, Use use, boolean hasReferences, String te
   /** Any text, written so that it shows that a name can continue. */
   private static final String REST_OF_NAME = "[^/]*(/.*)?";
   private static final String CHILDREN = "(/.*)?";
+  private static final Pattern TRUST_DOMAIN = Pattern.compile("spiffe:(\\\\?/){2}[^/\\[]+");
 
   enum Use {
     PATH,
@@ -45,11 +48,11 @@ record PatternSpelling(String pattern, Use use, boolean hasReferences, String te
 
   /** The pattern that its author probably meant. */
   String narrow() {
-    return rewrite(alternative -> {
-      List<Element> elements = replaceGlobs(alternative, true);
+    String narrow = rewrite(alternative -> {
       if (use == Use.EXCLUSION) {
-        return elements;
+        return replaceGlobs(alternative, true);
       }
+      List<Element> elements = replaceGlobs(withoutFinalStar(alternative), true);
       String rest = !elements.isEmpty() && elements.getLast().isSlash() ? ".*" : use == Use.ID ? "" : CHILDREN;
       // Anchored as it is, a relative alternative would match no full path.
       boolean isRelative = use == Use.FULL_PATH_IN_TENANT
@@ -57,6 +60,24 @@ record PatternSpelling(String pattern, Use use, boolean hasReferences, String te
       return anchorStart(replaceFinalWildcard(anchorEnd(elements, rest), true, false),
           isRelative ? "^tenants/" + Literals.quote(tenant) + "/" : "^");
     });
+    return use == Use.ID ? escapeTrustDomain(narrow) : narrow;
+  }
+
+  /** Escapes the dots between the labels of an ID pattern's trust domain. In quoted text, they are already literal. */
+  static String escapeTrustDomain(String idPattern) {
+    return idPattern.contains("\\Q")
+        ? idPattern
+        : TRUST_DOMAIN.matcher(idPattern).replaceAll(
+            domain -> Matcher.quoteReplacement(domain.group().replaceAll("(?<=[\\w)])\\.(?=[\\w(])", "\\\\.")));
+  }
+
+  /** Reads {@code db*} as the name {@code db}, as it does {@code db.*}. */
+  private static List<Element> withoutFinalStar(List<Element> alternative) {
+    List<Element> elements = new ArrayList<>(alternative);
+    if (!elements.isEmpty() && isGlob(elements.getLast()) && canEndName(Element.of(elements.getLast().text()))) {
+      elements.add(Element.of(elements.removeLast().text()));
+    }
+    return elements;
   }
 
   private String rewrite(UnaryOperator<List<Element>> alternative) {

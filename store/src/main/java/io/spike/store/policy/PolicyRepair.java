@@ -15,7 +15,13 @@ public final class PolicyRepair {
 
   /** The policy that its author probably meant. */
   public static PolicyText narrow(String tenant, PolicyText text) {
-    return replace(tenant, text, mistake -> mistake.narrow().isEmpty() ? mistake.explicit() : mistake.narrow());
+    PolicyText narrow = replace(tenant, text,
+        mistake -> mistake.narrow().isEmpty() ? mistake.explicit() : mistake.narrow());
+    // If it is unclear what was meant, escaped dots must not make the same access look like a repair.
+    return text.isForGroup() || narrow.equals(explicit(tenant, text))
+        ? narrow
+        : new PolicyText(PatternSpelling.escapeTrustDomain(narrow.spiffeIdPattern()), narrow.pathPattern(),
+            narrow.permissions(), narrow.form(), narrow.excludePatterns());
   }
 
   /** The policy with an alternative that spells out the path for writing policies. */

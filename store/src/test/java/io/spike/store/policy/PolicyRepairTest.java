@@ -25,6 +25,7 @@ class PolicyRepairTest {
       '';   shop/*;                  ^shop/.*$;                  ^.*shop[^/]*(/.*)?$
       '';   ^shop/*/db$;             ^shop/[^/]+/db$;            ^shop[/]*/db$
       '';   ^shop/db-*$;             ^shop/db-[^/]*$;            ^shop/db[-]*$
+      '';   ^shop/db*;               ^shop/db(/.*)?$;            ^shop/d[^/]*(/.*)?$
       '';   ^shop/?.*$;              ^shop(/.*)?$;               ^shop/?[^/]*(/.*)?$
       '';   ^shop(/.*)?;             ^shop(/.*)?$;               ^shop(/.*)?[^/]*(/.*)?$
       '';   ^shop/[^/]+;             ^shop/[^/]+(/.*)?$;         ^shop/[^/]+[^/]*(/.*)?$
@@ -44,7 +45,7 @@ class PolicyRepairTest {
   }
 
   @Test
-  void explicitSpellingMatchesTheSamePathsWithoutMistakes() {
+  void explicitSpellingMatchesTheSamePathsAndNarrowOneNotTheExample() {
     Random random = new Random(1);
     for (int i = 0; i < 1500; i++) {
       String path = (random.nextBoolean() ? "^" : "")
@@ -55,7 +56,21 @@ class PolicyRepairTest {
       assertThat(PatternMistake.findAll("", explicit)).as(description).isEmpty();
       assertThat(PathSearch.exists(List.of(path), List.of(explicit.pathPattern()))).as(description).isFalse();
       assertThat(PathSearch.exists(List.of(explicit.pathPattern()), List.of(path))).as(description).isFalse();
+      for (PatternMistake mistake : PatternMistake.findAll("", text("", path))) {
+        if (mistake.example().startsWith("it also matches ")) {
+          assertThat(mistake.example().substring("it also matches ".length())).as(mistake.describe())
+              .doesNotContainPattern(mistake.narrow());
+        }
+      }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"spiffe://a.b.c/web, ^db$", "^spiffe://a.b\\.c/web$, ^db"})
+  void narrowSpellingEscapesTheTrustDomain(String id, String path) {
+    PolicyText stored = new PolicyText(id, path, List.of(Permission.READ), PatternForm.FULL);
+    assertThat(PolicyRepair.narrow("", stored).spiffeIdPattern()).isEqualTo("^spiffe://a\\.b\\.c/web$");
+    assertThat(PolicyRepair.explicit("", stored).spiffeIdPattern()).contains("//a.b");
   }
 
   @Test

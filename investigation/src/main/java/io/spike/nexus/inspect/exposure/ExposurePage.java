@@ -30,6 +30,7 @@ import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -137,6 +138,19 @@ final class ExposurePage {
     }
     return store.tenants().number(cipher.get().tenant()).filter(number -> tenant == null || tenant.equals(number))
         .map(number -> requestedRecords().inTenant(number).onPath(ReservedPaths.CIPHER));
+  }
+
+  /** Whether the requested path has no key and never had a secret. A tenant without its keys has a gap of its own. */
+  boolean isPathUnknown() {
+    TenantPath at = TenantPath.find(request.path()).orElse(null);
+    Integer owner = at == null ? null : store.tenants().number(at.tenant()).orElse(null);
+    if (at == null || owner == null) {
+      return true;
+    }
+    return store.keys().isTenantLoaded(owner) && secrets.find(request.path()).isEmpty()
+        && indexReader.usesOf(request.path()).isEmpty() && !at.path().equals(ReservedPaths.CIPHER)
+        && TransitAction.ofPath(at.path()).flatMap(action -> action.keyOf(at.path()))
+            .filter(key -> store.transitKeys().names(owner).contains(key)).isEmpty();
   }
 
   boolean isByRequestedActor(SecretUseSummary use) {

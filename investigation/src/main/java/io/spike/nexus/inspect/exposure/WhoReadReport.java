@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.AuditGap;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.TransitPaths;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Lists who read, wrote or exported one secret, or used the key at its path. For one page; not thread-safe. */
 final class WhoReadReport {
@@ -26,8 +28,20 @@ final class WhoReadReport {
     this.request = page.request;
   }
 
-  /** A secret can have the same path as a key's action, so the key's users follow the secret's. */
+  /** Reports an unknown path as a gap, so that a typing error does not look like a secret that nobody read. */
   SecretUsesAnswer find() throws Failure {
+    SecretUsesAnswer found = findUses();
+    if (!request.after().isEmpty() || !found.uses().isEmpty() || !page.isPathUnknown()) {
+      return found;
+    }
+    AuditGap unknown = new AuditGap(AuditGap.PATH_UNKNOWN, "", "no secret or key is known at " + request.path()
+        + "; check its spelling against 'spike secret list --deleted', and give one secret, not a folder or pattern");
+    return found.with(found.uses(), found.next(), Stream.concat(found.gaps().stream(), Stream.of(unknown)).toList(),
+        List.of(), found.notes());
+  }
+
+  /** A secret can have the same path as a key's action, so the key's users follow the secret's. */
+  private SecretUsesAnswer findUses() throws Failure {
     if (request.after().startsWith(KeyUsersReport.CURSOR_PREFIX)) {
       return keyUsers.appendTo(page.toResponse(List.of(), "", List.of()),
           request.after().substring(KeyUsersReport.CURSOR_PREFIX.length()));
