@@ -89,7 +89,7 @@ class AuditEntriesTest {
   void followSurvivesOutageLongerThanTimeout() throws Exception {
     String next = LOG + " {'from':8,'to':0,'kind':''}";
     nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}").respond(next, 503, "{'err':'state_not_ready'}");
-    var following = new FutureTask<>(() -> shell.run("audit query --follow --timeout 2s"));
+    var following = new FutureTask<>(() -> shell.run("audit query --follow --from 1 --timeout 2s"));
     Thread thread = Thread.ofVirtual().start(following);
     // Retries reuse the request ID, so a third ID shows that a whole call has timed out.
     await().until(() -> new HashSet<>(nexus.requestIds).size() > 2);
