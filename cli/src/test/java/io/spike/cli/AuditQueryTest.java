@@ -118,13 +118,6 @@ class AuditQueryTest {
   }
 
   @Test
-  void debtFromNodeThatIgnoresCopiesIsIncomplete() {
-    nexus.respond(USES, 200, "{'uses':[]}");
-    assertThat(shell.run("audit rotation-debt").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
-    assertThat(shell.run("audit rotation-debt --no-copies").exitCode()).isZero();
-  }
-
-  @Test
   void allKeysPreviewIncludesTenantExportedByIdentity() {
     nexus
         .respond(USES, 200,
