@@ -84,6 +84,10 @@ export async function compare(
     const pair = { name, destination: destination + name, from: left.secrets.get(name), to: right.secrets.get(name) };
     const unknown = [left, right].find((side) => !side.isComplete && !side.secrets.has(name));
     const hidden = pair.from && pair.to && [pair.from, pair.to].find((secret) => secret.keysHidden);
+    for (const secret of [pair.from, pair.to]) {
+      if (!secret?.newestDeleted) continue;
+      gaps.push(`the newest version of ${secret.path} is deleted, so version ${secret.version} was compared`);
+    }
     if (unknown) gaps.push(`${unknown.path}${name} is missing or hidden from you`);
     else if (hidden)
       gaps.push(`you may not see the keys of ${hidden.path}; check its validity period, its binding and your access`);

@@ -9,6 +9,7 @@ import { checkNewPath } from "./paths";
 /** Copies keys between the versions that were compared, and keeps the destination's other keys and its metadata. */
 export async function copyKeys({ from, to, destination }: Pair, keys: string[]): Promise<{ warning?: string }> {
   if (!from) throw new Error("the source does not exist");
+  if (from.newestDeleted) throw new Error("the source's newest version is deleted; undelete or roll back first");
   if (!to) checkNewPath(destination);
   // Checked first, so that a refused copy does not count as a read.
   const { may } = await loadCapabilities(destination);

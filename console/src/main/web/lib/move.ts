@@ -87,6 +87,7 @@ export async function move(source: string, version: number, target: string, over
   if (!may("secret put")) throw new Error(`you may not write to ${path}`);
   const [from, to] = [await metadata(source), await metadata(path)];
   if (from.currentVersion !== version) throw changedError(source);
+  if (from.newestVersion > version) throw new Error("its newest version is deleted; undelete or roll back first");
   if (from.rotation) {
     throw new Error("its rotation rule applies to this path; remove it with 'spike secret rotation delete' first");
   }

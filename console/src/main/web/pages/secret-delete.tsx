@@ -35,7 +35,9 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
   return (
     <ActionDialog title={`Delete version ${version}?`} submit="Delete version" danger run={run} onClose={onClose}>
       <p>
-        {version === currentVersion && "Clients then no longer find the secret. To undo a write, roll back instead. "}
+        {version === currentVersion &&
+          "Clients then no longer find the secret. To undo a write, roll back instead. " +
+            "Go SPIKE's clients get the previous version, and so do all SPIKE clients below feature level 8. "}
         You can undelete it for 30 days.
       </p>
       {version === currentVersion && <DeleteExposure path={path} />}

@@ -33,10 +33,12 @@ public record ListKeysResponse(List<SecretKeys> secrets, String next, boolean co
    * @param keysHidden whether the caller may not see the key names
    * @param readable whether the caller may also read the values
    * @param managedKeys the keys that a rotation rule writes; empty if the keys are hidden
+   * @param newestDeleted whether a newer version is deleted; only below feature level 8
    */
   @Json
   public record SecretKeys(String path, @OmitEmpty boolean deleted, long version, List<String> keys,
-      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys) {
+      @OmitEmpty boolean keysHidden, @OmitEmpty boolean readable, @OmitEmpty List<String> managedKeys,
+      @OmitEmpty boolean newestDeleted) {
 
     public SecretKeys {
       keys = List.copyOf(keys);

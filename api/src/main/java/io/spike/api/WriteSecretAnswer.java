@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param neighbours existing, visible secrets whose paths differ only in slashes; set only if this write created the
  *     secret
  * @param warning why the new version cannot be read now, not by Vault clients, or not in Kubernetes; empty if it can
+ * @param removalUnchecked whether {@code removedKeys} may name keys that did not exist, because the caller may not see
+ *     the key names
  * @param err null on success
  */
 @Json
 public record WriteSecretAnswer(long version, List<String> lostKeys, @OmitEmpty List<String> missingKeys,
-    List<String> neighbours, @OmitEmpty String warning, @Nullable ErrorCode err) {
+    List<String> neighbours, @OmitEmpty String warning, @OmitEmpty boolean removalUnchecked, @Nullable ErrorCode err) {
 
   public WriteSecretAnswer {
     lostKeys = List.copyOf(lostKeys);
@@ -28,7 +30,7 @@ public record WriteSecretAnswer(long version, List<String> lostKeys, @OmitEmpty 
   /** A result without a warning. */
   public WriteSecretAnswer(long version, List<String> lostKeys, List<String> missingKeys, List<String> neighbours,
       @Nullable ErrorCode err) {
-    this(version, lostKeys, missingKeys, neighbours, "", err);
+    this(version, lostKeys, missingKeys, neighbours, "", false, err);
   }
 
   /** An error response. */

@@ -204,6 +204,33 @@ class ImportedLoginsIT {
   }
 
   @Test
+  void upgradeReplacesOnlyUnchangedCopyOfDefaultRole() throws Exception {
+    try (RealNexus held = RealNexus.atFeatureLevel(directory, 7); VaultMove move = start(held, "held")) {
+      for (String issuer : List.of("changed", "same")) {
+        move.authMethod(issuer, "jwt", provider.staticConfig());
+        move.vault.write("auth/" + issuer + "/role/deploy", JWT_ROLE);
+      }
+      move.runCleanly();
+      for (String role : List.of("changed deploy", "changed default", "same deploy", "same default")) {
+        move.runInTenant("auth role put " + role + " --bound-claim /aud=vault --token-type service"
+            + " --spiffe-id spiffe://spike.ist/tenant/held/vault/ci/deploy/{sub|escape}");
+      }
+      move.runInTenant("auth role update changed default --bound-claim ref=main");
+      String jwt = provider.jwt("job", Map.of("ref", "main"));
+      assertThat(move.spike.logIn("same", "default", jwt)).isPresent();
+      held.upgradeWithHold();
+
+      held.run("operator upgrade finalize --yes");
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> move.spike.logIn("same", "default", jwt).isEmpty());
+      assertThat(move.spike.logIn("same", "", jwt)).isPresent();
+      assertThat(move.spike.logIn("changed", "default", jwt)).isPresent();
+      assertThat(held.shell().run("operator upgrade check").out()).containsOnlyOnce("issuer-copied-default-role")
+          .contains("differ in boundClaims", "role delete changed default");
+    }
+  }
+
+  @Test
   void verifyReportsLoginsThatNeedRepair() throws Exception {
     try (VaultMove move = start(nexus, "unrepaired")) {
       enableCi(move);

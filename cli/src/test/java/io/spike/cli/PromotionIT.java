@@ -204,11 +204,11 @@ class PromotionIT {
     admin("secret metadata put @/metadata-early --not-before 1d", ExitCode.OK);
 
     for (String flags : List.of("", " --as-of " + unrestricted)) {
-      assertThat(user("secret search merger --folder @" + flags, ExitCode.OK)).isEqualTo(
+      assertThat(user("secret search merger --folder @" + flags, ExitCode.INCOMPLETE)).isEqualTo(
           "- @/metadata (MERGER)\nspike: you may not see the key names of 3 secrets, so they were not searched\n");
     }
-    assertThat(run(nexus.shell("spike/pilot/scope/" + root + "/role/auditor"), "secret search merger", ExitCode.OK))
-        .doesNotContain("MERGER");
+    assertThat(run(nexus.shell("spike/pilot/scope/" + root + "/role/auditor"), "secret search merger",
+        ExitCode.INCOMPLETE)).doesNotContain("MERGER");
     assertThat(run(nexus.shell("spike/pilot/scope/tenants/another"), "secret search merger --folder @", ExitCode.OK))
         .isEqualTo("No path or key name that you may see matches.\n");
   }
@@ -219,7 +219,7 @@ class PromotionIT {
     put("b/web", "{'MERGER':'1'}");
     Shell pilot = nexus.shell("spike/pilot/scope/" + root);
     assertThat(run(pilot, "tenant close " + tenant, ExitCode.OK)).contains("closed to superusers");
-    assertThat(admin("secret search merger --folder @", ExitCode.OK)).doesNotContain("MERGER");
+    assertThat(admin("secret search merger --folder @", ExitCode.INCOMPLETE)).doesNotContain("MERGER");
     admin("secret diff -r @/a @/b", ExitCode.INCOMPLETE);
     run(pilot, "secret diff -r @/a @/b", ExitCode.OK);
     run(nexus.shell("spike/pilot/scope/" + root + "/a"), "secret diff -r @/a @/b", ExitCode.INCOMPLETE);
@@ -229,6 +229,7 @@ class PromotionIT {
     try {
       admin("secret diff -r @/a @/b", ExitCode.NOT_READY);
       assertThat(admin("secret search merger", ExitCode.INCOMPLETE)).contains(tenant).doesNotContain("@/a/web");
+      assertThat(admin("secret list --expires-within 7d", ExitCode.INCOMPLETE)).contains(tenant);
     } finally {
       admin("tenant resume " + tenant, ExitCode.OK);
     }

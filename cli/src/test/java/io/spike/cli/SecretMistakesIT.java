@@ -98,7 +98,8 @@ class SecretMistakesIT {
     Path file = Files.writeString(directory.resolve("secrets.yaml"), nexus.run("export pruned/").out());
     nexus.run("secret put pruned/old k=1", "secret put pruned/old k=2", "secret delete pruned/old");
 
-    nexus.run("apply --prune --yes -f " + file);
+    assertThat(fail(nexus, ExitCode.USAGE, "apply --prune -f " + file)).contains("pruned/old", "--yes");
+    nexus.run("secret get pruned/old -v 1", "apply --prune --yes -f " + file);
 
     fail(nexus, ExitCode.NOT_FOUND, "secret get pruned/old -v 1");
     nexus.run("apply --prune --dry-run -f " + file);
@@ -116,7 +117,39 @@ class SecretMistakesIT {
     // The refusal would reveal key names to a caller who may only write.
     nexus.admin.putPolicy(new PutPolicyRequest("blind-writer", "^spiffe://spike\\.ist/blind-writer$",
         "^mistyped/key$", List.of("write"), OptionalLong.empty()));
-    assertThat(nexus.shell("blind-writer").run("secret patch mistyped/key --remove pasword").exitCode()).isZero();
+    Shell blind = nexus.shell("blind-writer");
+    Shell.Result missing = blind.run("secret patch mistyped/key --remove pasword");
+    assertThat(missing.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(blind.run("secret patch mistyped/key --remove user")).isEqualTo(missing);
+    assertThat(blind.run("secret patch mistyped/key user=d").exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"put %s k=2 --remove-label taem", "metadata put %s --max-versions 3 --remove-annotation nite",
+      "metadata put %s --max-versions 3 --remove-custom-metadata onwer", "metadata put %s --secret-key prot"})
+  void removingMisspelledLabelChangesNothing(String command, RealNexus nexus) {
+    String path = "mistyped/" + UUID.randomUUID();
+    nexus.run("secret put " + path + " k=1 --label team=web --annotation note=a");
+    var before = nexus.admin.readMetadata(path);
+
+    fail(nexus, ExitCode.NOT_FOUND, "secret " + command.formatted(path));
+
+    assertThat(nexus.admin.readMetadata(path)).isEqualTo(before);
+  }
+
+  @Test
+  void folderDeletionIncludesVersionsThatCallerCannotSee(RealNexus nexus) {
+    nexus.run("secret put unseen/old k=1", "secret put unseen/old k=2", "secret delete unseen/old",
+        "secret put unseen/gone k=1", "secret delete unseen/gone", "secret put unseen/live k=1");
+    nexus.admin.putPolicy(new PutPolicyRequest("unseen", "^spiffe://spike\\.ist/unseen-deleter$", "^unseen/.*$",
+        List.of("list", "delete"), OptionalLong.empty()));
+
+    Shell.Result result = nexus.shell("unseen-deleter").run("secret delete -r unseen --yes");
+
+    assertThat(result.exitCode()).as(result.toString()).isZero();
+    fail(nexus, ExitCode.NOT_FOUND, "secret get unseen/old -v 1");
+    nexus.run("secret undelete -r unseen --yes", "secret get unseen/old -v 1");
+    fail(nexus, ExitCode.NOT_FOUND, "secret get unseen/gone");
   }
 
   @ParameterizedTest
@@ -227,6 +260,7 @@ class SecretMistakesIT {
           nexus.run("secret delete " + path);
       }
       nexus.run("tenant update private --closed true");
+      assertOlderVersionIsNotTakenForCurrent(nexus, directory);
       nexus.upgradeWithHold();
 
       assertThat(nexus.run("secret get undone k").out()).startsWith("1");
@@ -248,6 +282,17 @@ class SecretMistakesIT {
       assertThat(nexus.shell().run("operator upgrade check").out()).contains("rollback tenants/open/undone")
           .doesNotContain("rollback undone", "zz", "later");
     }
+  }
+
+  private static void assertOlderVersionIsNotTakenForCurrent(RealNexus nexus, Path directory) throws IOException {
+    nexus.run("secret put a/db k=1", "secret put a/db k=2", "secret delete a/db", "secret put b/db k=1");
+    Path file = Files.writeString(directory.resolve("a.yaml"), "folder: a\nsecrets: {db: {value: {k: '1'}}}");
+
+    assertThat(List.of("secret copy a/db c/db", "secret copy a/db d/db --key k", "secret diff -r a b",
+        "apply --dry-run -f " + file, "secret move -r a e")).map(command -> nexus.shell().run(command).exitCode())
+        .containsExactly(ExitCode.NOT_FOUND, ExitCode.NOT_FOUND, ExitCode.INCOMPLETE, ExitCode.CHANGES,
+            ExitCode.NOT_FOUND);
+    nexus.run("apply -f " + file, "secret get a/db -v 3", "secret diff -r a b");
   }
 
   /** Returns the error output. */

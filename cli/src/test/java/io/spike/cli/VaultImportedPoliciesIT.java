@@ -157,6 +157,18 @@ class VaultImportedPoliciesIT {
   }
 
   @Test
+  void mountIsRefusedInFolderOfImportedPolicyWithoutReceipt(RealNexus nexus, @TempDir Path home) throws Exception {
+    nexus.run("tenant create moved");
+    Path policy = Files.writeString(home.resolve("policy.yaml"), """
+        {kind: Policy, tenant: moved, name: vault/clerk, permissions: [get],
+          spiffeidPattern: '^spiffe://spike\\.ist/tenant/moved/clerk$', pathPattern: '^tenants/moved/payroll/.*$'}""");
+    nexus.run("config apply --yes -f " + policy);
+
+    assertThat(nexus.shell().run("mount put payroll --tenant moved").err()).contains("would also grant access");
+    assertThat(nexus.run("mount list --tenant moved").out()).doesNotContain("payroll");
+  }
+
+  @Test
   void mountsThatShareFolderAfterEarlierImportStayApart(RealNexus nexus, @TempDir Path home) throws Exception {
     try (VaultMove move = new VaultMove(nexus, "overlapping", home)) {
       move.mount("prod", 2);

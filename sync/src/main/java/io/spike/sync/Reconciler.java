@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,13 +170,14 @@ final class Reconciler {
       List<String> paths = bindings.sourcePaths(target);
       String copiedPath = findCopiedPath(paths);
       if (copy != null && copiedPath == null) {
-        if (!isFromEarlierBinding(copy)) {
-          throw new SyncException(Reason.SOURCE_MISSING, "the Secret has this controller's labels, but names no source"
-              + " of its own, so it is kept and not updated; remove the labels, or delete the Secret");
+        SecretLocation origin = findEarlierBinding(copy).orElseThrow(() -> new SyncException(Reason.SOURCE_MISSING,
+            "the Secret has this controller's labels, but names no source of its own, so it is kept and not updated;"
+                + " remove the labels, or delete the Secret"));
+        if (!origin.tenant().equals(bindings.tenant(target))) {
+          // The namespace is no longer entitled to this value.
+          requireServingStore(paths.getFirst());
+          delete();
         }
-        // The namespace is no longer entitled to this value.
-        requireServingStore(paths.getFirst());
-        delete();
       }
       boolean copiedSourceGone = false;
       for (String path : paths) {
@@ -209,6 +211,12 @@ final class Reconciler {
         }
         copiedSourceGone |= path.equals(copiedPath);
       }
+      if (copy != null && copiedPath == null) {
+        // The cluster name may be mistyped.
+        throw new SyncException(Reason.SOURCE_MISSING, "the Secret was copied under another cluster name, and "
+            + paths.getFirst() + " cannot replace it, so it is kept; correct sync.cluster, write that secret, or delete"
+            + " the Secret");
+      }
       // If there is a copy, the loop has confirmed that its origin is gone.
       delete();
       rejections.remove(target);
@@ -231,13 +239,12 @@ final class Reconciler {
       return null;
     }
 
-    /** Whether this very Secret was copied while its namespace had another tenant or cluster name. */
-    private boolean isFromEarlierBinding(Secret secret) {
+    /** The source, if this very Secret was copied while its namespace had another tenant or cluster name. */
+    private Optional<SecretLocation> findEarlierBinding(Secret secret) {
       return SecretLocation.parse(CopyFormat.revision(secret).path())
           .filter(from -> from.name().equals(target.name())
               && (from.isGlobal() || from.namespace().equals(target.namespace())))
-          .filter(from -> !from.tenant().equals(bindings.tenant(target)) || !from.cluster().equals(bindings.cluster()))
-          .isPresent();
+          .filter(from -> !from.tenant().equals(bindings.tenant(target)) || !from.cluster().equals(bindings.cluster()));
     }
 
     /** Throws in an outage, when no replacement could be written, and in a rehearsal. */

@@ -164,6 +164,17 @@ class KubernetesSecretSyncIT {
   }
 
   @Test
+  void copyOfOtherClusterNameIsKeptUntilReplaced() {
+    Secret copy = create("web", "renamed", "spike.spike-sync",
+        path("acme", "web", "renamed").replace("/prod/", "/earlier/"));
+    awaitEvent("web", "renamed", "SourceMissing", "sync.cluster");
+    assertThat(secret("web", "renamed").get()).isEqualTo(copy);
+
+    put(path("acme", "web", "renamed"), "hunter1");
+    awaitValue("web", "renamed", "hunter1");
+  }
+
+  @Test
   void deletingClusterWideSourceRemovesSecretDespiteInvalidNamespaceOverride() {
     put(path("acme", "", "shadowed"), "hunter-global");
     awaitValue("web", "shadowed", "hunter-global");

@@ -31,7 +31,7 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
             + "It runs 'spike operator upgrade check' first, and stops at an unsafe system setting."
             + "\n\nExample:"
             + "\n  spike operator upgrade finalize --yes")
-        .with(Flag.toggle("keep the unsafe system settings that the check finds", FORCE)));
+        .with(Flag.toggle("accept what the check describes for each unsafe system setting", FORCE)));
   }
 
   @Override
@@ -49,7 +49,8 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
       if (OperatorUpgradeCheck.check(client, status, console, Format.HUMAN).stream().anyMatch(UpgradeFinding::holds)
           && !parsed.has(FORCE))
         throw new CommandException(ExitCode.CHANGES,
-            "Not finalized. Repair the settings that hold the upgrade, or keep them with " + FORCE + ".");
+            "Not finalized. Repair the settings that hold the upgrade, or accept what each finding describes with "
+                + FORCE + ".");
       if (Confirmation.confirm(parsed, console, "Raise the feature level from " + status.featureLevel() + " to "
           + status.targetLevel() + "? You cannot roll back afterwards.")) {
         UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE,

@@ -91,9 +91,6 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
         SecretInfo written = response.secret();
         if (!response.warning().isEmpty())
           console.notice(response.warning());
-        List<String> missing = flags.removalsMissingFrom(old.attributes());
-        if (!missing.isEmpty())
-          console.notice("labels or annotations to remove were not found: " + String.join(", ", missing));
         // A future start is usually intended here, because the same command can set it.
         if (data != null && written.attributes().isExpired(Instant.now()))
           console.notice(AttributeRules.validityWarning(written.attributes(), Instant.now()));
@@ -111,10 +108,17 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
   }
 
   private SecretAttributes mergeAndValidate(SecretInfo old) throws CommandException {
+    requireNoneMissing("labels or annotations", flags.removalsMissingFrom(old.attributes()));
     SecretAttributes attributes = flags.applyTo(old.attributes());
     String invalid = AttributeRules.check(path, attributes);
     if (invalid != null)
       throw AttributeFlags.invalidAttributesError(invalid);
     return attributes;
+  }
+
+  static void requireNoneMissing(String kind, List<String> missing) throws CommandException {
+    if (!missing.isEmpty())
+      throw new CommandException(ExitCode.NOT_FOUND, "These " + kind + " to remove were not found: "
+          + String.join(", ", missing) + ". 'spike secret metadata get' lists the existing ones.");
   }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,9 @@ record FolderComparison(SpikeClient client, FolderKeys from, FolderKeys to, bool
   private void compare(String name, Findings findings) throws CommandException {
     SecretKeys left = from.secrets().get(name);
     SecretKeys right = to.secrets().get(name);
+    Stream.concat(Stream.ofNullable(left), Stream.ofNullable(right)).filter(SecretKeys::newestDeleted)
+        .forEach(secret -> findings.gaps.add(
+            "the newest version of " + secret.path() + " is deleted, so version " + secret.version() + " was compared"));
     if (left == null || right == null) {
       addUnpaired(name, Objects.requireNonNull(left == null ? right : left), left != null, findings);
     } else if (left.keysHidden() || right.keysHidden()) {

@@ -26,7 +26,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     Set<String> deleted = new HashSet<>();
     List<ListNamesAnswer.Name> names = FolderOperations.listSecrets(client, prefix, path -> {
       deleted.add(path);
-      return FolderOperations.hasReadableVersion(client, path, console);
+      return FolderOperations.mayHaveReadableVersion(client, path);
     });
     List<String> paths = FolderOperations.withoutRotatorSecrets(prefix,
         names.stream().map(ListNamesAnswer.Name::path).toList(), "deleting", console);

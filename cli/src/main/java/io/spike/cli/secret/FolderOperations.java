@@ -54,25 +54,23 @@ public final class FolderOperations {
     }
   }
 
-  /** If the newest version is deleted or has expired, older ones can still be read by their number. */
-  static boolean hasReadableVersion(SpikeClient client, String path, Console console) {
+  /** If the newest version is deleted or has expired, older ones can still be read. True if the caller may not find out. */
+  static boolean mayHaveReadableVersion(SpikeClient client, String path) {
     try {
       return CurrentSecret.hasLiveVersion(client, path);
     } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.DENIED)
-        console.notice("skipping " + path + ": it has no current version, and you may not read which others it has");
-      else if (e.kind() != SpikeException.Kind.NOT_FOUND)
+      if (e.kind() != SpikeException.Kind.DENIED && e.kind() != SpikeException.Kind.NOT_FOUND)
         throw e;
-      return false;
+      return e.kind() == SpikeException.Kind.DENIED;
     }
   }
 
   /** Like {@link #listLiveSecrets}, but also those that have only older live versions. */
-  public static List<String> listReadableSecrets(SpikeClient client, String prefix, Predicate<String> isIncluded,
-      Console console) throws CommandException {
+  public static List<String> listReadableSecrets(SpikeClient client, String prefix, Predicate<String> isIncluded)
+      throws CommandException {
     try {
       return listNames(client, prefix, true).stream().filter(name -> isIncluded.test(name.path()))
-          .filter(name -> !name.deleted() || hasReadableVersion(client, name.path(), console))
+          .filter(name -> !name.deleted() || mayHaveReadableVersion(client, name.path()))
           .map(ListNamesAnswer.Name::path).toList();
     } catch (SpikeException e) {
       throw SecretsByPath.errorForPath(e, prefix);

@@ -45,6 +45,7 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
           + " or 'spike secret delete --all' on it.");
     try (CurrentSecret from = CurrentSecret.read(client, source)
         .orElseThrow(() -> SecretCopyPlan.noVersionError(source))) {
+      CurrentSecret.requireNoFallback(source, CurrentSecret.metadata(client, source));
       Map<String, RawJson> available = from.data().members();
       requireKeys(source, keys, available.keySet());
       boolean isBound = from.info().attributes().type() == SecretType.WORKLOAD;

@@ -45,6 +45,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
     if (sourceMetadata.currentVersion() == 0)
       throw noVersionError(source);
+    CurrentSecret.requireNoFallback(source, sourceMetadata);
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
     SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,

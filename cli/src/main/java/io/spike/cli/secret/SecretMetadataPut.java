@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.SecretSettings;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
@@ -63,6 +64,7 @@ public final class SecretMetadataPut extends ClusterVerb {
     if (request.isEmpty() && flags.isEmpty())
       throw CommandException.usage("nothing to change; see 'spike secret metadata put --help' for the flags.");
     return client -> {
+      requireRemovedKeys(client, request);
       List<String> warnings = flags.isEmpty()
           ? writeSettings(client, request)
           : write(client, request, new AttributeUpdate(client, request.path(), flags.get(), console));
@@ -70,6 +72,15 @@ public final class SecretMetadataPut extends ClusterVerb {
       warnings.forEach(console::notice);
       return ExitCode.OK;
     };
+  }
+
+  private static void requireRemovedKeys(SpikeClient client, WriteMetadataRequest request) throws CommandException {
+    if (request.removedCustomMetadata().isEmpty() && request.secretKeys().isEmpty())
+      return;
+    SecretSettings old = CurrentSecret.metadata(client, request.path()).settings();
+    AttributeUpdate.requireNoneMissing("custom metadata keys",
+        DroppedKeys.between(request.removedCustomMetadata(), old.customMetadata().keySet()));
+    AttributeUpdate.requireNoneMissing("non-secret keys", DroppedKeys.between(request.secretKeys(), old.nonSecretKeys()));
   }
 
   private static List<String> writeSettings(SpikeClient client, WriteMetadataRequest settings) throws CommandException {

@@ -86,7 +86,7 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
     renderer.endList(() -> console.out().print("No secrets found.\n"));
     if (!skipped.isEmpty())
       console.notice("these tenants are sealed or suspended, and were not searched: " + String.join(", ", skipped));
-    return ExitCode.OK;
+    return skipped.isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 
   private static Fields document(SecretInfo secret) {

@@ -55,8 +55,9 @@ public final class SecretVersions extends ClusterVerb {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
           "Without -v, deletes the current version. Reads then no longer find the secret, and synced Kubernetes Secrets\n"
-              + "are deleted. Only Go SPIKE's clients get the previous version. To undo a write, use 'spike secret rollback'.\n"
-              + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
+              + "are deleted. Go SPIKE's clients get the previous version, and so do all SPIKE clients below feature level 8.\n"
+              + "To undo a write, use 'spike secret rollback'. To restore deleted versions, use 'spike secret undelete'."
+              + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
           .with(
               Flag.toggle("delete all versions of every secret in the folder <path>", "-r", FolderOperations.RECURSIVE))
@@ -140,7 +141,7 @@ public final class SecretVersions extends ClusterVerb {
     long current = metadata.currentVersion();
     if (change != Change.UNDELETE)
       return current != 0 && removes(request, current);
-    return current == 0;
+    return current == 0 || CurrentSecret.fallsBack(metadata);
   }
 
   private boolean removes(RemoveVersionsRequest request, long current) {

@@ -32,7 +32,7 @@ public final class SecretWordSearch extends ClusterVerb {
     return ReadArguments.addTo(Format.addTo(Command
         .named("search", "<word>...", "Search paths and key names for several words, ignoring case.",
             "Each word must occur in the path or in a top-level key name of the current version. Values are neither",
-            "searched nor read. Covers only what you may see. Exits with 9 if a sealed or suspended tenant was skipped.",
+            "searched nor read. Covers only what you may see. Exits with 9 if it skipped a tenant or hidden key names.",
             "\nExamples:\n  spike secret search STRIPE_SECRET_KEY\n  spike secret search prod api --folder tenants/shop")
         .with(Flag.value("FOLDER", "search only this folder", FOLDER))
         .with(Flag.toggle("also search the paths of deleted secrets that can be undeleted", SecretList.DELETED))));
@@ -77,9 +77,8 @@ public final class SecretWordSearch extends ClusterVerb {
     if (unsearched > 0)
       console.notice("you may not see the key names of " + FolderOperations.formatSecretCount(unsearched)
           + ", so they were not searched");
-    if (skipped.isEmpty())
-      return ExitCode.OK;
-    console.notice("these tenants are sealed or suspended, and were not searched: " + String.join(", ", skipped));
-    return ExitCode.INCOMPLETE;
+    if (!skipped.isEmpty())
+      console.notice("these tenants are sealed or suspended, and were not searched: " + String.join(", ", skipped));
+    return skipped.isEmpty() && unsearched == 0 ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 }

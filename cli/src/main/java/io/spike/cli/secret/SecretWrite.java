@@ -113,12 +113,16 @@ public final class SecretWrite extends ClusterVerb {
     return confirmFirst(parsed, console, path, client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, isPatch, removed, cas)) {
         WriteSecretAnswer response = guard.write(client, each -> each.write(request));
-        console.out().println("OK");
+        if (response.removalUnchecked())
+          console.notice("a new version was written, but the removal could not be checked, because you may not see"
+              + " the secret's key names; check the spelling of each " + REMOVE);
+        else
+          console.out().println("OK");
         printWarnings(response, console);
         if (parsed.has(ENV_FILE) && response.version() > 1)
           UndoAdvice.printForLastWrite(client, path, parsed, console);
+        return response.removalUnchecked() ? ExitCode.INCOMPLETE : ExitCode.OK;
       }
-      return ExitCode.OK;
     });
   }
 

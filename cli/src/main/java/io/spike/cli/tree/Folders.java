@@ -2,7 +2,6 @@ package io.spike.cli.tree;
 
 import io.spike.api.TenantDetails;
 import io.spike.api.Validation;
-import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.FolderOperations;
@@ -46,16 +45,16 @@ final class Folders {
    * The secrets with any live version that the caller may see. Fails at a sealed tenant, which a single list across
    * tenants would skip.
    */
-  static List<String> listReadableSecrets(SpikeClient client, String folder, Console console) throws CommandException {
+  static List<String> listReadableSecrets(SpikeClient client, String folder) throws CommandException {
     if (!spansTenants(folder))
-      return FolderOperations.listReadableSecrets(client, folder, _ -> true, console);
+      return FolderOperations.listReadableSecrets(client, folder, _ -> true);
     List<String> paths = new ArrayList<>();
     for (TenantDetails tenant : allTenants(client, "Only a superuser can prune all tenants; use one file for each.")) {
       if (!isErased(tenant))
-        paths.addAll(FolderOperations.listReadableSecrets(client, TENANTS + tenant.name() + "/", _ -> true, console));
+        paths.addAll(FolderOperations.listReadableSecrets(client, TENANTS + tenant.name() + "/", _ -> true));
     }
     if (folder.isEmpty())
-      paths.addAll(FolderOperations.listReadableSecrets(client, "", path -> !path.startsWith(TENANTS), console));
+      paths.addAll(FolderOperations.listReadableSecrets(client, "", path -> !path.startsWith(TENANTS)));
     return paths;
   }
 

@@ -57,9 +57,11 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     }
     try (CurrentSecret current = live.get()) {
       requireExplicitTypeChange(current.info(), desired);
-      List<String> managedKeys = current.data().isEquivalent(desired.data())
-          ? List.of()
-          : CurrentSecret.metadata(client, path).managedKeys();
+      ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
+      if (CurrentSecret.fallsBack(metadata))
+        return new PlannedSecretChange(path, Action.CREATED, current.info(), desired, List.of(),
+            metadata.managedKeys());
+      List<String> managedKeys = current.data().isEquivalent(desired.data()) ? List.of() : metadata.managedKeys();
       SecretTree.Secret kept = keepRotatedKeys(managedKeys, current, desired, console);
       List<String> changedFields = differences(current, kept);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,

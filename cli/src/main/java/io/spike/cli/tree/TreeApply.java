@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -106,7 +105,7 @@ public final class TreeApply extends ClusterVerb {
     Set<String> comparedFolders = tree.paths().stream().flatMap(path -> SecretTree.enclosingFolders(path).stream())
         .collect(Collectors.toSet());
     ParallelRequests.map(scope.folders(),
-        folder -> Map.entry(folder, Folders.listReadableSecrets(client, folder, console)),
+        folder -> Map.entry(folder, Folders.listReadableSecrets(client, folder)),
         listing -> {
           // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
           if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
@@ -126,9 +125,17 @@ public final class TreeApply extends ClusterVerb {
   private static boolean isConfirmed(ParsedArguments parsed, Console console, SecretTree tree,
       List<PlannedSecretChange> plan)
       throws CommandException {
-    Optional<String> warning = tree.pruneScope().emptiedFoldersWarning(
-        plan.stream().filter(change -> change.desired() == null).map(PlannedSecretChange::path).toList(), tree.paths());
-    return warning.isEmpty() || Confirmation.warnAndConfirm(parsed, console, warning.get());
+    List<PlannedSecretChange> pruned = plan.stream().filter(change -> change.desired() == null).toList();
+    List<String> warnings = new ArrayList<>();
+    tree.pruneScope().emptiedFoldersWarning(pruned.stream().map(PlannedSecretChange::path).toList(), tree.paths())
+        .ifPresent(warnings::add);
+    List<String> notExported = pruned.stream().filter(change -> change.current().version() == 0)
+        .map(PlannedSecretChange::path).toList();
+    if (!notExported.isEmpty())
+      warnings.add(PRUNE + " deletes the older versions of secrets that an export omits, but that Go SPIKE's clients"
+          + " may still read: " + String.join(", ", notExported) + "; to keep one, roll it back and add it to the file");
+    warnings.forEach(console::notice);
+    return warnings.isEmpty() || Confirmation.confirm(parsed, console, "Continue?");
   }
 
   private static int apply(SpikeClient client, List<PlannedSecretChange> plan, ParsedArguments parsed, Console console)

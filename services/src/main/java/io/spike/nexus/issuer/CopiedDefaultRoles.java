@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Replaces the role 'default' that a Vault import below feature level 7 copied from another role with a reference to that
- * role, so that narrowing or deleting the original ends its logins. Thread-safe.
+ * role, so that narrowing or deleting the original ends its logins. If the two differ, only a person knows which is
+ * meant, so the copy stays. Thread-safe.
  */
 public final class CopiedDefaultRoles {
 
@@ -35,30 +36,30 @@ public final class CopiedDefaultRoles {
   public void replace(int tenant, long upgrade, Caller caller, Supplier<Instant> deadline) throws Exception {
     for (long sequence : store.issuers().definitionSequences(tenant, upgrade)) {
       Issuer old = StoredIssuer.read(store, sequence).definition();
-      Optional<String> original = originalOf(old);
-      if (original.isPresent()) {
-        updater.update(Cause.sideEffect(deadline.get()), () -> plan(tenant, old, original.get(), caller));
+      if (equalOriginalOf(old).isPresent()) {
+        updater.update(Cause.sideEffect(deadline.get()), () -> plan(tenant, old, caller));
       }
     }
   }
 
-  /** The name of the role that the role 'default' was copied from, which may since have been deleted. */
-  public static Optional<String> originalOf(Issuer issuer) {
-    return new ImportWarnings(issuer).originalOfDefaultRole();
+  /** The name of the role that the role 'default' was copied from, if it can replace that copy. */
+  public static Optional<String> equalOriginalOf(Issuer issuer) {
+    return new ImportWarnings(issuer).equalOriginalOfDefaultRole();
   }
 
-  private Plan<Boolean> plan(int tenant, Issuer old, String original, Caller caller) {
+  private Plan<Boolean> plan(int tenant, Issuer old, Caller caller) {
     IssuerHead head = store.issuers().head(tenant, old.name());
     if (!head.exists()) {
       return Plan.unchanged(false);
     }
     StoredIssuer current = StoredIssuer.read(store, head.lastSequence());
-    if (!idOfDefault(current.definition()).equals(idOfDefault(old))) {
+    Optional<String> original = equalOriginalOf(current.definition());
+    if (original.isEmpty() || !idOfDefault(current.definition()).equals(idOfDefault(old))) {
       return Plan.unchanged(false);
     }
     StoredIssuer next = current.withoutRole(IssuerRole.DEFAULT);
     if (next.definition().defaultRole().isEmpty() || next.definition().defaultRole().equals(IssuerRole.DEFAULT)) {
-      next = next.with(next.definition().toBuilder().defaultRole(original).build());
+      next = next.with(next.definition().toBuilder().defaultRole(original.get()).build());
     }
     // Whoever now logs in without a role could already log in by naming the original.
     return new Plan<>(true, List.of(store.issuers().replace(old.name(), head, next.encode())),

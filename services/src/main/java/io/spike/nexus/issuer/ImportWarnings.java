@@ -4,7 +4,9 @@ import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,15 @@ record ImportWarnings(Issuer issuer) {
   private static final Pattern IMPORTED_ID = Pattern
       .compile("spiffe://[^/]+(/tenant/[^/]+)?/vault/[^/]+/(?<role>[^/{]+)/\\{.*");
   private static final String KUBERNETES_CLAIMS = "/kubernetes.io/";
+  private static final Map<String, Function<IssuerRole, Object>> ROLE_FIELDS = Map.of(
+      "spiffeId", IssuerRole::spiffeId,
+      "boundClaims", IssuerRole::boundClaims,
+      "groupsClaim", IssuerRole::groupsClaim,
+      "groupsFilter", IssuerRole::groupsFilter,
+      "tokenType", IssuerRole::tokenType,
+      "ttlSeconds", IssuerRole::ttlSeconds,
+      "maxTtlSeconds", IssuerRole::maxTtlSeconds,
+      "tokenCreation", IssuerRole::canCreateTokens);
 
   List<IssuerWarning> find() {
     return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens(), findUnreviewedTokenCreation())
@@ -38,9 +49,22 @@ record ImportWarnings(Issuer issuer) {
   }
 
   /** The name of the role that the role 'default' is a copy of. */
-  Optional<String> originalOfDefaultRole() {
+  private Optional<String> originalOfDefaultRole() {
     return issuer.findRole(IssuerRole.DEFAULT).flatMap(ImportWarnings::nameInVault)
         .filter(original -> !original.equals(IssuerRole.DEFAULT));
+  }
+
+  /** Like {@link #originalOfDefaultRole}, but only if that role exists and has the same settings. */
+  Optional<String> equalOriginalOfDefaultRole() {
+    return originalOfDefaultRole().flatMap(issuer::findRole)
+        .filter(original -> differencesFromDefaultRole(original).isEmpty()).map(IssuerRole::name);
+  }
+
+  private List<String> differencesFromDefaultRole(IssuerRole original) {
+    IssuerRole copy = issuer.findRole(IssuerRole.DEFAULT).orElseThrow();
+    return ROLE_FIELDS.entrySet().stream()
+        .filter(field -> !field.getValue().apply(copy).equals(field.getValue().apply(original)))
+        .map(Map.Entry::getKey).sorted().toList();
   }
 
   private Optional<IssuerWarning> findCopiedDefaultRole() {
@@ -50,12 +74,19 @@ record ImportWarnings(Issuer issuer) {
 
   private String describeCopyOf(String original) {
     String delete = command("role delete", " default", "");
-    if (issuer.findRole(original).isEmpty()) {
+    IssuerRole role = issuer.findRole(original).orElse(null);
+    if (role == null) {
       return "role '" + original + "' is deleted, but its logins and tokens continue through its copy 'default'; to end"
           + " them, run " + delete;
     }
+    List<String> differences = differencesFromDefaultRole(role);
     return "role 'default' is a copy of role '" + original + "', so logins and tokens continue through it when '"
-        + original + "' is changed or deleted; run "
+        + original + "' is changed or deleted; "
+        + (differences.isEmpty()
+            ? ""
+            : "they differ in " + String.join(", ", differences) + ", so first give '" + original
+                + "' the settings that you want to keep; then ")
+        + "run "
         + (issuer.defaultRole().isEmpty() ? command("issuer update", "", " --default-role " + original) + " and " : "")
         + delete;
   }

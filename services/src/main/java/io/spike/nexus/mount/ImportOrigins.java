@@ -30,10 +30,12 @@ public final class ImportOrigins {
   }
 
   /**
-   * Whether the policy was imported only for a {@code secret/} that is at the top of the tenant. False without a
-   * receipt, as during the import that writes the policy, and after a tenant move.
+   * Whether the policy was imported only for a {@code secret/} that is at the top of the tenant.
+   *
+   * @param withoutReceipt what to assume if the policy has no receipt, as during the import that writes it, after an
+   *     import below level 6, and after a tenant move
    */
-  public boolean isFromTop(ActivePolicy policy, Collection<Mount> aliases) {
+  public boolean isFromTop(ActivePolicy policy, Collection<Mount> aliases, boolean withoutReceipt) {
     if (aliases.stream().anyMatch(each -> each.path().equals(MountRules.DEFAULT_MOUNT) && !each.folder().isEmpty())) {
       return false;
     }
@@ -42,7 +44,9 @@ public final class ImportOrigins {
     List<String> sources = buckets.computeIfAbsent(ImportReceiptsRequest.bucketOf(fingerprint), this::read).entrySet()
         .stream().filter(source -> source.getValue().contains(HexFormat.fromHexDigitsToLong(fingerprint)))
         .map(Map.Entry::getKey).toList();
-    return !sources.isEmpty() && sources.stream().allMatch(source -> source.endsWith(" " + MountRules.DEFAULT_MOUNT));
+    return sources.isEmpty()
+        ? withoutReceipt
+        : sources.stream().allMatch(source -> source.endsWith(" " + MountRules.DEFAULT_MOUNT));
   }
 
   private Map<String, Set<Long>> read(int bucket) {

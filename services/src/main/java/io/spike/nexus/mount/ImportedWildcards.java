@@ -54,16 +54,18 @@ public final class ImportedWildcards {
    * Throws if the alias gets a folder that such a policy reaches. Needs the tenant's keys, if the tenant exists.
    *
    * @param before the tenant's aliases without the change
+   * @param createOnly set by an import and a tenant move, which write a mount's policies before its alias and its receipts
    */
-  static void requireNone(EventStore store, Principal caller, String tenant, MountTable before, Mount alias)
-      throws Failure {
+  static void requireNone(EventStore store, Principal caller, String tenant, MountTable before, Mount alias,
+      boolean createOnly) throws Failure {
     if (MountWidening.hasSameTarget(before, alias)) {
       return;
     }
     List<String> names = new ArrayList<>();
-    store.tenants().number(tenant).ifPresent(number -> names.addAll(find(store, number, tenant, before, alias)));
+    store.tenants().number(tenant)
+        .ifPresent(number -> names.addAll(find(store, number, tenant, before, alias, createOnly)));
     if (MountWidening.hasSystemPolicies(store, tenant)) {
-      List<String> system = find(store, SYSTEM, tenant, before, alias);
+      List<String> system = find(store, SYSTEM, tenant, before, alias, createOnly);
       if (caller.has(Role.SUPERUSER)) {
         system.forEach(name -> names.add("system policy " + name));
       } else if (!system.isEmpty()) {
@@ -79,13 +81,14 @@ public final class ImportedWildcards {
     }
   }
 
-  private static List<String> find(EventStore store, int owner, String tenant, MountTable before, Mount alias) {
+  private static List<String> find(EventStore store, int owner, String tenant, MountTable before, Mount alias,
+      boolean createOnly) {
     Collection<Mount> existing = before.aliases().values();
     ImportOrigins origins = new ImportOrigins(store, tenant);
     return store.policies().activePolicies(owner).all().stream()
         .filter(policy -> reaches(policy, tenant, alias, existing))
-        // An import, or a tenant move, writes a mount's policies before its alias.
-        .filter(policy -> reaches(policy, tenant, alias, List.of(alias)) || origins.isFromTop(policy, existing))
+        .filter(policy -> reaches(policy, tenant, alias, List.of(alias))
+            || origins.isFromTop(policy, existing, /* withoutReceipt= */ !createOnly))
         .map(policy -> "'" + policy.name() + "'").toList();
   }
 }

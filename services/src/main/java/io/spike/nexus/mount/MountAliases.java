@@ -80,7 +80,7 @@ public final class MountAliases {
       } else if (next.type() != old.type() && next.type() != MountType.KV2) {
         requireNotTenantName(name, path);
       }
-      ImportedWildcards.requireNone(store, call.principal(), name, table, next);
+      ImportedWildcards.requireNone(store, call.principal(), name, table, next, request.createOnly());
       return table.with(next);
     };
     catchUp(call);

@@ -64,11 +64,12 @@ final class KeyNameCollector implements SecretNames.Selection {
       return false;
     }
     if (keys.isEmpty()) {
-      return found.add(new SecretKeys(path, isDeleted, 0, List.of(), !isDeleted, false, List.of()));
+      return found.add(new SecretKeys(path, isDeleted, 0, List.of(), !isDeleted, false, List.of(), false));
     }
     nameCharacters += keys.get().stream().mapToLong(String::length).sum();
     return found.add(new SecretKeys(path, false, secret.currentVersionNumber(), keys.get(), false,
-        call.permissions().allows(Operation.SECRET_GET, path, state), List.copyOf(secret.managedKeys(path).keySet())));
+        call.permissions().allows(Operation.SECRET_GET, path, state), List.copyOf(secret.managedKeys(path).keySet()),
+        secret.selectedVersionNumber(VersionSelection.NEWEST) > secret.currentVersionNumber()));
   }
 
   /** The latest metadata decides, also for an earlier state. It is read after the version, and so is at least as new. */

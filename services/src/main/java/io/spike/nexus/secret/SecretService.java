@@ -421,6 +421,11 @@ public final class SecretService {
     }
   }
 
+  public boolean maySeeKeyNames(Call call, TenantPath path) throws Failure {
+    SecretState secret = metadata.latest().secretWithoutVersions(tenants.requireNumber(path.tenant()), path.path());
+    return ValueAccess.maySeeKeyNames(call, path.fullPath(), secret, store.state());
+  }
+
   /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */
   public @Nullable SecretValue valuesReplacedBy(Call call, TenantPath path, SecretState.Version written)
       throws Failure {

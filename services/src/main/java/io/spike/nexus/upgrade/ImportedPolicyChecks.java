@@ -44,7 +44,9 @@ record ImportedPolicyChecks(EventStore store, String owner, Consumer<UpgradeFind
 
   private void checkMounts(ActivePolicy policy, String tenant, Collection<Mount> aliases, ImportOrigins origins) {
     String root = new TenantPath(tenant, "").fullPath();
-    Collection<Mount> own = aliases.isEmpty() || origins.isFromTop(policy, aliases) ? List.of() : aliases;
+    Collection<Mount> own = aliases.isEmpty() || origins.isFromTop(policy, aliases, /* withoutReceipt= */ false)
+        ? List.of()
+        : aliases;
     List<Mount> reached = aliases.stream().filter(alias -> ImportedWildcards.reaches(policy, tenant, alias, own))
         .toList();
     if (!reached.isEmpty()) {

@@ -43,7 +43,7 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, i
   String describeUnsafeSettings() {
     return (unsafeSettings == 1 ? "1 unsafe setting holds" : unsafeSettings + " unsafe settings hold")
         + " the upgrade to level " + targetLevel() + "; run the commands that 'spike operator upgrade check' lists,"
-        + " or keep the settings with 'spike operator upgrade finalize --force'";
+        + " or accept what each finding describes with 'spike operator upgrade finalize --force'";
   }
 
   boolean canRiseAutomatically() {

@@ -6,6 +6,7 @@ import io.spike.api.IssuerWarning;
 import io.spike.api.UpgradeFinding;
 import io.spike.identity.Roles;
 import io.spike.nexus.access.Scope;
+import io.spike.nexus.issuer.CopiedDefaultRoles;
 import io.spike.nexus.policy.ScopedPolicyFilter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
@@ -76,12 +77,17 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
   }
 
   void checkIssuer(Issuer issuer, List<IssuerWarning> warnings) {
+    Optional<String> original = CopiedDefaultRoles.equalOriginalOf(issuer)
+        .filter(_ -> level < FeatureLevel.UPGRADE_REPAIRS);
     for (IssuerWarning warning : warnings) {
       if (warning.rule().equals(IssuerWarning.OPEN_TO_OUTSIDERS)
           || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
         add("issuer-" + warning.rule(), issuer.name(), warning.text());
-      } else if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && level < FeatureLevel.UPGRADE_REPAIRS) {
-        new DefaultRoleCheck(tenant, level, issuer).find().ifPresent(findings);
+      } else if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && original.isPresent()) {
+        findings.accept(UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
+            "the upgrade replaces the role 'default' with role '" + original.get() + "', which it was copied from;"
+                + " clients that name no role then log in again. Clients that name the role 'default' must name '"
+                + original.get() + "' instead"));
       } else if (IMPORT_WARNINGS.contains(warning.rule())) {
         // Their repairs need that level, so holding a lower one would leave no way to make them.
         findings.accept(level < FeatureLevel.EXTENDED_ISSUER_SETTINGS

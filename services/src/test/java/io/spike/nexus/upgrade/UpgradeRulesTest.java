@@ -49,8 +49,8 @@ class UpgradeRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"deploy, main, false, log in again", "deploy, other, true, differs from role 'deploy' in boundClaims",
-      "unrelated, main, true, role 'deploy' is deleted"})
+  @CsvSource({"deploy, main, false, log in again", "deploy, other, true, the warning",
+      "unrelated, main, true, the warning"})
   void copiedDefaultRoleHoldsUnlessOriginalIsEqual(String role, String ref, boolean holds, String text)
       throws Exception {
     Issuer issuer = Codecs.of(Issuer.class).decode("""
@@ -60,10 +60,10 @@ class UpgradeRulesTest {
         .formatted(role, ref).getBytes(UTF_8));
     List<UpgradeFinding> findings = new ArrayList<>();
     new UpgradeRules("", 7, findings::add).checkIssuer(issuer,
-        List.of(new IssuerWarning("ci", IssuerWarning.COPIED_DEFAULT_ROLE, "text")));
+        List.of(new IssuerWarning("ci", IssuerWarning.COPIED_DEFAULT_ROLE, "the warning")));
     assertThat(findings).singleElement().satisfies(finding -> {
       assertThat(finding.holds()).isEqualTo(holds);
-      assertThat(finding.text()).contains(text, "name the role 'default'");
+      assertThat(finding.text()).contains(text);
     });
   }
 

@@ -96,7 +96,7 @@ public final class SecretEditRoutes {
         : replaceAllValues(call, path, ValuesJson.encode(request.values()), request.cas());
     SecretValues values = request.values();
     return response(call, path, written, request.patch() ? null : values == null ? Set.of() : values.names(),
-        request.removedKeys());
+        request.removedKeys(), !request.removedKeys().isEmpty() && !secrets.maySeeKeyNames(call, path));
   }
 
   private static ValuesPatch patchOf(WriteSecretRequest request) {
@@ -120,20 +120,21 @@ public final class SecretEditRoutes {
     Map<String, RawJson> members = data.members();
     if (!request.patch()) {
       return response(call, path, replaceAllValues(call, path, data.bytes(), request.cas()), members.keySet(),
-          List.of());
+          List.of(), false);
     }
     Result<SecretService.VersionWithMetadata> written = secrets.patch(call, path, VersionSelection.CURRENT,
         ValuesPatch.of(members.keySet(), json -> requireSizeLimit(RawJson.of(json).patched(data))),
         new RequestDigest().addText("merge").addAndWipe(data.bytes()),
         request.cas());
     return response(call, path, written, null,
-        members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList());
+        members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList(),
+        false);
   }
 
   /** @param keys those of the new version; null for a patch, which loses only the keys that it removes */
   private Result<WriteSecretAnswer> response(Call call, TenantPath path,
       Result<SecretService.VersionWithMetadata> written,
-      @Nullable Set<String> keys, List<String> removedKeys) throws Exception {
+      @Nullable Set<String> keys, List<String> removedKeys, boolean removalUnchecked) throws Exception {
     SecretState.Version version = written.value().version();
     try (SecretValue replaced = secrets.valuesReplacedBy(call, path, version)) {
       Set<String> before = Set.copyOf(SecretNameRoutes.keyNames(replaced));
@@ -142,7 +143,7 @@ public final class SecretEditRoutes {
       List<String> similarPaths = version.number() == 1 ? secrets.names().findSimilarPaths(call, path) : List.of();
       String warning = written.value().warning();
       return new Result<>(new WriteSecretAnswer(version.number(), droppedKeys, missingKeys, similarPaths,
-          warning.isEmpty() ? pathWarning(path, written.value()) : warning, null),
+          warning.isEmpty() ? pathWarning(path, written.value()) : warning, removalUnchecked, null),
           written.position());
     }
   }
