@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Routes;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -121,12 +122,9 @@ class BackupCommandsTest {
         SecretBytes key = Crypto.randomKey();
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(store, ClusterProposals.initialize(root, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
       store.sealManager().unseal(key.duplicate());
       apply(store, store.controlProposals().recordShardsDistributed(NODE, 1));
-      while (!store.backups().isSupported()) {
-        apply(store, store.controlProposals().raiseFeatureLevel(NODE));
-      }
       ByteArrayOutputStream file = new ByteArrayOutputStream();
       store.backups().write(file);
       return file.toByteArray();

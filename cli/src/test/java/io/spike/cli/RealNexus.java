@@ -121,8 +121,7 @@ public final class RealNexus implements AutoCloseable {
       new Bootstrap(identity("spike/bootstrap"), roles,
           new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
           _ -> {}).run();
-      InProcessCluster.await("the node serves at its feature level", () -> node.state().isServing()
-          && node.state().logState().requireCluster().featureLevel() == maxFeatureLevel);
+      InProcessCluster.await("the node serves", node.state()::isServing);
     }
     admin = client(SUPERUSER);
   }

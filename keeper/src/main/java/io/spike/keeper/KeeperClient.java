@@ -46,11 +46,11 @@ public final class KeeperClient implements AutoCloseable {
   static final String KEPT_EPOCH_HEADER = "X-Spike-Kept-Root-Epoch";
   /** How many shards the responding Keeper can hold; Go SPIKE's does not send it and holds one. */
   static final String SLOTS_HEADER = "X-Spike-Shard-Slots";
-  /** The responding Keeper's {@link ShardStorage}; older Keepers do not send it. */
+  /** The responding Keeper's {@link ShardStorage}; Go SPIKE's does not send it. */
   static final String STORAGE_HEADER = "X-Spike-Shard-Storage";
   /** Why the responding Keeper cannot save or read its shard. */
   static final String STORAGE_PROBLEM_HEADER = "X-Spike-Shard-Storage-Problem";
-  /** Which of the responding Keeper's certificates is due for renewal; older Keepers do not send it. */
+  /** Which of the responding Keeper's certificates is due for renewal; Go SPIKE's does not send it. */
   static final String CERTIFICATE_HEADER = "X-Spike-Certificate-Warning";
   static final String NO_WARNING = "none";
   /** The history of the requesting node's log. */

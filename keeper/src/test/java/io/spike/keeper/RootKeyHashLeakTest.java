@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
@@ -71,7 +72,7 @@ class RootKeyHashLeakTest {
       List<byte[]> commitments = ShareCommitments.of(CLUSTER, 1, 2, shards.stream().map(Shard::value).toList())
           .stored();
       byte[] initialize = shareSet.coefficients()
-          .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, CALLER));
+          .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, FeatureLevel.NEWEST, CALLER));
       all.writeBytes(apply(store, 0, initialize));
       assertThat(store.sealManager().unseal(key.duplicate())).isTrue();
       all.writeBytes(apply(store, 1, store.controlProposals().recordShardsDistributed(CALLER, 1)));

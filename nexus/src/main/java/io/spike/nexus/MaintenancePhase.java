@@ -55,7 +55,7 @@ final class MaintenancePhase {
         recording.drain);
     scaling = Optional.ofNullable(config.statefulSet())
         .map(statefulSet -> components.add(new ScalingTask(statefulSet, raft, membership, id)));
-    initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
+    initialStorage = components.add(new InitialStorageTask(store, raft, reader, writer, config, id));
     erasure = components
         .add(new ErasureTask(store, raft, config.self().name(), config.erasureInterval(), reclaim.rewriteRunner()));
     components.add(new TenantErasureTask(store, raft, writer, raft::members, id));

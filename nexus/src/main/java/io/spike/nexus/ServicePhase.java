@@ -57,6 +57,7 @@ import java.util.stream.Stream;
 final class ServicePhase {
 
   final ClusterStatusCollector clusterStatus;
+  final Upgrades upgrades;
   final Authorizer authorizer;
   final SecretFeature secrets;
   final AuthFeature auth;
@@ -85,7 +86,7 @@ final class ServicePhase {
     secrets = new SecretFeature(node, auditing);
     auth = new AuthFeature(node, identity);
     UpgradeChecks upgradeChecks = new UpgradeChecks(store, reader, raft, auth.issuers());
-    Upgrades upgrades = new Upgrades(store, raft, reader, writer, upgradeChecks);
+    upgrades = new Upgrades(store, raft, reader, writer, upgradeChecks);
     components.addTask(upgrades.startAutomaticFinalization(startup.id()));
     clusterStatus = new ClusterStatusCollector(state, raft, keys.keepers,
         replication.comparisons::describeDivergence,
@@ -106,11 +107,9 @@ final class ServicePhase {
         auditing.routes(accessRules, tenants, incidents),
         tenants.routes(secrets, policies, auth, grants, maintenance.scopeUsage, identity),
         KeyFeature.routes(node, keys.keepers, keys.collector, keys.unsealing, keys.restorer, keys.rotations,
-            keys.tenantRotations, tenants,
-            maintenance.initialStorage,
-            startup.maxFeatureLevel()),
-        RekeyRoutes.of(new KeeperCountChange(store, reader, writer, keys.survey, keys.rotations),
-            new CompromiseRecovery(store, reader, writer, keys.survey, keys.rotations,
+            keys.tenantRotations, tenants),
+        RekeyRoutes.of(new KeeperCountChange(store, reader, keys.survey, keys.rotations),
+            new CompromiseRecovery(store, reader, keys.survey, keys.rotations,
                 new RecoveryProgress(store, backups.task))),
         UpgradeRoutes.of(upgrades, upgradeChecks),
         AuditStorageRoutes

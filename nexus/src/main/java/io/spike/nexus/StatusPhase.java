@@ -62,7 +62,8 @@ final class StatusPhase {
         startup.auditStream()::dropped,
         maintenance.disk::freeBytes, raft::clockOffsets, () -> raft.members().size(),
         maintenance.disk::secondsUntilFull, recording.progress, checks::problems,
-        () -> new BackupReport(backups.task.newestVerifiedFile(), earlierBackups.status())));
+        () -> new BackupReport(backups.task.newestVerifiedFile(), earlierBackups.status()),
+        services.upgrades::floorObstacle));
     components.addTask(checks.task().start());
   }
 }

@@ -42,7 +42,7 @@ final class StoragePhase {
     BackupSpool.clear(startup.directory("backup"));
     store = components.add(
         new Recovery(startup.raftSettings(), startup.identity(), config.roles()::isNexus, config.statefulSet() != null)
-            .open(new StoreFiles(startup.directory("store"))));
+            .open(new StoreFiles(startup.directory("store"), startup.maxFeatureLevel())));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(startup.raftSettings(), damage));
     requireFreePorts(config);
     archive = AuditArchives.open(config.auditStorage().archive(), config.backups());

@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Lets the Raft layer open and verify a node's store directory, so that it can repair a damaged store. */
-record StoreFiles(Path directory) implements ReplicaFiles<EventStore> {
+record StoreFiles(Path directory, int maxFeatureLevel) implements ReplicaFiles<EventStore> {
 
   @Override
   public EventStore open() throws IOException {
-    return EventStore.open(directory);
+    return EventStore.open(directory, maxFeatureLevel);
   }
 
   @Override

@@ -72,8 +72,6 @@ class AuditStorageSettingsIT {
   void upgradedClusterCompactsAndReportsMissingLimit() throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.DEFAULT_COMPACTION - 1)) {
       cluster.stop(0);
-      // An earlier release leaves no marker.
-      FileTrees.delete(cluster.config(0).dataDirectory().resolve("bootstrap"));
       cluster.setVariable("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "15%");
       cluster.setMaxFeatureLevel(FeatureLevel.NEWEST);
       cluster.restart(0);

@@ -65,7 +65,6 @@ class BackupIT {
   void emptyClusterRestoresBackupAndReshardsRootKey(TestCluster old)
       throws Exception {
     write(old, "backup/db", "before");
-    TestCluster.await("a backup is possible", () -> old.node(0).store().backups().isSupported());
     Response saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
     assertThat(saved.status()).isEqualTo(200);
     List<byte[]> chunks = new ArrayList<>();
@@ -154,7 +153,7 @@ class BackupIT {
   }
 
   @Test
-  void restoredCopyIsIsolatedWhileHeldAtLevelFive() throws Exception {
+  void restoredCopyOfOldBackupIsIsolated() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);
         TestCluster copy = TestCluster.uninitialized(data.resolve("copy"), 1, Map.of("SPIKE_UPGRADE_HOLD", "true",
@@ -173,7 +172,7 @@ class BackupIT {
       assertThat(deleteBackups(copy, copy.leaderStore().log().shortHistoryId().orElseThrow(), true)).isEqualTo(400);
       assertThat(deleteBackups(copy, "0123456789abcdef", false)).isEqualTo(409);
       assertThat(deleteBackups(copy, "epoch-1", false)).as("its next backup may not be due yet").isEqualTo(409);
-      assertThat(status(copy)).doesNotContain("backup delete").contains("a rollback would start");
+      assertThat(status(copy)).doesNotContain("backup delete");
       assertThat(deleteBackups(copy, "epoch-1", true)).isEqualTo(200);
       assertThat(deleteBackups(copy, "epoch-1", false)).isEqualTo(404);
       assertThat(predecessor).doesNotExist();
@@ -188,7 +187,7 @@ class BackupIT {
       assertSharedKeepersPreventRootRotation(copy);
       assertThat(rotation(copy, "list", "{}").body()).contains("\"waiting\":true").doesNotContain("nextAttempt");
       assertThat(rotation(copy, "resume", RULE_PATH).body()).contains("nextAttempt").doesNotContain("waiting");
-      assertThat(copy.leaderStore().state().requireCluster().featureLevel()).isEqualTo(5);
+      assertThat(copy.leaderStore().state().requireCluster().featureLevel()).isEqualTo(FeatureLevel.FLOOR);
     }
   }
 
@@ -200,12 +199,12 @@ class BackupIT {
         TestCluster copy = TestCluster.uninitialized(data.resolve("copy"), 2, Map.of("SPIKE_UPGRADE_HOLD", "true",
             "SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_AUDIT_ARCHIVE", target.toString()))) {
       List<byte[]> chunks = backUpWithRule(old);
-      restartAndUpload(copy, 5, chunks.getFirst(), 400);
-      restartAndUpload(copy, FeatureLevel.NEWEST, chunks.getFirst(), 200);
+      restartAndUpload(copy, FeatureLevel.FLOOR, chunks.getFirst(), "503 node nexus-2 runs an earlier release");
+      restartAndUpload(copy, FeatureLevel.NEWEST, chunks.getFirst(), "200");
       assertThat(copy.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(1)).status())
           .as("resumed without the flag").isEqualTo(409);
       assertThat(restore(copy, Routes.BACKUP_REHEARSE, chunks, shards(old))).doesNotContain("needsKeepers");
-      copy.awaitFeatureLevel(FeatureLevel.REHEARSALS);
+      copy.awaitFeatureLevel(FeatureLevel.FLOOR);
 
       copy.stop(0);
       copy.restart(0);
@@ -239,14 +238,16 @@ class BackupIT {
   }
 
   /** Repeats the upload until the nodes have found each other. */
-  private static void restartAndUpload(TestCluster cluster, int maxFeatureLevel, byte[] chunk, int expectedStatus)
+  private static void restartAndUpload(TestCluster cluster, int maxFeatureLevel, byte[] chunk, String expected)
       throws IOException {
     cluster.setMaxFeatureLevel(maxFeatureLevel);
     cluster.stop(1);
     cluster.restart(1);
     Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(
-        () -> assertThat(cluster.client(0, RESTORER).octets(Routes.BACKUP_REHEARSE, chunk).status())
-            .isEqualTo(expectedStatus));
+        () -> {
+          Response response = cluster.client(0, RESTORER).octets(Routes.BACKUP_REHEARSE, chunk);
+          assertThat(response.status() + " " + response.header("X-Spike-Message")).startsWith(expected);
+        });
   }
 
   private static List<byte[]> backUpWithRule(TestCluster cluster) throws Exception {
@@ -287,7 +288,6 @@ class BackupIT {
   @Test
   void localDiskFailureReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
-      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().isSupported());
       Files.delete(data.resolve("nexus-1/backup"));
       Response response = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
       assertThat(response.status()).isEqualTo(503);
@@ -302,7 +302,6 @@ class BackupIT {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Path survivor = data.resolve("nexus-2");
     try (TestCluster cluster = TestCluster.ready(data, 2)) {
-      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().isSupported());
       write(cluster, "backup/last", "acknowledged");
       assertThatThrownBy(() -> SurvivorBackup.write(survivor, file)).hasMessageContaining("stop it first");
       List<byte[]> shards = shards(cluster);
@@ -331,23 +330,6 @@ class BackupIT {
       cluster.start(0);
       cluster.start(1);
       cluster.awaitServing();
-    }
-  }
-
-  @Test
-  @Tag("nightly")
-  void rehearsalOfOldBackupNeedsAllNodes() throws Exception {
-    try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);
-        TestCluster copy = TestCluster.withZoneDown(data.resolve("copy"))) {
-      List<byte[]> chunks = backUpWithRule(old);
-      Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
-        StringBuilder messages = new StringBuilder();
-        for (byte[] chunk : chunks) {
-          messages.append(copy.client(0, RESTORER).octets(Routes.BACKUP_REHEARSE, chunk).header("X-Spike-Message"));
-        }
-        assertThat(messages).contains("all nodes must be reachable");
-      });
-      assertThat(copy.leaderStore().state().cluster()).isNull();
     }
   }
 

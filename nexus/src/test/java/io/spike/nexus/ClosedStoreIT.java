@@ -2,7 +2,6 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,6 @@ class ClosedStoreIT {
   @Test
   void routeLookupInClosedStoreReturns503(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1)) {
-      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
       RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
       assertThat(client.text("GET", "/v1/secret/data/db", "").status()).isEqualTo(404);
 

@@ -20,7 +20,6 @@ import io.spike.store.EventStore;
 import io.spike.store.RootKeyAccess;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.backup.RootKeySource;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.LogPosition;
@@ -67,7 +66,6 @@ class ContinuousBackupIT {
     target = Files.createDirectory(data.resolve("target"));
     cluster = TestCluster.ready(data.resolve("cluster"), nodes, Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(),
         "SPIKE_BACKUP_CONTINUOUS", "true", "SPIKE_NEXUS_BACKUP_INTERVAL", interval, "SPIKE_NEXUS_BACKUP_KEEP", "2"));
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     assertThat(status().problem()).contains("spike operator shards export");
     exportShards();
     awaitSafe(put("tenants/acme/first"));
@@ -263,7 +261,6 @@ class ContinuousBackupIT {
   @Tag("nightly")
   void repairBackupsBackOffIfOnlyOneIsKept() throws Exception {
     cluster = TestCluster.ready(data.resolve("cluster"), 1);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     List<BackupName> checked = new CopyOnWriteArrayList<>();
     Shipping alwaysBroken = new Shipping() {
       @Override

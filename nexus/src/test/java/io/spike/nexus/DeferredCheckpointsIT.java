@@ -15,7 +15,6 @@ import io.spike.client.audit.VerifierKey;
 import io.spike.identity.Roles;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.checkpoint.LogEvent;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogStore;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -90,7 +89,6 @@ class DeferredCheckpointsIT {
 
   private void start(Path directory) throws Exception {
     cluster = TestCluster.withSealed(directory, 3, SEALED);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     TestCluster.await("an unsealed node leads", () -> cluster.leader() != SEALED);
     for (int node = 0; node < 3; node++) {
       String address = "https://127.0.0.1:" + cluster.port(node);

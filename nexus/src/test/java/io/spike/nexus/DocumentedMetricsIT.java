@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.Routes;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.DocumentedMetrics;
 import java.io.InputStream;
 import java.net.URI;
@@ -28,7 +27,6 @@ class DocumentedMetricsIT {
     variables.put("SPIKE_NEXUS_BACKUP_TARGET", Files.createDirectory(directory.resolve("backups")).toString());
     variables.put("SPIKE_BACKUP_CONTINUOUS", "true");
     try (TestCluster cluster = TestCluster.ready(directory.resolve("data"), 3, variables)) {
-      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
       AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
       admin.ok("/v1/tenants", "{'name':'acme','limits':{'bytes':1000,'secrets':10,'stored-bytes':100000000}}");
       admin.ok(SecretEndpoints.WRITE_TYPED.target(),

@@ -17,7 +17,6 @@ import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.HolderShardFile;
 import io.spike.store.backup.BackupFile;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.Gpg;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -176,22 +175,6 @@ class HolderRotationIT {
       call(RECOVERER, OperatorEndpoints.APPROVE_HOLDERS, new ApproveHoldersRequest(revision));
       awaitStatus("\"epoch\":2,\"recovery\":2,\"holders\"");
       loseAllServers(2);
-    }
-  }
-
-  @Test
-  @Tag("nightly")
-  void heldUpgradeRefusesHolders() throws Exception {
-    try (TestCluster held = TestCluster.atFeatureLevel(data.resolve("held"), 1, FeatureLevel.SHARD_HOLDERS - 1)) {
-      cluster = held;
-      cluster.setVariable("SPIKE_NEXUS_BACKUP_TARGET", target.toString());
-      cluster.upgrade(0, true);
-      cluster.awaitServing();
-      gpg.generate("alice");
-
-      assertThat(send(RECOVERER, OperatorEndpoints.ADD_HOLDER,
-          new AddHolderRequest("alice", gpg.export("alice"), false, false))
-          .header("X-Spike-Message")).contains("requires level " + FeatureLevel.SHARD_HOLDERS);
     }
   }
 

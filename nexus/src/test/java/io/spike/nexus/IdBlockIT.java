@@ -252,12 +252,9 @@ class IdBlockIT {
   void blockedSuperuserCannotUnseal(@TempDir Path data) throws Exception {
     String id = TestCluster.SUPERUSER + "/eve";
     String unseal = OperatorEndpoints.OPERATOR_UNSEAL.target();
-    try (TestCluster own = TestCluster.atFeatureLevel(data, 1, 6)) {
-      own.upgrade(0, true);
+    try (TestCluster own = TestCluster.ready(data, 1)) {
       AuditCaller operator = new AuditCaller(own, own.client(0, TestCluster.SUPERUSER));
       AuditCaller eve = new AuditCaller(own, own.client(0, id));
-      assertThat(operator.post(BLOCK, body(id)).header(MESSAGE)).contains("requires level 7");
-      operator.ok(Routes.UPGRADE_FINALIZE, "{}");
       operator.put("tenants/acme/db", "{}");
       operator.ok(BLOCK, body(id));
       operator.ok(BLOCK, body(AuditCaller.SCOPED + "acme"));

@@ -6,16 +6,13 @@ import static io.spike.api.IncidentItem.State.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditGap;
-import io.spike.api.BlockLoginResponse;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.Routes;
-import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +40,6 @@ class IncidentGapsIT {
 
   private TestCluster start(int nodes) throws Exception {
     TestCluster cluster = TestCluster.ready(directory, nodes);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     return cluster;
   }
 
@@ -76,25 +72,18 @@ class IncidentGapsIT {
 
   @Test
   @Timeout(180)
-  void blockWorksDuringHoldAndOlderRecordsAreGap() throws Exception {
+  void recordsTrimmedBelowLevelSixAreGap() throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, 5)) {
-      cluster.upgrade(0, true);
-      cluster.awaitServing();
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       AuditCaller sam = t.logIn("pilot", "sam");
       t.createSecretId(sam);
       t.vault(sam, "POST transit/encrypt/orders", "{'plaintext':'aGk='}");
 
-      BlockLoginResponse blocked = PeopleFixture.call(t.pilot, AuthEndpoints.BLOCK,
-          "{'tenant':'acme','issuer':'sso','subject':'sam'}");
-      assertThat(t.read(sam, "db")).isEqualTo(401);
-      assertThat(blocked.incident()).isEmpty();
-      assertThat(blocked.warnings()).anyMatch(warning -> warning.contains("no incident was stored"));
       assertThat(Responder.unresolved(t.responder.preview("sso:sam"))).containsExactly(
           "exposed secret-ids tenants/acme/approle:web", "exposed transit-key acme/transit/keys/orders");
 
       t.trimRecords();
-      t.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
+      cluster.upgrade(0, true);
       assertThat(t.responder.unresolved(t.block("sam")))
           .containsExactly("exposed secret-ids tenants/acme/approle:web", "unknown gap records_trimmed");
     }

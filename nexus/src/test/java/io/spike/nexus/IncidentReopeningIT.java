@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
-import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +30,6 @@ class IncidentReopeningIT {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     cluster = TestCluster.ready(directory, 1);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
   }
 
   @AfterEach

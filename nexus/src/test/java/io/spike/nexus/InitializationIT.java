@@ -101,13 +101,12 @@ class InitializationIT {
     }
   }
 
-  /** Excludes the entries that nodes write on their own: log maintenance, access records and feature levels. */
+  /** Excludes the entries that nodes write on their own: log maintenance and access records. */
   private static List<EntryKind> entriesOfCallers(TestCluster cluster) {
     EventStore store = cluster.node(0).store();
     return LongStream.rangeClosed(1, store.state().sequence())
         .mapToObj(at -> store.log().entry(at).orElseThrow().header().kind())
-        .filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.AUDIT
-            && kind != EntryKind.FEATURE_LEVEL_RAISED)
+        .filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.AUDIT)
         .toList();
   }
 

@@ -3,9 +3,7 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.IncidentItem;
-import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
-import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,16 +65,11 @@ class JwtCutoffIT {
 
   @Test
   void revocationIsNoEvidenceWhileEarlierJwtLogsIn(@TempDir Path directory) throws Exception {
-    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.JWT_CUTOFFS - 1)) {
-      cluster.upgrade(0, true);
-      cluster.awaitServing();
+    try (TestCluster cluster = TestCluster.ready(directory, 1)) {
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       String leaked = jwt(t, "pod", Duration.ofDays(1));
       String id = t.leak("shared/token", TestIssuer.token(cluster.tokenClient(0, ""), t.name, "sso", "", leaked));
       String login = t.login("sso:pod");
-      assertThat(t.responder.item(id, "tokens", login).commands()).as("during a held upgrade")
-          .containsExactly("spike auth revoke-tokens " + login);
-      t.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
 
       t.pilot.ok(REVOKE, revocation(t, false));
       assertThat(t.responder.item(id, "tokens", login).commands())

@@ -15,7 +15,6 @@ import io.spike.api.Limits;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -46,7 +45,6 @@ class LeakedValueIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = TestCluster.ready(directory, 1);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
   }
 
   @AfterAll
@@ -238,20 +236,6 @@ class LeakedValueIT {
           // The node has deleted it.
         }
       }
-    }
-  }
-
-  @Test
-  @Tag("nightly")
-  void refusedBelowFeatureLevelSeven(@TempDir Path data) throws Exception {
-    try (TestCluster older = TestCluster.atFeatureLevel(data, 1, 6)) {
-      older.upgrade(0, true);
-      older.awaitServing();
-
-      RawHttps.Response response = new AuditCaller(older, TestCluster.SUPERUSER).post(ROUTE, request("hunter2", ""));
-
-      assertThat(response.status()).isEqualTo(503);
-      assertThat(response.header("X-Spike-Message")).contains("feature level");
     }
   }
 }

@@ -15,6 +15,7 @@ import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.metadata.RecordKind;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -400,14 +401,11 @@ class LostRoleIT {
   @Tag("faults")
   void lossCountsFromLevelSixAlsoForOlderTokens(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
       Sso sso = new Sso(cluster, "acme", PERSONAL, "");
       AuditCaller admin = sso.logIn("admin", sso.jwt("sam", 0, "sre"));
-      sso.logIn("default", sso.jwt("sam", 1));
+      cluster.clearRecords(RecordKind.LOGIN_ROLES);
+      cluster.upgrade(0, true);
       assertThat(isValid(admin)).isTrue();
-      assertThat(sso.writtenKinds()).isEmpty();
-
-      sso.people.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
       sso.logIn("default", sso.jwt("sam", 1));
       assertThat(isValid(admin)).isFalse();
       assertThat(PeopleFixture.call(sso.people.admin, AuthEndpoints.REVOKE_TOKENS,

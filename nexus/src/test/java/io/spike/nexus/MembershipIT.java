@@ -9,7 +9,6 @@ import io.spike.api.MembersAnswer;
 import io.spike.api.wire.Codecs;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
-import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -135,8 +134,6 @@ class MembershipIT {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       int leader = cluster.leader();
       int stopped = cluster.follower();
-      await("the newest feature level",
-          () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
       put(cluster, leader, "tenants/acme/db");
       cluster.stop(stopped);
 

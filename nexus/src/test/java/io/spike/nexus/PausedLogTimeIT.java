@@ -6,7 +6,6 @@ import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +26,6 @@ class PausedLogTimeIT {
   @BeforeEach
   void signWithFastClockAndCorrectIt(@TempDir Path data) throws Exception {
     cluster = TestCluster.ready(data, 1);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     store = cluster.leaderStore();
     superuser = new AuditCaller(cluster, TestCluster.SUPERUSER);
     superuser.ok(AuditEndpoints.SET_AUDIT_STORAGE.target(), "{'sizeLimit':524288}");

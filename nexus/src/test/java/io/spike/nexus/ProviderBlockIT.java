@@ -307,15 +307,14 @@ class ProviderBlockIT {
   @Tag("slow")
   void upgradeExtendsEarlierBlockToExistingIssuers(@TempDir Path directory) throws Exception {
     try (TestCluster old = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.PROVIDER_BLOCKS - 1)) {
-      old.upgrade(0, true);
-      old.awaitServing();
-      new ProviderBlockIT(old).blockAndFinalize();
+      new ProviderBlockIT(old).blockAndFinalize(old);
     }
   }
 
-  private void blockAndFinalize() throws Exception {
+  private void blockAndFinalize(TestCluster old) throws Exception {
     create(name, "old", "email", t.provider);
     superuser.block("", name, ann);
+    old.upgrade(0, true);
     AuditCaller token = logIn("old");
     assertThat(t.read(token, "shared/key")).isEqualTo(200);
     String check = t.admin.post(Routes.UPGRADE_CHECK, "{}").body();

@@ -20,7 +20,6 @@ import io.spike.nexus.LifecycleCases.Case;
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
 import io.spike.store.backup.BackupFile;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -156,7 +155,6 @@ class RecordLifecycleIT {
   }
 
   private void createAll() throws Exception {
-    tenant.cluster().awaitFeatureLevel(FeatureLevel.NEWEST);
     tenant.superuser().ok(Routes.TENANTS, "{'name':'life'}");
     tenant.superuser().ok(Routes.TENANTS, "{'name':'other'}");
     for (Case each : CASES) {
@@ -229,7 +227,6 @@ class RecordLifecycleIT {
 
   private void move() throws Exception {
     clusters.push(TestCluster.ready(data.resolve("destination"), 1));
-    copy().cluster().awaitFeatureLevel(FeatureLevel.NEWEST);
     AuditCaller importer = copy().superuser();
     String recipient = importer.client().get("/v1/tenants/import-key").body().strip();
     String next = "";

@@ -3,6 +3,7 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.store.metadata.RecordKind;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Date;
@@ -109,30 +110,27 @@ class RenamedLoginIT {
 
   @Test
   @Tag("faults")
-  void levelFiveBlocksAndReportsItsLimit(@TempDir Path data) throws Exception {
+  void blockOfLoginFromLevelFiveReportsItsLimit(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
       Provider sso = new Provider(cluster, "sso", new TestIssuer());
       sso.trust("email", GROUPS);
       RawHttps.Response login = sso.logIn("u1", "ann@x");
+      Provider periodic = new Provider(cluster, "periodic", new TestIssuer());
+      periodic.trust("email", ",'tokenType':'periodic'");
+      RawHttps.Response unlinked = periodic.logIn("u2", "old@x");
+      cluster.clearRecords(RecordKind.ACCOUNT_SUBJECTS);
+      cluster.clearRecords(RecordKind.SUBJECT_ACCOUNTS);
+      cluster.upgrade(0, true);
+
       assertThat(sso.isValid(login)).isTrue();
       assertThat(sso.change("block", "ann@x")).contains("another 'email'", "feature level 6");
       assertThat(sso.isValid(login)).isFalse();
       assertThat(sso.logIn("u1", "new@x").status()).as("known from her groups").isEqualTo(401);
-      assertThat(sso.admin().post(Routes.ISSUERS, sso.signer.definition("", "filtered",
-          "{'name':'a','spiffeId':'/a/{sub}','groupsFilter':['a']" + GROUPS + "}")).header("X-Spike-Message"))
-          .contains("requires level 6");
+      assertThat(sso.trust("email", GROUPS)).contains("block-without-account");
 
-      Provider periodic = new Provider(cluster, "periodic", new TestIssuer());
-      periodic.trust("email", ",'tokenType':'periodic'");
-      RawHttps.Response unlinked = periodic.logIn("u2", "old@x");
-
-      sso.admin().ok(Routes.UPGRADE_FINALIZE, "{}");
       periodic.logIn("u2", "bob@x");
       assertThat(periodic.change("block", "bob@x")).contains("before the upgrade", "recreate");
       assertThat(periodic.isValid(unlinked)).isTrue();
-      assertThat(sso.trust("email", GROUPS)).contains("block-without-account");
-      assertThat(sso.logIn("u1", "new@x").status()).isEqualTo(401);
     }
   }
 }

@@ -121,30 +121,6 @@ class RepeatedImportIT {
   }
 
   @Test
-  void heldClusterPrunesButLosesNoVersion(@TempDir Path data) throws Exception {
-    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
-      MovingTenant held = new MovingTenant(cluster, from.name());
-      from.put("db", "value-1");
-      from.allow("app");
-      assertThat(held.importFile(from.exportFor(held))).isEmpty();
-      from.deletePolicy("app");
-      writeTwentyMoreVersions();
-      from.update("'limits':{'stored-bytes':100000000}");
-      List<byte[]> file = from.exportFor(held);
-      assertThat(held.dryRun(file)).containsExactly(secret("db, version 11 and later"), "policy app",
-          "setting max stored bytes");
-      assertThat(held.prune(file, false)).containsExactly(secret("db, version 11 and later"),
-          "setting max stored bytes");
-
-      held.admin().ok(Routes.UPGRADE_FINALIZE, "{}");
-      assertThat(held.importFile(file)).isEmpty();
-      assertThat(held.get("db", 1).status()).isEqualTo(200);
-      assertThat(held.get("db", 21).status()).isEqualTo(200);
-    }
-  }
-
-  @Test
   void earlierVersionsFromVaultFollowUnlessTrimmedHere() throws Exception {
     from.put("db", "v");
     importFromVault(3);

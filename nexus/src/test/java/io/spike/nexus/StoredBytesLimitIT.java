@@ -209,14 +209,11 @@ class StoredBytesLimitIT {
 
   @Test
   @Tag("faults")
-  void levelFiveCountsButHasNoLimit(@TempDir Path data) throws Exception {
+  void bytesFromLevelFiveCountTowardLimit(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
       StorageTenant tenant = new StorageTenant(cluster, "acme");
       long held = tenant.used("stored-bytes");
-      assertThat(tenant.setLimit(tenant.admin, 1).header("X-Spike-Message")).contains("requires level 6");
-
-      tenant.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
+      cluster.upgrade(0, true);
       tenant.limit(1);
       assertThat(tenant.post(400, "secret/data/db", VALUE).body()).contains(REACHED);
       assertThat(tenant.used("stored-bytes")).isPositive().isEqualTo(held);

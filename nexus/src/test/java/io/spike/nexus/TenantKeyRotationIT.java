@@ -8,7 +8,6 @@ import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.proposal.Caller;
@@ -162,8 +161,6 @@ class TenantKeyRotationIT {
       assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);
       assertThat(rotate(cluster, "No").status()).isEqualTo(400);
       AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
-      TestCluster.await("the newest feature level",
-          () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
       admin.ok("/v1/secrets/mounts", "{'path':'kv','folder':'kv'}");
       assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
       TestCluster.await("the system tenant is re-encrypted", () -> {

@@ -6,15 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.Routes;
 import io.spike.nexus.RawHttps.Response;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -202,35 +197,5 @@ class TenantRevocationIT {
     tenant.revokeSecretId(204);
     tenant.pilot.ok(BLOCK, tenant.login());
     tenant.pilot.ok(Routes.POLICIES, policy("web", "^db$", "read"));
-  }
-
-  private static Response blockAfter2000(AuditCaller admin) throws Exception {
-    String blocks = IntStream.range(0, 2000).mapToObj(i -> "{'subject':'u" + i + "'}").collect(Collectors.joining(","));
-    admin.ok(Routes.ISSUERS,
-        new TestIssuer().definition("", "many-blocks", "").replace("\"roles\"", "'blocks':[" + blocks + "],'roles'"));
-    return admin.post(BLOCK, "{'issuer':'many-blocks','subject':'ann'}");
-  }
-
-  @Test
-  @Tag("faults")
-  void levelFiveNamesMissingLevel(@TempDir Path data) throws Exception {
-    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
-      Fixture tenant = new Fixture(cluster, "acme");
-      tenant.change("suspend");
-      for (Response refused : List.of(blockAfter2000(tenant.admin), tenant.pilot.post(DELETE_POLICY, "{'id':'web'}"),
-          tenant.pilot.post(BLOCK, tenant.login()))) {
-        assertThat(refused.header("X-Spike-Message")).contains("requires level 6");
-      }
-      tenant.revokeSecretId(503);
-      tenant.change("resume");
-      tenant.revokeSecretId(204);
-      tenant.pilot.ok(BLOCK, tenant.login());
-
-      tenant.change("suspend");
-      tenant.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
-      tenant.pilot.ok(DELETE_POLICY, "{'id':'web'}");
-      assertThat(blockAfter2000(tenant.admin).status()).isEqualTo(200);
-    }
   }
 }

@@ -10,13 +10,10 @@ import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.RawHttps.Response;
-import io.spike.store.IssuerAccess;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The requests of Terraform's Vault provider, whose plan is empty only if it reads back what it wrote. */
 @ExtendWith(SharedCluster.class)
@@ -89,21 +86,6 @@ class TerraformResourcesIT {
     send(204, "DELETE", role, "");
     admin.ok(Routes.ISSUERS, definition);
     assertThat(send(200, "GET", role, "").body()).doesNotContain(EXPLICIT_LIMIT, DEFAULT_POLICY);
-  }
-
-  @Test
-  void levelFiveStoresOnlyTheDefinition(@TempDir Path data) throws Exception {
-    try (TestCluster old = TestCluster.atFeatureLevel(data, 1, 5)) {
-      RawHttps admin = old.client(0, TestCluster.SUPERUSER);
-      call(admin, 204, "POST", "sys/auth/approle", "{\"type\":\"approle\"}");
-      call(admin, 204, "POST", "auth/approle/role/web", "{" + EXPLICIT_LIMIT + "," + DEFAULT_POLICY + "}");
-      var issuers = old.leaderStore().issuers();
-      Issuer stored = Codecs.of(Issuer.class)
-          .decode(IssuerAccess.of(old.leaderStore()).definition(issuers.head(0, "approle").lastSequence()));
-      assertThat(stored.roles().getFirst().maxTtlSeconds()).isEqualTo(3600);
-      assertThat(call(admin, 200, "GET", "auth/approle/role/web", "").body()).doesNotContain(EXPLICIT_LIMIT,
-          DEFAULT_POLICY);
-    }
   }
 
   /** Without its version, and parsed strictly, as released clients do. */

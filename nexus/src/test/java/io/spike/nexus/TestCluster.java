@@ -10,10 +10,15 @@ import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
 import io.spike.keeper.sealer.SealerSettings;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.model.Role;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.BlindedName;
+import io.spike.store.metadata.MetadataHead;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.proposal.Caller;
 import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -187,8 +192,6 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     TestCluster cluster = uninitialized(data, size, variables);
     cluster.bootstrap(false).run();
     cluster.awaitServing();
-    // Otherwise the entries that raise the level would land among a test's own.
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     return cluster;
   }
 
@@ -199,7 +202,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster.bootstrapAt(level);
   }
 
-  /** Like {@link #ready}, with nodes that report {@code level} as their highest, as an earlier release does. */
+  /**
+   * Like {@link #ready}, with nodes that report {@code level} as their highest, as an earlier release does. They serve
+   * even below the floor, so that a test can store old data.
+   */
   public static TestCluster atFeatureLevel(Path data, int size, int level) throws Exception {
     return new TestCluster(data, size, Duration.ofHours(1)).bootstrapAt(level);
   }
@@ -209,7 +215,6 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     startAll();
     bootstrap(false).run();
     awaitServing();
-    awaitFeatureLevel(level);
     return this;
   }
 
@@ -220,11 +225,34 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   /** Restarts a node of {@link #atFeatureLevel} with support for the newest level. */
   void upgrade(int index, boolean hold) throws IOException {
+    restartOnNewestRelease(index, hold);
+    awaitServing();
+  }
+
+  void restartOnNewestRelease(int index, boolean hold) throws IOException {
     maxFeatureLevel = FeatureLevel.NEWEST;
     setVariable("SPIKE_UPGRADE_HOLD", Boolean.toString(hold));
     stop(index);
     restart(index);
-    awaitServing();
+  }
+
+  /** Empties all records of a kind, for data from a release that did not write them yet. */
+  <T> void clearRecords(RecordKind<List<T>> kind) throws Exception {
+    EventStore store = leaderStore();
+    LogWriter writer = new LogWriter(store, node(leader()).raft()::submit, Instant::now);
+    for (int tenant : store.state().tenants().keySet()) {
+      List<BlindedName> records = new ArrayList<>();
+      store.log().forEachMetadataRecord(tenant, records::add);
+      for (BlindedName record : records) {
+        long entry = MetadataHead.decode(store.log().metadataHead(tenant, record).orElseThrow());
+        Optional<String> key = kind.keyOf(store.history().descriptor(entry).orElseThrow().path());
+        if (key.isPresent()) {
+          writer.write(UUID.randomUUID().toString(),
+              List.of(store.metadata().read(tenant, kind, key.get()).replace(List.of(), "")),
+              Instant.now().plus(TIMEOUT), _ -> new LogWriter.Authorized(tenant, new Caller(SUPERUSER, "", "")));
+        }
+      }
+    }
   }
 
   void awaitFeatureLevel(int level) {

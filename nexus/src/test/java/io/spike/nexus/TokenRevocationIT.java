@@ -313,18 +313,13 @@ class TokenRevocationIT {
 
   @Test
   @Tag("faults")
-  void levelFiveNamesMissingLevel(@TempDir Path data) throws Exception {
+  void tokensFromLevelFiveAreRevoked(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
-      cluster.upgrade(0, true);
       Fixture tenant = new Fixture(cluster, "acme");
       List<String> tokens = List.of(tenant.logIn("svid"), tenant.logIn("approle"));
-      for (String method : List.of("svid", "approle")) {
-        assertThat(tenant.pilot.post(REVOKE, tenant.who(method)).header("X-Spike-Message"))
-            .contains("requires level 6");
-      }
+      cluster.upgrade(0, true);
       assertThat(tokens).map(tenant::isValid).containsOnly(true);
 
-      tenant.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
       tenant.pilot.ok(REVOKE, tenant.who("svid"));
       tenant.pilot.ok(REVOKE, tenant.who("approle"));
       assertThat(tokens).map(tenant::isValid).containsOnly(false);

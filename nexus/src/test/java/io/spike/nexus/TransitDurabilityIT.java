@@ -94,26 +94,14 @@ class TransitDurabilityIT {
 
   @Test
   @Tag("nightly")
-  void derivedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
+  void derivedKeysSurviveMove(TestCluster source) throws Exception {
     String tenant = "transit-derived";
     String request = "{'plaintext':'aGk=','context':'YQ=='}";
     String ciphertext = VaultCalls.text(pilot(source, 0, tenant).call(200, "POST encrypt/k", request), "data",
         "ciphertext");
-    try (TestCluster target = TestCluster.atFeatureLevel(data, 1, 5)) {
-      target.upgrade(0, true);
-      assertThat(move(source, target, tenant, true)).extracting(Loss::what).containsExactly("transit key k");
-      assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("transit key k");
+    try (TestCluster target = TestCluster.ready(data, 1)) {
+      assertThat(move(source, target, tenant, false)).isEmpty();
       TransitCaller to = pilot(target, 0, tenant);
-      assertThat(to.call(503, "POST encrypt/k", request).body()).contains("requires level 6");
-      to.call(503, "POST keys/k", "{'derived':true}");
-      to.call(404, "GET keys/k", "");
-      to.call(200, "POST keys/plain", "");
-      RawHttps.Response plain = to.call(200, "POST encrypt/plain", request);
-      assertThat(plain.body()).contains("not derived");
-
-      new AuditCaller(target, TestCluster.SUPERUSER).ok(Routes.UPGRADE_FINALIZE, "{}");
-      assertThat(to.decrypt("plain", VaultCalls.text(plain, "data", "ciphertext"))).isEqualTo("hi");
-      assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("transit key plain");
       to.call(200, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'YQ=='}");
       to.call(400, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'Yg=='}");
     }
@@ -121,27 +109,22 @@ class TransitDurabilityIT {
 
   @Test
   @Tag("nightly")
-  void mountedAndImportedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
+  void mountedAndImportedKeysSurviveMove(TestCluster source) throws Exception {
     String tenant = "transit-typed";
     String alias = "{'tenant':'transit-typed','path':'sops','type':'transit'}";
     String mounted = "{'tenant':'transit-typed','name':'sops/k'}";
     Map<String, String> requests = Map.of(MountEndpoints.PUT_MOUNT.target(), alias,
         CipherEndpoints.CREATE_TRANSIT_KEY.target(), mounted, VaultKeyImportIT.IMPORT,
         VaultKeyImportIT.key(tenant, "k"));
-    try (TestCluster target = TestCluster.atFeatureLevel(data, 1, 5)) {
-      target.upgrade(0, true);
+    try (TestCluster target = TestCluster.ready(data, 1)) {
       AuditCaller from = new AuditCaller(source, TestCluster.SUPERUSER);
       AuditCaller to = new AuditCaller(target, TestCluster.SUPERUSER);
       for (Map.Entry<String, String> request : requests.entrySet()) {
         from.ok(request.getKey(), request.getValue());
-        assertThat(to.post(request.getKey(), request.getValue().replace(tenant, "")).status()).isEqualTo(503);
       }
       String ciphertext = VaultCalls.text(from.ok("/v1/transit-typed/sops/encrypt/k", "{'plaintext':''}"), "data",
           "ciphertext");
-      assertThat(move(source, target, tenant, false)).extracting(Loss::what)
-          .containsExactlyInAnyOrder("transit key k", "transit key sops/k", "mount alias sops/");
-
-      to.ok(Routes.UPGRADE_FINALIZE, "{}");
+      assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("mount alias sops/");
       to.ok(MountEndpoints.PUT_MOUNT.target(), alias);
       assertThat(move(source, target, tenant, false)).isEmpty();
       to.ok("/v1/transit-typed/sops/decrypt/k", "{'ciphertext':'" + ciphertext + "'}");

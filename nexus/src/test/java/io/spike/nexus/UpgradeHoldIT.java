@@ -38,17 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class UpgradeHoldIT {
 
-  private static final int OLD_LEVEL = 4;
   private static final String READER = "spiffe://spike.ist/reader";
-  private static final String NEWER_POLICY = """
-      {"name":"p","spiffeidPattern":"^spiffe://a/b$","pathPattern":"^a$","permissions":["metadata"]}""";
+  private static final String SECRET = "{\"path\":\"db\",\"values\":{\"k\":\"v\"}}";
 
   @TempDir
   private Path directory = Path.of("");
 
   @Test
   void oneMemberHoldsLevelUntilFinalized() throws Exception {
-    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 3, OLD_LEVEL)) {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 3, FeatureLevel.FLOOR)) {
       cluster.upgrade(0, true);
       RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
       assertNotFinalized(admin, "nexus-2 is not upgraded");
@@ -56,10 +54,8 @@ class UpgradeHoldIT {
       cluster.upgrade(2, false);
       admin.post(Routes.OPERATOR_TRANSFER, "{\"node\":\"nexus-2\"}");
       awaitState(admin, UpgradeStatus.HELD);
-      assertThat(admin.get(Routes.CLUSTER).body()).contains("\"featureLevel\":" + OLD_LEVEL, "\"state\":\"held\"");
-      RawHttps.Response refused = admin.post("/v1/acl/policy", NEWER_POLICY);
-      assertThat(refused.header("X-Spike-Reason")).isEqualTo("upgrade-pending");
-      assertThat(refused.header("X-Spike-Message")).contains("requires level 5", "spike operator upgrade");
+      assertThat(admin.get(Routes.CLUSTER).body()).contains("\"featureLevel\":" + FeatureLevel.FLOOR, "\"state\":\"held\"");
+      assertThat(admin.post(Routes.SECRETS, SECRET).status()).isEqualTo(200);
       assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/role/auditor").post(Routes.UPGRADE_FINALIZE, "{}")
           .status()).isEqualTo(401);
 
@@ -77,26 +73,74 @@ class UpgradeHoldIT {
           assertThat(response.get()).contains("\"featureLevel\":" + FeatureLevel.NEWEST);
         }
       }
-      assertThat(cluster.client(2, TestCluster.SUPERUSER).post("/v1/acl/policy", NEWER_POLICY).status()).isEqualTo(200);
       assertThat(admin.post(Routes.AUDIT_QUERY, "{\"operation\":\"feature level raised\"}").body())
           .contains(TestCluster.SUPERUSER);
     }
   }
 
   @Test
-  void newClusterIgnoresHoldAfterRestart() throws Exception {
+  void newClusterStartsAtNewestLevel() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3, Map.of("SPIKE_UPGRADE_HOLD", "true"))) {
       cluster.stop(cluster.follower());
       cluster.bootstrap(false).run();
       cluster.awaitServing();
-      cluster.awaitFeatureLevel(FeatureLevel.FIRST);
-      cluster.running().forEach(cluster::stop);
-      for (int node = 0; node < 3; node++) {
-        cluster.restart(node);
+      assertThat(cluster.client(cluster.leader(), TestCluster.SUPERUSER).get(Routes.UPGRADE).body())
+          .contains("\"featureLevel\":" + FeatureLevel.NEWEST);
+    }
+  }
+
+  @Test
+  void mixedClusterBelowFloorIsRefusedUntilEarlierNodesStop() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 3, FeatureLevel.FLOOR - 1)) {
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post(Routes.SECRETS, SECRET).status()).isEqualTo(200);
+      cluster.restartOnNewestRelease(0, true);
+      RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
+      awaitRefusal(admin, "nexus-2, nexus-3", "stop all nodes");
+      assertNotFinalized(admin, "stop all nodes");
+
+      // The hold does not apply, and neither does the third node, which stays down.
+      cluster.stop(2);
+      cluster.upgrade(1, true);
+      assertThat(admin.post(Routes.SECRETS + "?action=get", "{\"path\":\"db\"}").body()).contains("\"k\":\"v\"");
+      assertThat(admin.get(Routes.UPGRADE).body()).contains("\"featureLevel\":" + FeatureLevel.FLOOR);
+    }
+  }
+
+  @Test
+  void widenedAccessNeedsConfirmationBelowFloor() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, 4)) {
+      RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
+      changeTenant(admin, "", "acme");
+      storePolicy(cluster, "acme", "keys", "^tenants/acme/a/secret-id:web$");
+      storeUnsafeIssuer(cluster);
+      cluster.restartOnNewestRelease(0, false);
+
+      awaitRefusal(admin, "spike operator upgrade finalize --force");
+      long sequence = cluster.leaderStore().state().sequence();
+      for (String path : List.of("/v1/secret/data/db", "/v1/no-mount/data/db")) {
+        assertThat(admin.get(path).status()).as(path).isEqualTo(503);
       }
-      cluster.awaitServing();
+      assertThat(admin.get(Routes.HEALTH).status()).isEqualTo(503);
+      assertThat(admin.get(Routes.CLUSTER).body()).contains("no-serving-node", "finalize --force");
+      assertThat(check(admin)).contains("policy-gains-access acme/keys");
+      assertNotFinalized(admin, "spike operator upgrade check");
+      assertThat(cluster.leaderStore().state().sequence()).as("entries below the floor").isEqualTo(sequence);
+
+      // The confirmation does not cover the unsafe issuer, which can be repaired only now.
+      assertThat(admin.post(Routes.UPGRADE_FINALIZE, "{\"force\":true}").body())
+          .contains("\"featureLevel\":" + FeatureLevel.FLOOR, "1 unsafe setting holds");
+      admin.post(Routes.ISSUERS + "?action=delete", "{\"name\":\"pods\"}");
       cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     }
+  }
+
+  private static void awaitRefusal(RawHttps admin, String... message) {
+    await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
+      RawHttps.Response refused = admin.post(Routes.SECRETS + "?action=get", "{\"path\":\"db\"}");
+      assertThat(refused.status()).isEqualTo(503);
+      assertThat(refused.header("X-Spike-Reason")).isEqualTo("upgrade-pending");
+      assertThat(refused.header("X-Spike-Message")).contains(message);
+    });
   }
 
   @Test
@@ -172,14 +216,19 @@ class UpgradeHoldIT {
     }
   }
 
-  /** Without the hold, and with an issuer at which a deleted pod's token logs in. */
+  /** Without the hold, and from below the floor, which the issuer does not keep the cluster from reaching. */
   private TestCluster upgradeWithUnsafeIssuer() throws Exception {
-    TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.NEWEST - 1);
-    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.ISSUERS, new TestIssuer().definition("", "pods",
-        "{'name':'web','spiffeId':'spiffe://spike.ist/vault/pods/web/{/kubernetes.io/namespace}'}"));
+    TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.FLOOR - 1);
+    storeUnsafeIssuer(cluster);
     cluster.upgrade(0, false);
     awaitState(cluster.client(0, TestCluster.SUPERUSER), UpgradeStatus.HELD);
     return cluster;
+  }
+
+  /** At this issuer, a deleted pod's token logs in. */
+  private static void storeUnsafeIssuer(TestCluster cluster) throws Exception {
+    new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.ISSUERS, new TestIssuer().definition("", "pods",
+        "{'name':'web','spiffeId':'spiffe://spike.ist/vault/pods/web/{/kubernetes.io/namespace}'}"));
   }
 
   private static boolean canRead(TestCluster cluster, String path) throws IOException {

@@ -10,7 +10,6 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.Routes;
-import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,7 +58,6 @@ class VaultOidcLoginIT {
     provider.createContext("/token", VaultOidcLoginIT::redeem);
     provider.start();
     cluster = TestCluster.ready(data, 3);
-    cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.TENANTS, "{'name':'acme'}");
     createIssuer("", "oidc", url);
     createIssuer("acme", "oidc", url);

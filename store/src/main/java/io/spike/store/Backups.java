@@ -6,7 +6,6 @@ import io.spike.store.backup.Increment;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.HolderShardLabel;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.compaction.CheckpointSchedule;
@@ -80,14 +79,6 @@ public final class Backups {
     this.compromised = compromised;
     this.log = log;
     this.unsealed = unsealed;
-  }
-
-  /**
-   * Whether backups are possible yet: the log must be able to record the start of a new cluster epoch, which each
-   * restore begins.
-   */
-  public boolean isSupported() {
-    return log.state().requireCluster().featureLevel() >= FeatureLevel.CLUSTER_EPOCHS;
   }
 
   /**

@@ -96,6 +96,11 @@ public final class EventStore implements AutoCloseable {
     return new EventStore(LogStore.open(directory, faultHook));
   }
 
+  /** Acts as a version that supports feature levels up to {@code maxFeatureLevel}. */
+  public static EventStore open(Path directory, int maxFeatureLevel) throws IOException {
+    return new EventStore(LogStore.open(directory, maxFeatureLevel));
+  }
+
   /** The interface that replication drives. */
   public Replica replica() {
     return log;

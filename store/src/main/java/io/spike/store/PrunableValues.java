@@ -1,6 +1,5 @@
 package io.spike.store;
 
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
@@ -120,14 +119,8 @@ public final class PrunableValues {
     return new ScanResult(upTo, mutations, skipped, replacing);
   }
 
-  /** Whether scans find replaced metadata records. */
-  public boolean coversRecords() {
-    return log.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL;
-  }
-
   private boolean replacesStoredRecord(Header header) {
-    return header.kind() == EntryKind.NOTE_WRITTEN && coversRecords()
-        && log.hasPayload(header.previousSequence(), PayloadType.VALUE);
+    return header.kind() == EntryKind.NOTE_WRITTEN && log.hasPayload(header.previousSequence(), PayloadType.VALUE);
   }
 
   private Optional<RecordKind<?>> kindOf(UnsealedState unsealedState, Header header) {

@@ -47,7 +47,7 @@ public final class StoredKeys {
   }
 
   public PageCursors cursors() {
-    return new PageCursors(log, sealManager, this);
+    return new PageCursors(sealManager);
   }
 
   /** The cipher keys of an existing tenant; still owned by the store. */

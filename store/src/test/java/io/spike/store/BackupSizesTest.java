@@ -3,6 +3,7 @@ package io.spike.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.entry.EntryKind;
 import io.spike.store.testing.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +26,7 @@ class BackupSizesTest {
     Random random = new Random(Long.getLong("spike.seed", 1));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
         EventStore restored = EventStore.open(directory.resolve("restored"))) {
-      while (!live.store.backups().isSupported()) {
+      while (live.store.state().requireCluster().featureLevel() < EntryKind.EPOCH_STARTED.minFeatureLevel()) {
         live.accept(live.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
       }
       // A row is somewhat larger than its value, so these are above, near and below the limit.

@@ -11,6 +11,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.TenantHeldKey;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.EventLogReplay;
@@ -52,7 +53,7 @@ class BackupsTest {
 
   private static StoreFixture ready(Path directory) {
     StoreFixture live = StoreFixture.initialized(directory);
-    while (!live.store.backups().isSupported()) {
+    while (live.store.state().requireCluster().featureLevel() < EntryKind.EPOCH_STARTED.minFeatureLevel()) {
       live.accept(live.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     }
     return live;

@@ -2,6 +2,7 @@ package io.spike.bench.alone;
 
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -49,7 +50,7 @@ public final class InProcessStore implements AutoCloseable {
       inProcess
           .applyInitialProposal(ClusterProposals.initialize(root, 2,
               List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
-              Crypto.random(32), CALLER));
+              Crypto.random(32), FeatureLevel.FIRST, CALLER));
     }
     inProcess.unseal();
     inProcess.applyInitialProposal(inProcess.store.controlProposals().recordShardsDistributed(CALLER, 1));

@@ -367,7 +367,6 @@ class RunbooksIT {
         """.formatted(day));
   }
 
-  /** Set {@code SPIKE_TEST_RELEASED_TAG} to start from the image of that release, instead of the current one. */
   @Test
   void releasedChartUpgradesAndThenScales() throws Exception {
     writeValues("");
@@ -375,7 +374,7 @@ class RunbooksIT {
         mkdir released
         git -C deploy/.. archive 7814bfe deploy/helm deploy/monitoring | tar -C released -x
         helm install spike released/deploy/helm/spike -n spike --create-namespace -f values.yaml --wait \
-          --set-string image.tag="${SPIKE_TEST_RELEASED_TAG:-$TAG}"
+          --set-string image.tag="$TAG"
         kubectl -n spike create job export --from=cronjob/spike-recover
         kubectl -n spike wait job/export --for=jsonpath='{.status.ready}'=1 --timeout=2m
         kubectl -n spike exec job/export -- spike operator recover

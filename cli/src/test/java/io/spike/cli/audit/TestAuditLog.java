@@ -23,6 +23,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -90,7 +91,7 @@ public final class TestAuditLog implements AutoCloseable {
       try (RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
         log.propose(
             ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
-                Crypto.random(32), SUPERUSER));
+                Crypto.random(32), FeatureLevel.FIRST, SUPERUSER));
       }
       log.store.sealManager().unseal(key.duplicate());
     }

@@ -12,7 +12,6 @@ import io.spike.nexus.block.IdBlocks;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.token.Tokens;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
@@ -182,11 +181,8 @@ record AccessStatus(ScanContext scan) {
     if (!usesJwts) {
       return Status.exposed(name, detail, command);
     }
-    detail += "; an earlier JWT of this login may still get new ones";
-    // Below that level, the command with the flag would fail and revoke nothing.
-    return scan.store().state().requireCluster().featureLevel() < FeatureLevel.JWT_CUTOFFS
-        ? Status.exposed(name, detail + ", which only 'spike auth block' stops until the upgrade is finalized", command)
-        : Status.exposed(name, detail, command + " --refuse-earlier-jwts");
+    return Status.exposed(name, detail + "; an earlier JWT of this login may still get new ones",
+        command + " --refuse-earlier-jwts");
   }
 
   /** 0 if they were never revoked. */

@@ -145,8 +145,7 @@ final class ActivitySearch {
         .map(packed -> packed.newestRecord().access().actor()).collect(Collectors.toSet());
     dependsOnSegments |= !actors.isEmpty();
     for (String actor : readsSegments ? actors : Set.<String>of()) {
-      AuditFilter filter = AuditFilter.ALL.inTenant(scan.recordScope()).byActor(actor)
-          .until(upgrade == Long.MAX_VALUE ? 0 : upgrade);
+      AuditFilter filter = AuditFilter.ALL.inTenant(scan.recordScope()).byActor(actor).until(upgrade);
       IndexedRecord.Position cursor = null;
       do {
         cursor = scan.indexReader().scan(filter, cursor, Integer.MAX_VALUE, record -> {

@@ -5,7 +5,6 @@ import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.nexus.incident.CredentialSearch.Coverage;
 import io.spike.nexus.inspect.value.VersionFields;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import java.util.Comparator;
@@ -40,8 +39,7 @@ final class CredentialReview {
   }
 
   static boolean canAddCredentials(ScanContext scan) {
-    return scan.isAuthoritative() && scan.incident().items(Kind.SECRET).size() <= MAX_SECRETS
-        && scan.store().state().requireCluster().featureLevel() >= FeatureLevel.INCIDENT_CREDENTIALS;
+    return scan.isAuthoritative() && scan.incident().items(Kind.SECRET).size() <= MAX_SECRETS;
   }
 
   /** @param secrets the assessed items of secrets and then of copies, with what their versions alone say */

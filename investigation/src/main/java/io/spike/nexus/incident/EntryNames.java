@@ -3,9 +3,8 @@ package io.spike.nexus.incident;
 import io.spike.api.IncidentEvent;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -93,16 +92,8 @@ record EntryNames(EventStore store) {
         descriptor.reason(), position(entry));
   }
 
-  /** When the log reached a feature level; {@link Long#MAX_VALUE} if it has not. */
+  /** When the log reached a feature level up to the floor. */
   long timeOfLevel(int level) {
-    Cluster cluster = store.state().requireCluster();
-    long at = cluster.featureLevel() < level ? 0 : cluster.lastSequence();
-    for (; at != 0; at = header(at).previousSequence()) {
-      if (store.log().requireEntry(at).event() instanceof ClusterEvent.FeatureLevelRaised raised
-          && raised.level() == level) {
-        return timeOf(at);
-      }
-    }
-    return Long.MAX_VALUE;
+    return timeOf(UpgradeEntry.sequenceOf(store, level));
   }
 }

@@ -11,7 +11,6 @@ import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import java.util.HashMap;
@@ -22,13 +21,11 @@ import java.util.Map;
 public final class GapAcknowledgments {
 
   private final EventStore store;
-  private final LogWriter writer;
   private final RecordUpdater updater;
   private final Incidents incidents;
 
   GapAcknowledgments(EventStore store, LogWriter writer, Incidents incidents) {
     this.store = store;
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
     this.incidents = incidents;
   }
@@ -41,7 +38,6 @@ public final class GapAcknowledgments {
       throw Failure
           .badRequest("give 1 to " + AcknowledgeGapsRequest.MAX_IDS + " of the ids in the rotation debt's gaps");
     }
-    writer.awaitFeatureLevel(FeatureLevel.INCIDENTS, call.deadline());
     return updater.update(Cause.sideEffect(call), () -> {
       StoredRecord<List<String>> last = store.metadata().read(tenant, RecordKind.ACKNOWLEDGED_GAPS, "");
       Map<String, Long> known = entriesById(tenant);

@@ -1,7 +1,6 @@
 package io.spike.nexus.incident;
 
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.IncidentChange;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.metadata.RecordKind;
@@ -19,9 +18,6 @@ record IncidentRecords(EventStore store) {
 
   /** In one tenant or, for null, in all whose keys this node has. */
   List<IncidentId> list(@Nullable Integer scope) {
-    if (store.state().requireCluster().featureLevel() < FeatureLevel.INCIDENTS) {
-      return List.of();
-    }
     // These checks need no keys, so a tenant without metadata is not loaded.
     return (scope == null ? new TreeSet<>(store.state().tenants().keySet()) : Set.of(scope)).stream()
         .filter(tenant -> store.keys().isTenantLoaded(tenant) && store.log().hasMetadataRecords(tenant))

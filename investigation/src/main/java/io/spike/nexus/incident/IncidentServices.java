@@ -61,7 +61,7 @@ public final class IncidentServices implements AutoCloseable {
         journalFlush);
     incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs,
         new AuditSubjectLookup(trail, rules));
-    leaks = new LeakIncidents(services, incidents, node.writer(), scanner, jobs, journalFlush);
+    leaks = new LeakIncidents(services, incidents, scanner, jobs, journalFlush);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);

@@ -27,7 +27,6 @@ import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange;
 import io.spike.store.incident.IncidentChange.Opening;
@@ -58,7 +57,6 @@ public final class Incidents {
   private final AuditSubjectLookup auditSubjects;
   private final EventStore store;
   private final LogReader reader;
-  private final LogWriter writer;
   private final RecordUpdater updater;
   private final IncidentRecords records;
   private final EntryNames names;
@@ -72,7 +70,6 @@ public final class Incidents {
     this.services = services;
     this.store = services.store();
     this.reader = reader;
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
     this.records = new IncidentRecords(store);
     this.names = new EntryNames(store);
@@ -156,7 +153,6 @@ public final class Incidents {
   Result<OpenIncidentResponse> open(Call call, int tenant, Opening opening, String reason,
       Predicate<IncidentId> isSame) throws Exception {
     requireValid(reason, false);
-    writer.awaitFeatureLevel(FeatureLevel.INCIDENTS, call.deadline());
     return updater.update(Cause.sideEffect(call), () -> {
       List<IncidentId> all = records.listStoredIn(tenant);
       Optional<IncidentId> existing = all.reversed().stream().filter(isSame).findFirst();

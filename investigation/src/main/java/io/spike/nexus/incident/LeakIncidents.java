@@ -13,8 +13,6 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.exposure.LeakedText;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.LogWriter;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Opening;
@@ -39,7 +37,6 @@ public final class LeakIncidents {
   private final ScanContext.Services services;
   private final Incidents incidents;
   private final IncidentRecords records;
-  private final LogWriter writer;
   private final IncidentScanner scanner;
   private final ScanJobs jobs;
   private final SharedFlush journalFlush;
@@ -60,12 +57,11 @@ public final class LeakIncidents {
     }
   }
 
-  LeakIncidents(ScanContext.Services services, Incidents incidents, LogWriter writer, IncidentScanner scanner,
+  LeakIncidents(ScanContext.Services services, Incidents incidents, IncidentScanner scanner,
       ScanJobs jobs, SharedFlush journalFlush) {
     this.services = services;
     this.incidents = incidents;
     this.records = new IncidentRecords(services.store());
-    this.writer = writer;
     this.scanner = scanner;
     this.jobs = jobs;
     this.journalFlush = journalFlush;
@@ -79,7 +75,6 @@ public final class LeakIncidents {
     if (search.since < 0 || search.since > Clocks.nanos(services.clock())) {
       throw Failure.badRequest("since must be after 1970, and in the past");
     }
-    writer.awaitFeatureLevel(FeatureLevel.INCIDENT_CREDENTIALS, call.deadline());
     String job = ScanJobs.idOf(request.after());
     Outcome outcome = jobs.poll(call.principal(), job, search, false, Outcome.class,
         () -> run(search, call.principal(), value, request.reason())).orElse(null);

@@ -17,7 +17,6 @@ import io.spike.nexus.seal.RootRotations;
 import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
-import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class KeyFeature {
   public static List<SpikeRoute<?>> routes(NodeContext node, KeeperClient keepers, ShardCollector collector,
       UnsealLoop unsealing,
       RootKeyRestorer restorer, RootRotations rootRotations, TenantRotations tenantRotations,
-      TenantFeature tenants, InitialStorageTask initialStorage, int maxFeatureLevel) {
+      TenantFeature tenants) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     LogWriter writer = node.writer();
@@ -40,7 +39,7 @@ public final class KeyFeature {
         new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex(), keepers, config.threshold()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
-            node.id(), maxFeatureLevel, initialStorage::markNewCluster)));
+            node.id())));
     routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restorer, tenantRotations),
         tenants.lifecycle));
     return routes;

@@ -138,15 +138,23 @@ public final class Router extends Handler.Abstract {
 
     private RouteMatch<?> findRoute() throws Failure {
       Optional<Failure> notReady = node.notReadyFailure();
+      Optional<Failure> belowFloor = notReady.isPresent() ? Optional.empty() : node.belowFloorFailure();
       RouteMatch<?> match;
       try {
         match = api.find(in, notReady);
+      } catch (Failure e) {
+        // A missing mount must not look like missing data.
+        throw belowFloor.orElse(e);
       } catch (RuntimeException e) {
         // Finding a mount reads the store.
         throw Failures.of(e);
       }
       if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
         throw notReady.get();
+      }
+      if (belowFloor.isPresent() && !match.route().isServedIfNotReady()
+          && !match.route().operation().isServedBelowFloor()) {
+        throw belowFloor.get();
       }
       // Even a route that works on an unready node would hang when its response is recorded.
       Optional<Failure> stalled = node.stallFailure();

@@ -5,25 +5,20 @@ import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.upgrade.BootstrapLevel;
+import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.audit.StorageSettings;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.segment.StorageConfigured;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -32,10 +27,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives a new cluster its configured audit size limit, and turns compaction on in any other, which deletes nothing.
  * Runs from construction to {@link #close()}.
- *
- * <p>A cluster starts below the feature level that the limit needs, and then looks like an upgraded one, which must keep
- * every record. The node that initializes it therefore writes the new cluster's ID to a file first, and only that
- * cluster gets the limit, even if the node restarts in between.
  */
 public final class InitialStorageTask implements AutoCloseable {
 
@@ -48,54 +39,33 @@ public final class InitialStorageTask implements AutoCloseable {
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
-  private final Path directory;
   private final StorageConfigured settings;
   private final String self;
   private final RunningTask running;
 
   /** @param self this node's SPIFFE ID */
-  public InitialStorageTask(EventStore store, LogReader reader, LogWriter writer, NexusConfig config, String self) {
+  public InitialStorageTask(EventStore store, RaftNode raft, LogReader reader, LogWriter writer, NexusConfig config,
+      String self) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
-    this.directory = config.dataDirectory().resolve("bootstrap");
     this.settings = new StorageConfigured(
         config.auditStorage().initialSizeLimit(config.dataDirectory().toFile().getTotalSpace()),
         !config.auditStorage().archive().isEmpty());
     this.self = self;
-    this.running = PeriodicTask.of("initial-storage", INTERVAL, this::tick).onlyWhen(RunCondition.unsealed(store))
-        .start();
-  }
-
-  /** Call before proposing to initialize a cluster. Each attempt has its own file, because any of them may win. */
-  public void markNewCluster(byte[] clusterId) {
-    try {
-      Files.createDirectories(directory);
-      FileTrees.write(marker(clusterId), new byte[0]);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Path marker(byte[] clusterId) {
-    return directory.resolve(HexFormat.of().formatHex(clusterId));
+    this.running = PeriodicTask.of("initial-storage", INTERVAL, this::tick)
+        .onlyWhen(RunCondition.writableLeader(store, raft)).start();
   }
 
   private Duration tick() throws Exception {
-    Cluster cluster = store.state().requireCluster();
-    if (cluster.clusterEpoch() == 1 && Files.exists(marker(cluster.clusterId()))) {
-      if (cluster.featureLevel() < settings.minFeatureLevel() || cluster.isFrozen()) {
-        return INTERVAL;
-      }
-      applyLimit();
-    }
-    FileTrees.delete(directory);
     if (store.log().storage().enabled()) {
       return PeriodicTask.FOREVER;
     }
-    // In a new cluster, another node is about to apply the limit.
-    boolean isNew = cluster.clusterEpoch() == 1 && BootstrapLevel.read(store) >= FeatureLevel.DEFAULT_COMPACTION;
-    if (!isNew && cluster.featureLevel() >= FeatureLevel.DEFAULT_COMPACTION && !cluster.isFrozen()) {
+    Cluster cluster = store.state().requireCluster();
+    // An upgraded or restored cluster must keep every record.
+    if (cluster.clusterEpoch() == 1 && UpgradeEntry.startsAtOrAbove(store, FeatureLevel.DEFAULT_COMPACTION)) {
+      applyLimit();
+    } else if (cluster.featureLevel() >= FeatureLevel.DEFAULT_COMPACTION) {
       enableCompaction();
     }
     return UPGRADE_INTERVAL;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.nexus.backupservice.BackupSpool;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.log.BatchFrame;
@@ -42,7 +43,7 @@ public final class TestChain implements AutoCloseable {
     store = EventStore.open(directory.resolve("store"));
     try (RootKey root = new RootKey(Crypto.randomKey(), Crypto.random(16), 1)) {
       apply(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32)), Crypto.random(32),
-          ADMIN));
+          FeatureLevel.FIRST, ADMIN));
       assertThat(store.sealManager().unseal(root.key().duplicate())).isTrue();
     }
     apply(store.controlProposals().recordShardsDistributed(ADMIN, 1));

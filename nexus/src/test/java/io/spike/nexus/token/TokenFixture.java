@@ -95,19 +95,12 @@ public final class TokenFixture implements AutoCloseable {
   }
 
   public TokenFixture(Path directory) throws IOException {
-    this(directory, FeatureLevel.NEWEST);
-  }
-
-  TokenFixture(Path directory, int featureLevel) throws IOException {
     store = EventStore.open(directory);
     try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
-      apply(ClusterProposals.initialize(root, 1, List.of(Crypto.random(32)), Crypto.random(32), NODE));
+      apply(ClusterProposals.initialize(root, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
       store.sealManager().unseal(key.duplicate());
     }
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));
-    for (int level = store.state().requireCluster().featureLevel(); level < featureLevel; level++) {
-      apply(store.controlProposals().raiseFeatureLevel(NODE));
-    }
     writer = new LogWriter(store, (proposal, _) -> contactLeader().thenApply(_ -> apply(proposal)), this::now, _ -> {},
         (write, attempt) -> gate.pass(write, attempt), _ -> Optional.empty());
     reader = new LogReader(store, _ -> contactLeader(), this::now);

@@ -21,7 +21,6 @@ import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.raft.model.UnavailableException;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
@@ -165,7 +164,7 @@ class TokenValidityTest {
 
   @Test
   void laggingNodeIssuesUnderNewestCutoff(@TempDir Path directory) throws Exception {
-    try (TokenFixture lagging = new TokenFixture(directory, FeatureLevel.TOKEN_CUTOFFS)) {
+    try (TokenFixture lagging = new TokenFixture(directory)) {
       lagging.onNextContact(() -> lagging.revokeAll(workload));
       String token = lagging.tokens.issueToSvid(workload, new Tokens.Lifetime(SERVICE, 0, 0)).text();
       assertThat(lagging.tokens.find(token)).isPresent();

@@ -369,6 +369,17 @@ public enum Operation {
     };
   }
 
+  /**
+   * Whether it is served while the feature level is below the floor, beside the routes that a sealed node serves. A frozen
+   * cluster cannot raise its level, so its move must be canceled.
+   */
+  public boolean isServedBelowFloor() {
+    return switch (this) {
+      case CLUSTER_READ, MEMBERS_CHANGE, OPERATOR_TRANSFER, UPGRADE_CHECK, UPGRADE_FINALIZE, MOVE_CANCEL -> true;
+      default -> false;
+    };
+  }
+
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
     return usesFairQueue() && permission().filter(Permission.WRITE::includes).isEmpty() && this != ROTATION_REPORT

@@ -130,7 +130,7 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
   /** The tenant whose audit trail gets the denial; the system tenant if the resource names no existing tenant. */
   private Destination destination(Denial denial) {
     String root = denial.tenantPathPrefix();
-    // The lookup also fails fast on a node without keys; an uninitialized one would otherwise wait for a feature level.
+    // The lookup also fails fast on a node without keys.
     Optional<Integer> tenant = store.tenants().number(root.isEmpty() ? "" : root.split("/", -1)[1]);
     return tenant.map(number -> new Destination(number, denial.resource().substring(root.length())))
         .orElseGet(() -> new Destination(SYSTEM_TENANT, denial.resource()));

@@ -6,15 +6,13 @@ import io.spike.api.RestoreProgressResponse;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.cluster.SameRelease;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.raft.RaftNode;
-import io.spike.raft.model.PeerReport;
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.DataChanges;
 import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogPosition;
@@ -25,10 +23,6 @@ import io.spike.store.proposal.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class BackupRequests {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
-  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -56,11 +49,6 @@ public final class BackupRequests {
   /** Backs up everything acknowledged before this call. Blocks until the backup is on disk. */
   public Result<BackupStream> save(Call call) throws Exception {
     reader.catchUp(call.deadline());
-    if (!store.backups().isSupported()) {
-      throw Failure.notReady(Reason.UNINITIALIZED,
-          "backups require feature level " + FeatureLevel.CLUSTER_EPOCHS
-              + ", which the cluster has not reached; upgrade all nodes to this version");
-    }
     try {
       return spoolBackup(call);
     } catch (Backups.RootKeyExposedException e) {
@@ -97,14 +85,8 @@ public final class BackupRequests {
     if (isRepeated(marked)) {
       return store.state().position();
     }
-    // An older node refuses a store above its own level. Otherwise it would run the rehearsal as a real cluster.
-    boolean needsAllNodes = mode == RestoreMode.REHEARSAL
-        && chunk.findFeatureLevel().filter(level -> level < FeatureLevel.REHEARSALS).isPresent();
-    // A node can be replaced during a long upload, and a rehearsal depends on every one.
-    if (chunk.number() == 0 || needsAllNodes || (chunk.isLast() && mode == RestoreMode.REHEARSAL)) {
-      requireNodesSupport(mode, needsAllNodes, call.deadline());
-    }
     if (chunk.number() == 0) {
+      SameRelease.require(raft, store.log().maxFeatureLevel(), call.deadline());
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
     byte[] proposal = marked.encode();
@@ -151,31 +133,5 @@ public final class BackupRequests {
   /** From this node's state, which is enough because the log checks the ID of each chunk. */
   public Result<RestoreProgressResponse> restoreProgress() {
     return new Result<>(new RestoreProgressResponse(store.log().unfinishedRestoreId()), store.state().position());
-  }
-
-  /**
-   * A node on an older version would reject what the others accept, and diverge. A minority may be down, because a
-   * restore often follows the loss of a zone.
-   */
-  private void requireNodesSupport(RestoreMode mode, boolean needsAllNodes, Instant deadline) throws Exception {
-    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline).stream()
-        .filter(PeerReport::reachable).toList();
-    Set<String> members = Set.copyOf(raft.members());
-    long reachable = reports.stream().map(PeerReport::id).filter(members::contains).count();
-    if (2 * reachable <= members.size() || reports.stream()
-        .anyMatch(peer -> NodeStatus.decode(peer.status()).maxFeatureLevel() < FeatureLevel.CLUSTER_EPOCHS)) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "a majority of the nodes must be reachable, and all must run a "
-          + "version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);
-    }
-    if (needsAllNodes && reachable < members.size()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "all nodes must be reachable to rehearse a backup from before "
-          + "feature level " + FeatureLevel.REHEARSALS + "; start them, or use a cluster with fewer nodes");
-    }
-    for (PeerReport peer : reports) {
-      if (mode == RestoreMode.REHEARSAL
-          && NodeStatus.decode(peer.status()).maxFeatureLevel() < FeatureLevel.REHEARSALS) {
-        throw Failure.badRequest("node " + peer.id() + " does not support rehearsals; upgrade all nodes first");
-      }
-    }
   }
 }

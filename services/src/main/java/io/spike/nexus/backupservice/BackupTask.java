@@ -26,7 +26,6 @@ import io.spike.store.EventStore;
 import io.spike.store.RootKeyAccess;
 import io.spike.store.backup.RowHash;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -245,7 +244,7 @@ public final class BackupTask implements AutoCloseable {
     Cluster cluster = store.state().requireCluster();
     Instant start = Clocks.instant(store.log().requireEntry(cluster.root().startSequence()).header().logTime());
     return store.compromisedKeys().isRootKeyBeingReplaced(cluster) || (cluster.rotation() != null
-        && cluster.featureLevel() >= FeatureLevel.COMPROMISE_RECOVERY && lastVerifiedTime().isPresent()
+        && lastVerifiedTime().isPresent()
         && Instant.now().isBefore(start.plus(atMost(MAX_ROTATION_WAIT, interval()))));
   }
 
@@ -280,8 +279,7 @@ public final class BackupTask implements AutoCloseable {
     newestOfPeers = newestBackupsOf(unsealed);
     refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if ((Instant.now().isBefore(due) && !isRepairDue()) || !store.backups().isSupported() || waitsForRotation()
-        || !isBackupNode(unsealed)) {
+    if ((Instant.now().isBefore(due) && !isRepairDue()) || waitsForRotation() || !isBackupNode(unsealed)) {
       return;
     }
     retries.run(() -> createBackup(catalog));

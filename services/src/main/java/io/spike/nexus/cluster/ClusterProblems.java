@@ -24,7 +24,7 @@ final class ClusterProblems {
   private final Map<String, List<NodeProblem>> reported;
   private final ProblemList found;
 
-  /** @param reported by node name; without the nodes that are unreachable or report no list */
+  /** @param reported by node name */
   ClusterProblems(ClusterAnswer cluster, Map<String, List<NodeProblem>> reported, ProblemList found) {
     this.cluster = cluster;
     this.reported = reported;
@@ -91,11 +91,7 @@ final class ClusterProblems {
       // Unlike the node's own report, its row takes into account that the others have data.
       return List.of(new NodeProblem(ProblemCode.NODE_NOT_SERVING, reasonOf(node)));
     }
-    List<NodeProblem> problems = reported.get(node.name());
-    return problems != null
-        ? problems
-        : List.of(NodeProblem.unknown("version " + node.version() + " reports no list of problems"
-            + (node.reason() == null ? "" : ", but warns: " + node.reason())));
+    return reported.getOrDefault(node.name(), NodeStatus.UNKNOWN.problemList());
   }
 
   private static String reasonOf(ClusterNode node) {

@@ -152,8 +152,7 @@ public final class ClusterStatusCollector {
     ProblemList found = new ProblemList();
     Map<String, List<NodeProblem>> reported = new TreeMap<>();
     for (PeerReport peer : peers) {
-      Optional.ofNullable(NodeStatus.decode(peer.status()).problemList())
-          .ifPresent(list -> reported.put(peer.id(), list));
+      reported.put(peer.id(), NodeStatus.decode(peer.status()).problemList());
       divergenceOfNode.apply(peer.id()).ifPresent(text -> found.add(ProblemCode.REPLICAS_DIFFER, peer.id(), text));
     }
     ClusterProblems rules = new ClusterProblems(status, reported, found);

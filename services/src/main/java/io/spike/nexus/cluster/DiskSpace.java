@@ -38,11 +38,6 @@ public record DiskSpace(Level level, long freeBytes, long reserveBytes) {
     }
   }
 
-  /** For a version that reports only whether it has reached its reserve, and cannot serve reads in it. */
-  static DiskSpace ofOlderNode(boolean inReserve) {
-    return inReserve ? new DiskSpace(Level.EXHAUSTED, 0, 0) : AMPLE;
-  }
-
   public boolean hasReached(Level other) {
     return level.compareTo(other) >= 0;
   }

@@ -177,8 +177,7 @@ public final class Membership {
         deadline);
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
-          "cannot record the membership change until every node runs a version that supports it; "
-              + "upgrade all nodes");
+          "the membership change was not recorded; retry, and run 'spike operator upgrade status' if this persists");
     }
     return warning;
   }

@@ -73,6 +73,7 @@ public final class NodeState {
    * @param clockOffsets each voter's clock offset from the median, by name; empty except on the leader
    * @param voterCount the number of voters in the Raft configuration; 0 if unknown
    * @param checks problems that, unlike warnings, do not affect the choice of a leader
+   * @param floorObstacle what an operator must do before the feature level can reach the floor
    */
   public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> sealedReason,
       Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason,
@@ -80,12 +81,12 @@ public final class NodeState {
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
       LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets,
       IntSupplier voterCount, LongSupplier secondsUntilFull, NodeProgress progress,
-      Supplier<List<NodeProblem>> checks, Supplier<BackupReport> backups) {
+      Supplier<List<NodeProblem>> checks, Supplier<BackupReport> backups, Supplier<Optional<String>> floorObstacle) {
 
     private static final Components STARTING = new Components(Optional::empty, Optional::empty, Optional::empty,
         Optional::empty, List::of, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1, Map::of, () -> 0,
         () -> -1, NodeProgress.UNWATCHED, () -> List.of(NodeProblem.unknown("the node is starting")),
-        () -> BackupReport.NONE);
+        () -> BackupReport.NONE, Optional::empty);
   }
 
   /** The state of a store that runs without Raft or any other component. */
@@ -142,6 +143,20 @@ public final class NodeState {
   /** Why requests that need disk space are refused. The node is then not ready, but serves the other requests. */
   public Optional<Failure> diskFullFailure() {
     return diskReserve().flatMap(DiskReserveTask::failure);
+  }
+
+  /** Why an unsealed node serves only what an upgrade needs; empty once the feature level has reached the floor. */
+  public Optional<Failure> belowFloorFailure() {
+    Reason reason = components().floorObstacle.get().isPresent() ? Reason.UPGRADE_PENDING : Reason.LAGGING;
+    return belowFloorReason().map(why -> Failure.notReady(reason, why));
+  }
+
+  private Optional<String> belowFloorReason() {
+    return store.log().isBelowFloor()
+        ? Optional.of("the data is from an earlier release, and is served once its feature level has risen to "
+            + store.log().floorLevel() + ": " + components().floorObstacle.get()
+                .orElse("retry, and run 'spike operator upgrade status' if this persists"))
+        : Optional.empty();
   }
 
   /** The disk space that a quorum has. */
@@ -253,7 +268,8 @@ public final class NodeState {
     return switch (sealState()) {
       case UNSEALED -> leaderName().isEmpty()
           ? "no leader is known"
-          : components().pendingErasureReason.get().or(components().progress::unreadyReason).orElse("");
+          : components().pendingErasureReason.get().or(components().progress::unreadyReason)
+              .or(this::belowFloorReason).orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator shards submit'"
@@ -320,7 +336,7 @@ public final class NodeState {
   public boolean isServing() {
     return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
         && identityProblem.get().isEmpty() && components().progress.unreadyReason().isEmpty()
-        && diskFullFailure().isEmpty();
+        && diskFullFailure().isEmpty() && !store.log().isBelowFloor();
   }
 
   public Instant now() {

@@ -5,6 +5,7 @@ import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
 import io.spike.keeper.StorageReport;
+import io.spike.raft.model.PeerReport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The status that a node sends to the other Raft members, for status reports and for choosing a leader. Immutable.
@@ -31,37 +31,29 @@ import org.jspecify.annotations.Nullable;
  * @param diskSpace how near that disk is to its {@link DiskReserve}
  * @param keeperStorage whether each Keeper has saved its shard, like {@code keeperStates}; empty if not reported
  * @param upgradeHold whether it is configured to hold the feature level after an upgrade
- * @param problemList all that it has found, including {@code problems}; null if its version reports no list
+ * @param problemList all that it has found, including {@code problems}
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
     DiskSpace diskSpace, List<StorageReport> keeperStorage, boolean upgradeHold,
-    @Nullable List<NodeProblem> problemList, BackupReport backups) {
+    List<NodeProblem> problemList, BackupReport backups) {
 
-  /** The status of a node whose report is missing or unreadable. */
-  public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
+  /** The status of a node whose report is missing or unreadable, as those of releases before the previous one are. */
+  public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1, -1,
+      DiskSpace.AMPLE, List.of(), false,
+      List.of(NodeProblem.unknown("its status cannot be read; check that it runs this release or the previous one")),
+      BackupReport.NONE);
 
   public NodeStatus {
     keeperStates = List.copyOf(keeperStates);
     keeperStorage = List.copyOf(keeperStorage);
-    problemList = problemList == null ? null : List.copyOf(problemList);
+    problemList = List.copyOf(problemList);
   }
 
-  /** With disk space to spare. */
-  public NodeStatus(SealState sealState, String clientAddress, String version, String problems,
-      List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
-      long secondsUntilDiskFull) {
-    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false, null, BackupReport.NONE);
-  }
-
-  /** Without a disk forecast. */
-  public NodeStatus(SealState sealState, String clientAddress, String version, String problems,
-      List<KeeperState> keeperStates,
-      boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes) {
-    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        -1);
+  /** Whether the peer has sent a status, readable or not. */
+  public static boolean isReported(PeerReport peer) {
+    return peer.reachable() && peer.status().length > 0;
   }
 
   /**
@@ -82,7 +74,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
 
   /** Whether its storage hangs, so that it could not save a vote for itself. */
   public boolean isStalled() {
-    return problemList != null && problemList.stream().anyMatch(found -> found.code() == ProblemCode.STORAGE_STALLED);
+    return problemList.stream().anyMatch(found -> found.code() == ProblemCode.STORAGE_STALLED);
   }
 
   public byte[] encode() {
@@ -111,14 +103,12 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       out.writeUTF(diskSpace.level().name());
       out.writeLong(diskSpace.freeBytes());
       out.writeLong(diskSpace.reserveBytes());
-      if (problemList != null) {
-        out.writeShort(problemList.size());
-        for (NodeProblem problem : problemList) {
-          out.writeUTF(problem.code().wire());
-          out.writeUTF(problem.detail());
-        }
-        backups.write(out);
+      out.writeShort(problemList.size());
+      for (NodeProblem problem : problemList) {
+        out.writeUTF(problem.code().wire());
+        out.writeUTF(problem.detail());
       }
+      backups.write(out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -136,20 +126,19 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       for (int n = in.readUnsignedByte(); n > 0; n--) {
         keeperStates.add(KeeperState.fromWire(in.readUTF()));
       }
-      boolean hasRootKey = in.available() > 0 && in.readBoolean();
-      int maxFeatureLevel = in.available() > 0 ? in.readUnsignedShort() : 0;
-      String zone = in.available() > 0 ? in.readUTF() : "";
-      long freeDiskBytes = in.available() > 0 ? in.readLong() : -1;
-      long secondsUntilDiskFull = in.available() > 0 ? in.readLong() : -1;
-      boolean inDiskReserve = in.available() > 0 && in.readBoolean();
+      boolean hasRootKey = in.readBoolean();
+      int maxFeatureLevel = in.readUnsignedShort();
+      String zone = in.readUTF();
+      long freeDiskBytes = in.readLong();
+      long secondsUntilDiskFull = in.readLong();
+      // Whether the disk has reached its reserve, which the disk space below repeats.
+      in.skipNBytes(1);
       List<StorageReport> keeperStorage = readKeeperStorage(in);
-      boolean upgradeHold = in.available() > 0 && in.readBoolean();
-      DiskSpace diskSpace = in.available() > 0
-          ? new DiskSpace(DiskSpace.Level.valueOf(in.readUTF()), in.readLong(), in.readLong())
-          : DiskSpace.ofOlderNode(inDiskReserve);
+      boolean upgradeHold = in.readBoolean();
+      DiskSpace diskSpace = new DiskSpace(DiskSpace.Level.valueOf(in.readUTF()), in.readLong(), in.readLong());
       return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel,
-          zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold,
-          in.available() > 0 ? readProblems(in) : null, in.available() > 0 ? BackupReport.read(in) : BackupReport.NONE);
+          zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold, readProblems(in),
+          BackupReport.read(in));
     } catch (IOException | IllegalArgumentException _) {
       return UNKNOWN;
     }
@@ -165,7 +154,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
 
   private static List<StorageReport> readKeeperStorage(DataInputStream in) throws IOException {
     List<StorageReport> storage = new ArrayList<>();
-    for (int n = in.available() > 0 ? in.readUnsignedByte() : 0; n > 0; n--) {
+    for (int n = in.readUnsignedByte(); n > 0; n--) {
       storage.add(new StorageReport(ShardStorage.fromWire(in.readUTF()), in.readUTF()));
     }
     return storage;

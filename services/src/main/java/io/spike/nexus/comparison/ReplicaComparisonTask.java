@@ -89,7 +89,7 @@ public final class ReplicaComparisonTask implements AutoCloseable {
       raft.fence(fenceReason.get());
       return PeriodicTask.FOREVER;
     }
-    if (isLeader.isMet()) {
+    if (isLeader.isMet() && !store.log().isBelowFloor()) {
       proposeIfDue();
     }
     return TICK;

@@ -16,12 +16,10 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.RootRotations;
 import io.spike.nexus.seal.ServerSurvey;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.metadata.HolderRegistration;
@@ -34,7 +32,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Plans and starts a recovery from a compromise. One log entry starts it, and the leader's tasks do the rest. Thread-safe. */
-public record CompromiseRecovery(EventStore store, LogReader reader, LogWriter writer, ServerSurvey survey,
+public record CompromiseRecovery(EventStore store, LogReader reader, ServerSurvey survey,
     RootRotations rotations, RecoveryProgress progress) {
 
   public Result<CompromiseResponse> check(Call call, CompromiseRequest request) throws Exception {
@@ -65,7 +63,6 @@ public record CompromiseRecovery(EventStore store, LogReader reader, LogWriter w
       throw call.permissions().explainedDenial("tokens may be forged after a compromise; use a superuser's X.509-SVID");
     }
     reader.catchUp(call.deadline());
-    writer.awaitFeatureLevel(FeatureLevel.COMPROMISE_RECOVERY, call.deadline());
     return call.permissions().authorize(store.state());
   }
 

@@ -93,7 +93,7 @@ public final class PruningTask implements AutoCloseable {
       return POLL_INTERVAL;
     }
     loadProgress();
-    if (store.prunableValues().coversRecords() && !progress.coversRecords()) {
+    if (!progress.coversRecords()) {
       // Scans at earlier feature levels passed over replaced records.
       progress = new PruningProgress(0, Map.of(), true);
     }
@@ -146,7 +146,7 @@ public final class PruningTask implements AutoCloseable {
   }
 
   private void saveProgress() throws Exception {
-    if (unsavedSteps == 0 || store.state().requireCluster().featureLevel() < RecordKind.PRUNING.minFeatureLevel()) {
+    if (unsavedSteps == 0) {
       return;
     }
     Mutation record = Mutation.of(RecordKind.PRUNING.name(), new MetadataCommand.WriteMetadata(progressSequence),

@@ -9,11 +9,10 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.metadata.LoginLinks;
 import io.spike.store.metadata.RecordKind;
@@ -69,10 +68,6 @@ public final class AccountDirectory {
     return PERSONAL_CLAIMS.contains(claim) || (!claim.equals("sub") && !issuer.clientId().isEmpty());
   }
 
-  private boolean isRecording() {
-    return store.state().requireCluster().featureLevel() >= FeatureLevel.LOGIN_ACCOUNTS;
-  }
-
   /** Throws if the account has used a subject that is blocked, or too many. This node must have caught up. */
   public void requireAdmitted(TrustedIssuer issuer, TrustedIssuer.Identity login) throws InvalidJwtException {
     SortedSet<String> subjects = knownSubjects(issuer, login);
@@ -109,7 +104,7 @@ public final class AccountDirectory {
   public void record(Call call, TrustedIssuer.Identity login) throws Exception {
     Credential caller = call.principal().credential();
     updater.update(Cause.sideEffect(call), () -> {
-      List<Mutation> mutations = isRecording() ? newLinks(currentIssuer(caller, login), login) : List.of();
+      List<Mutation> mutations = newLinks(currentIssuer(caller, login), login);
       if (mutations.isEmpty()) {
         return Plan.unchanged(false);
       }
@@ -195,8 +190,7 @@ public final class AccountDirectory {
     }
     String cause = !hasAccounts(issuer)
         ? "this issuer does not record accounts"
-        : "only logins from feature level " + FeatureLevel.LOGIN_ACCOUNTS + " on record it"
-            + (isRecording() ? "" : ", and the upgrade is not finalized");
+        : "only logins from feature level " + FeatureLevel.LOGIN_ACCOUNTS + " on record it";
     return Optional
         .of("the account of " + unknown.stream().limit(MAX_NAMED_IN_WARNING).collect(Collectors.joining(", "))
             + (unknown.size() > MAX_NAMED_IN_WARNING ? " and others" : "") + " is unknown (" + cause
@@ -209,7 +203,7 @@ public final class AccountDirectory {
     if (!hasAccounts(issuer)) {
       return Optional.empty();
     }
-    Header upgrade = recordingStart();
+    Header upgrade = store.log().requireEntry(UpgradeEntry.sequenceOf(store, FeatureLevel.LOGIN_ACCOUNTS)).header();
     boolean isRecent = store.state().logTime() - upgrade.logTime() < MAX_TOKEN_AGE.toNanos();
     List<String> roles = issuers.findReadable(issuer.tenant(), issuer.name(), upgrade.sequence()).stream()
         .flatMap(
@@ -221,15 +215,6 @@ public final class AccountDirectory {
         : Optional.of("a token from before the upgrade to feature level " + FeatureLevel.LOGIN_ACCOUNTS
             + " stays valid if the account had another name then;"
             + " do the same for that name, or delete and recreate these roles: " + String.join(", ", roles));
-  }
-
-  private Header recordingStart() {
-    Entry entry = store.log().requireEntry(store.state().requireCluster().lastSequence());
-    while (!(entry.event() instanceof ClusterEvent.FeatureLevelRaised raised
-        && raised.level() == FeatureLevel.LOGIN_ACCOUNTS)) {
-      entry = store.log().requireEntry(entry.header().previousSequence());
-    }
-    return entry.header();
   }
 
   private Links subjectsOf(Issuer issuer, String account) {

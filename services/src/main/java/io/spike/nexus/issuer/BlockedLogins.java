@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockedLogins {
 
-  /** With more, a node of 0.2.0 could no longer change the issuer. */
-  static final int MAX_BLOCKS_AT_LEVEL_5 = 2000;
+  /** This many fit whatever their size. */
+  private static final int ALWAYS_ALLOWED = 2000;
   /** What a stored value has left beside the largest definition. */
   private static final int MAX_BYTES = 750 << 10;
   /** The JSON around the subject of a lifted block. */
@@ -63,7 +63,7 @@ final class BlockedLogins {
   static Issuer with(Issuer issuer, List<LoginBlock> overriding) throws Failure {
     List<LoginBlock> all = List.copyOf(
         new BlockedLogins(Stream.concat(issuer.blocks().stream(), overriding.stream()).toList()).bySubject.values());
-    if (all.size() > MAX_BLOCKS_AT_LEVEL_5
+    if (all.size() > ALWAYS_ALLOWED
         && all.stream().mapToInt(block -> BYTES_PER_BLOCK + block.subject().getBytes(UTF_8).length).sum() > MAX_BYTES) {
       throw Failure.badRequest("an issuer is limited to " + MAX_BYTES
           + " bytes of blocks; delete it, and create it again with those that are still needed");

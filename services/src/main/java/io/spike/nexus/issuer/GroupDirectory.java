@@ -129,9 +129,6 @@ public final class GroupDirectory {
   /** Only a change, or the first login of a day, adds a permanent entry. */
   private List<Mutation> mutations(StoredRecord<List<GroupMembership>> newest,
       StoredRecord<List<GroupMembership>> history, List<GroupMembership> next) {
-    if (store.state().requireCluster().featureLevel() < RecordKind.NEWEST_LOGIN.minFeatureLevel()) {
-      return List.of(history.replace(next, ""));
-    }
     // Every login writes this one, so its check-and-set orders them all.
     Mutation temporary = newest.replace(next, "", EntryLifetime.UNTIL_REPLACED);
     List<GroupMembership> recorded = history.value().orElse(List.of());

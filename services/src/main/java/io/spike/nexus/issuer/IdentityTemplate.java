@@ -103,12 +103,6 @@ final class IdentityTemplate {
     return lower.toString();
   }
 
-  /** Whether it has filters that nodes below the feature level of groups cannot parse. */
-  boolean hasNewerFilters() {
-    return remainingSegments.stream()
-        .anyMatch(segment -> segment.filters.size() > 1 || segment.filters.contains("lower"));
-  }
-
   /** The IDs that it can yield from JWTs that satisfy all of these sets of bound claims. */
   IdShape shape(List<Map<String, List<String>>> boundClaims) {
     return new IdShape(prefix.toString(),

@@ -8,7 +8,6 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.policy.IdShape;
 import java.util.List;
 import java.util.Locale;
@@ -79,15 +78,6 @@ final class IssuerRoleBinding {
         .map(JwtClaims::claimName).collect(Collectors.toSet());
     // JwtClaims rejects every value but true, so it is enough that the claim must be present.
     return (template.uses("email") || bound.contains("email")) && !bound.contains("email_verified");
-  }
-
-  /** The feature level from which every node reads the role in the same way. */
-  int minFeatureLevel() {
-    return !role.groupsClaim().isEmpty() || template.hasNewerFilters()
-        || (privileges.scope.isPresent() && !privileges.scope.get().auditor()
-            && Scope.isNamedPilot(template.prefix().path()))
-                ? FeatureLevel.GROUPS
-                : FeatureLevel.FIRST;
   }
 
   IdShape shape(Map<String, List<String>> issuerClaims) {

@@ -5,14 +5,12 @@ import io.spike.api.IssuerRole;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.Roles;
 import io.spike.nexus.call.Failure;
-import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -161,36 +159,6 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
         + " their groups; build the ID from 'sub' or the issuer's subject claim, as in /people/{sub|escape}");
     require(!role.tokenType().equals("periodic") || role.maxTtlSeconds() > 0,
         errorPrefix + "a periodic token would keep its groups indefinitely; set a maximum TTL");
-  }
-
-  /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
-  int minFeatureLevel(Issuer issuer) {
-    return minFeatureLevelOfOptions(issuer).orElseGet(() -> issuer.roles().stream()
-        .mapToInt(role -> new IssuerRoleBinding(role, trustRoots).minFeatureLevel()).max().orElse(FeatureLevel.FIRST));
-  }
-
-  /** Empty if only the identities of its roles decide. */
-  static OptionalInt minFeatureLevelOfOptions(Issuer issuer) {
-    if (issuer.hasExtendedSettings()) {
-      return OptionalInt.of(FeatureLevel.EXTENDED_ISSUER_SETTINGS);
-    }
-    if (issuer.roles().stream().anyMatch(role -> !role.groupsFilter().isEmpty())) {
-      return OptionalInt.of(FeatureLevel.GROUP_FILTERS);
-    }
-    if (issuer.blocks().size() > BlockedLogins.MAX_BLOCKS_AT_LEVEL_5) {
-      return OptionalInt.of(FeatureLevel.REVOCATIONS);
-    }
-    if (issuer.isAppRole()) {
-      return OptionalInt.of(FeatureLevel.APP_ROLE);
-    }
-    if (!issuer.blocks().isEmpty()) {
-      return OptionalInt.of(FeatureLevel.LOGIN_BLOCKS);
-    }
-    if (!issuer.clientSecret().isEmpty()
-        || issuer.roles().stream().anyMatch(role -> PublicIdentityProvider.isForGitLabPeople(issuer, role))) {
-      return OptionalInt.of(FeatureLevel.PROVIDER_OPTIONS);
-    }
-    return OptionalInt.empty();
   }
 
   /**

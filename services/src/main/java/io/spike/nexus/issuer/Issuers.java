@@ -137,7 +137,6 @@ public final class Issuers {
         throw Failure.conflict(version);
       }
       requireAllowed(call, tenant, old, requested);
-      writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
       return planWrite(requested, call, tenant, head, old, next.with(requested));
     });
@@ -247,7 +246,6 @@ public final class Issuers {
     if (!isBlocked) {
       requireAllowed(call, tenant, old, requested);
     }
-    writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
     return planWrite(Optional.empty(), call, tenant, head, old, withVaultFields(old).with(requested));
   }
 

@@ -5,7 +5,6 @@ import io.spike.api.IssuerChange;
 import io.spike.api.IssuerWarning;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +50,7 @@ public final class LiftedBlocks {
    * @param current null if the issuer is deleted
    */
   public List<IssuerScopedName> uncoveredLogins(Issuer earlier, @Nullable Issuer current, String subject) {
-    if (store.state().requireCluster().featureLevel() < FeatureLevel.PROVIDER_BLOCKS
-        || (current != null && hasSameReach(earlier, current))
+    if ((current != null && hasSameReach(earlier, current))
         || !registry.loadFromEntry(earlier.version()).isBlocked(subject)) {
       return List.of();
     }

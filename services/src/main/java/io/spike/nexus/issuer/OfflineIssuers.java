@@ -76,9 +76,20 @@ public final class OfflineIssuers implements IssuerEditor {
     if (!IssuerNarrowing.onlyRevokes(old, next)) {
       throw new NotWrittenException("it could grant more access");
     }
-    writer.requireFeatureLevel(IssuerRules.minFeatureLevelOfOptions(next).orElse(FeatureLevel.FIRST));
+    writer.requireFeatureLevel(minFeatureLevel(next));
     writer.write(original.tenant(), original,
         writer.store().issuers().replace(old.name(), head,
             StoredIssuer.read(writer.store(), head.lastSequence()).with(next).encode()));
+  }
+
+  /** The level from which a log can hold what a narrowing adds. Deciders cannot check this in an encrypted definition. */
+  private static int minFeatureLevel(Issuer issuer) {
+    if (issuer.hasExtendedSettings()) {
+      return FeatureLevel.EXTENDED_ISSUER_SETTINGS;
+    }
+    if (issuer.roles().stream().anyMatch(role -> !role.groupsFilter().isEmpty())) {
+      return FeatureLevel.GROUP_FILTERS;
+    }
+    return issuer.blocks().isEmpty() ? FeatureLevel.FIRST : FeatureLevel.LOGIN_BLOCKS;
   }
 }

@@ -11,7 +11,6 @@ import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.metadata.StoredRecord;
@@ -64,13 +63,9 @@ public final class RoleDirectory {
     return store.metadata().read(tenant, RecordKind.LOGIN_ROLES, TokenCutoff.loginKey(issuer, subject), upTo);
   }
 
-  private boolean isRecording() {
-    return store.state().requireCluster().featureLevel() >= FeatureLevel.TOKEN_CUTOFFS;
-  }
-
   /** Throws if the JWT is older than the loss of the login's role. This node must have caught up. */
   public void requireAdmitted(TrustedIssuer issuer, TrustedIssuer.Identity login) throws InvalidJwtException, Failure {
-    if (isRecording() && !login.role().boundClaims().isEmpty()) {
+    if (!login.role().boundClaims().isEmpty()) {
       var _ = prepare(issuer.definition(), login, accounts.earlierSubjects(issuer.definition(), login)).apply();
     }
   }
@@ -82,7 +77,7 @@ public final class RoleDirectory {
    * @throws InvalidJwtException as {@link #requireAdmitted} does
    */
   public TokenCutoff record(Call call, TrustedIssuer.Identity login) throws Exception {
-    if (!isRecording() || (login.role().boundClaims().isEmpty() && login.roles().hasGroupsByRole().isEmpty())) {
+    if (login.role().boundClaims().isEmpty() && login.roles().hasGroupsByRole().isEmpty()) {
       return TokenCutoff.NONE;
     }
     Issuer issuer = accounts.currentIssuer(call.principal().credential(), login).definition();
@@ -117,7 +112,7 @@ public final class RoleDirectory {
 
   /** Records the losses that a rejected login shows, because the person may have no other role to log in with. */
   public void recordRejection(Issuer issuer, TrustedIssuer.Identity login, String address) throws Exception {
-    if (!isRecording() || !login.roles().hasGroupsByRole().containsValue(false)) {
+    if (!login.roles().hasGroupsByRole().containsValue(false)) {
       return;
     }
     // Reports would take the rejected ID as one that the person has used.

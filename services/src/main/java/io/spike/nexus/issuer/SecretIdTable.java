@@ -140,11 +140,8 @@ final class SecretIdTable {
         : new EntryLifetime(Clocks.nanos(end), Duration.between(now, end).toNanos());
   }
 
-  /** Call it before a creation. Below its feature level, the creation's own entry is permanent. */
+  /** Call it before a creation. */
   void recordCreator(Call call, AppRole role, LogWriter.WriteAuthorizer authorizer) throws Exception {
-    if (store.state().requireCluster().featureLevel() < RecordKind.SECRET_ID_CREATOR.minFeatureLevel()) {
-      return;
-    }
     String key = SecretIdCreation.key(role.issuer().definition().name(), role.role().name(),
         call.principal().toString(), call.principal().login());
     Instant now = clock.instant();

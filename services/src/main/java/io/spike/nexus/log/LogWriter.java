@@ -175,11 +175,8 @@ public final class LogWriter {
   private void requireRevocation(Authorized authorized, Instant deadline) throws Exception {
     catchUp.await(deadline);
     LogState current = store.state();
-    if (isSuspended(current, authorized.tenant)) {
-      if (!authorized.onlyRevokes) {
-        throw new RefusedException(new Refusal.TenantSuspended(), current.sequence(), "");
-      }
-      awaitFeatureLevel(FeatureLevel.REVOCATIONS, deadline);
+    if (isSuspended(current, authorized.tenant) && !authorized.onlyRevokes) {
+      throw new RefusedException(new Refusal.TenantSuspended(), current.sequence(), "");
     }
   }
 
@@ -194,11 +191,15 @@ public final class LogWriter {
   }
 
   /**
-   * Waits until the log's feature level is at least {@code needed}, which takes seconds in a new or just upgraded cluster.
+   * Waits until the log's feature level is at least {@code needed}, which takes seconds in a just upgraded cluster.
    *
    * @throws Failure if the upgrade is held, or some node's version does not support that level
    */
   public void awaitFeatureLevel(int needed, Instant deadline) throws Exception {
+    // Nothing that calls this runs below the floor.
+    if (needed <= FeatureLevel.FLOOR) {
+      return;
+    }
     if (featureLevel(store.state()) < needed && requiredUpgradeAction.apply(needed).isPresent()) {
       // Another node may just have finalized the upgrade.
       catchUp.await(deadline);

@@ -5,7 +5,6 @@ import io.spike.api.Mount;
 import io.spike.api.MountAccess;
 import io.spike.api.MountType;
 import io.spike.api.PutMountRequest;
-import io.spike.api.Reason;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -18,10 +17,8 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MountTable;
-import io.spike.store.metadata.RecordKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -35,14 +32,12 @@ public final class MountAliases {
   private final EventStore store;
   private final Tenants tenants;
   private final LogReader reader;
-  private final LogWriter writer;
   private final RecordUpdater updater;
 
   public MountAliases(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
   }
 
@@ -84,12 +79,6 @@ public final class MountAliases {
       return table.with(next);
     };
     catchUp(call);
-    if (type != null && type != MountType.KV2) {
-      writer.awaitFeatureLevel(FeatureLevel.MOUNT_TYPES, call.deadline());
-    }
-    if (type != null && path.equals(MountRules.DEFAULT_MOUNT) && folder.equals(path)) {
-      writer.awaitFeatureLevel(FeatureLevel.DEFAULT_MOUNT_FOLDER, call.deadline());
-    }
     BiFunction<MountTable, MountTable, Optional<MountAccess>> effect = (before, after) -> after.find(path)
         .filter(_ -> !after.equals(before))
         .map(alias -> MountWidening.evaluate(store, call.principal(), name, before, alias));
@@ -125,11 +114,6 @@ public final class MountAliases {
   private void catchUp(Call call) throws Exception {
     reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
-    if (store.state().requireCluster().featureLevel() < RecordKind.MOUNTS.minFeatureLevel()) {
-      throw Failure.notReady(Reason.LAGGING,
-          "mount aliases require feature level " + RecordKind.MOUNTS.minFeatureLevel()
-              + ": all nodes must be upgraded and reachable first");
-    }
   }
 
   /** @param result computed from the tables before and after the change */

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -221,21 +220,6 @@ final class ChunkImport {
         throw e;
       }
       report(what, String.valueOf(e.message()));
-      return false;
-    }
-  }
-
-  boolean hasFeatureLevel(int level) {
-    return Objects.requireNonNull(store.state().cluster()).featureLevel() >= level;
-  }
-
-  /** Returns false, with a report, unless all nodes support that level. */
-  boolean requireFeatureLevel(String what, int level, String cause) throws Exception {
-    try {
-      writer.awaitFeatureLevel(level, call.deadline());
-      return true;
-    } catch (Failure e) {
-      report(what, cause + ", and " + e.message() + "; then import again");
       return false;
     }
   }

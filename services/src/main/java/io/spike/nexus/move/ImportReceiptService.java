@@ -15,7 +15,6 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
@@ -53,10 +52,6 @@ public final class ImportReceiptService {
 
   public Result<ImportReceiptsResponse> get(Call call, ImportReceiptsRequest request) throws Exception {
     return reader.read(call, _ -> {
-      if (store.state().requireCluster().featureLevel() < FeatureLevel.IMPORT_RECEIPTS) {
-        throw Failure.notFound(
-            "import receipts require feature level " + FeatureLevel.IMPORT_RECEIPTS + ": finish the upgrade first");
-      }
       Map<String, List<String>> fingerprints = new TreeMap<>();
       read(tenants.requireNumber(request.tenant()), request.bucket()).value().orElse(Map.of())
           .forEach((source, set) -> fingerprints.put(source, set.stream().map(HexFormat.of()::toHexDigits).toList()));

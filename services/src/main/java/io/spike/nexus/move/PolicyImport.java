@@ -84,9 +84,6 @@ record PolicyImport(ChunkImport run) {
     }
     String tenantName = run.chunk.source().tenant();
     PolicyText text = draft.toPolicyText(tenantName);
-    if (!run.requireFeatureLevel(what, text.minFeatureLevel(), "it uses a newer feature")) {
-      return;
-    }
     if (!policy.text().equals(exported)) {
       run.warn(what + " has patterns that match more than they appear to; it is spelled out with the same effect, as "
           + text.describe());

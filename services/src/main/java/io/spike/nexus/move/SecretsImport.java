@@ -1,9 +1,7 @@
 package io.spike.nexus.move;
 
-import io.spike.api.SecretAttributes;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.StoredMetadata.VersionedRecord;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
@@ -86,12 +84,6 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
   private void importSecret(MovedSecret secret) throws Exception {
     String what = "secret " + run.fullPath(secret.path());
     MetadataFields exported = MetadataFields.decode(secret.metadata());
-    if ((exported.rotation().isPresent()
-        && !run.requireFeatureLevel(what, exported.rotation().get().minFeatureLevel(), "it has a rotation rule"))
-        || (!exported.attributes().equals(SecretAttributes.NONE)
-            && !run.requireFeatureLevel(what, FeatureLevel.SECRET_ATTRIBUTES, "it has attributes"))) {
-      return;
-    }
     VersionImport versions = new VersionImport(run, secret,
         Math.max(localMaxVersions(RecordKind.SECRET_METADATA.name(secret.path())),
             localMaxVersions(RecordKind.TENANT_DEFAULTS.name())),

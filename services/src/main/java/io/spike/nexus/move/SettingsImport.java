@@ -132,10 +132,7 @@ record SettingsImport(ChunkImport run) {
           event -> changesOf(event).values().containsKey(setting)) == Provenance.LOCAL) {
         run.report(what, conflict(old, value));
       } else if (old == 0) {
-        if (run.requireFeatureLevel(what, mutation.apply(TenantSettings.of(setting, value)).command().minFeatureLevel(),
-            "it is a newer setting")) {
-          added.put(setting, value);
-        }
+        added.put(setting, value);
       } else if (!run.isPreparing() || value == 0 || value > old) {
         run.change(what, value == 0 ? "remove it" : "set it to " + value,
             () -> run.write(mutation.apply(TenantSettings.of(setting, value))));

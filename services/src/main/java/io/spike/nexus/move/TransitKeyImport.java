@@ -5,7 +5,6 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.transit.TransitRules;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.StoredTransitKeys.Slot;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.move.Inventory;
 import io.spike.store.move.MovedTransitKey;
 import io.spike.store.proposal.Mutation;
@@ -62,14 +61,6 @@ final class TransitKeyImport {
     String nameError = TransitPaths.nameError(name);
     if (nameError != null) {
       run.report(what, nameError);
-      return;
-    }
-    if (!run.requireFeatureLevel(what, TransitRules.minFeatureLevel(name, exported),
-        exported.isDerived()
-            ? "it is a derived key"
-            : TransitRules.minFeatureLevel(name, exported) > FeatureLevel.TRANSIT_KEYS
-                ? "it is from Vault, or at another mount than transit/"
-                : "it is a transit key")) {
       return;
     }
     try (Slot slot = find(name)) {

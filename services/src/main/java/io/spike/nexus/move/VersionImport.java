@@ -6,7 +6,6 @@ import io.spike.api.Limits;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.ImportedVersion;
 import io.spike.nexus.secret.SecretImport;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -191,7 +190,7 @@ final class VersionImport {
     // New versions push the oldest ones out, as they did in the source. That is too late if the metadata, which is
     // written first, exposes them.
     long dropped = !gainsReaders && extent.highest() > localHighest
-        ? Math.max(0, (long) missing.size() + extent.count() - nextMaxVersions())
+        ? Math.max(0, (long) missing.size() + extent.count() - maxVersions)
         : 0;
     for (Secret.Version version : missing) {
       if (dropped-- <= 0 || version.number() <= removed || version.number() > numbers.getFirst()
@@ -221,12 +220,6 @@ final class VersionImport {
           "destroy them",
           () -> write(new SecretCommand.DestroyVersions(readable.reversed().stream().map(Header::version).toList())));
     }
-  }
-
-  private int nextMaxVersions() {
-    return run.hasFeatureLevel(FeatureLevel.IMPORTED_VERSION_LIMITS)
-        ? maxVersions
-        : local.map(Secret::maxVersions).orElse(maxVersions);
   }
 
   private static State stateOf(Secret.Version version) {
@@ -297,7 +290,6 @@ final class VersionImport {
       run.report(describe(added.getFirst().number()) + " and later", obstacle);
       return;
     }
-    int count = localVersions.size();
     for (MovedSecret.Version version : added) {
       // After a failure, later versions would leave a gap that this one could never fill.
       String what = describe(version.number()) + " and later";
@@ -306,10 +298,7 @@ final class VersionImport {
         run.report(what, "the secret's values are malformed or exceed the size limit");
         return;
       }
-      boolean needsHigherLimit = ++count > nextMaxVersions() && exported.maxVersions() > nextMaxVersions();
-      if ((needsHigherLimit && !run.requireFeatureLevel(what, FeatureLevel.IMPORTED_VERSION_LIMITS,
-          "the source has raised its version limit"))
-          || !run.add(what, () -> write(mutations(version, json)))) {
+      if (!run.add(what, () -> write(mutations(version, json)))) {
         return;
       }
       run.versions.imported++;
@@ -347,7 +336,7 @@ final class VersionImport {
     return new ImportedVersion(TenantPath.parse(run.fullPath(exported.path())), version.number(), json,
         Clocks.instant(version.created()),
         Clocks.instant(exported.created()), 0, version.state(), reason)
-        .mutations(nextMaxVersions(), run.hasFeatureLevel(FeatureLevel.IMPORTED_VERSION_LIMITS));
+        .mutations(maxVersions, true);
   }
 
   private void write(SecretCommand command) throws Exception {
@@ -358,15 +347,13 @@ final class VersionImport {
   void write(List<Mutation> mutations) throws Exception {
     List<Mutation> marked = new ArrayList<>(run.marked(mutations));
     Mutation first = marked.getFirst();
-    if (run.hasFeatureLevel(FeatureLevel.PRECONDITIONS)) {
-      List<Revision> precondition = revisions.entrySet().stream()
-          .map(seen -> run.store.requestProposals().revision(run.tenant.orElseThrow(), seen.getKey(),
-              seen.getKey() == Subject.SECRET ? exported.path() : RecordKind.SECRET_METADATA.name(exported.path()),
-              seen.getValue()))
-          .toList();
-      marked.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), run.chunk.source().fileId(),
-          precondition, first.reason(), RotationStep.NONE));
-    }
+    List<Revision> precondition = revisions.entrySet().stream()
+        .map(seen -> run.store.requestProposals().revision(run.tenant.orElseThrow(), seen.getKey(),
+            seen.getKey() == Subject.SECRET ? exported.path() : RecordKind.SECRET_METADATA.name(exported.path()),
+            seen.getValue()))
+        .toList();
+    marked.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), run.chunk.source().fileId(),
+        precondition, first.reason(), RotationStep.NONE));
     revisions.put(first.command().kind().subject(), run.submit(marked));
   }
 }

@@ -70,7 +70,6 @@ public final class Policies {
     String tenant = tenantOf(call);
     PolicyText text = draft.toPolicyText(tenant);
     ScopedPolicyFilter.requireInsideScope(call, text);
-    awaitRequiredFeatureLevel(call, text);
     if (call.principal().scope().isPresent()) {
       // The policy that has this name outside the scope may have been deleted through another node.
       reader.catchUp(call.deadline());
@@ -93,7 +92,6 @@ public final class Policies {
   public LogPosition putForTenant(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
     PolicyText text = draft.toPolicyText(tenant);
-    awaitRequiredFeatureLevel(call, text);
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
         List.of(Mutation.of(draft.name(),
             new PolicyCommand.WritePolicy(cas), text.encode())),
@@ -114,7 +112,6 @@ public final class Policies {
   public LogPosition putAsOperator(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = requireTenantForOperator(call, tenant);
     PolicyText text = draft.toPolicyText(tenant);
-    awaitRequiredFeatureLevel(call, text);
     return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         policyNotFound(),
         replacement(call, draft, text));
@@ -153,11 +150,6 @@ public final class Policies {
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
     requirePoliciesReadable(store, number);
     return number;
-  }
-
-  /** Waits until every node can read such a policy; throws a 503 failure if some node is not upgraded in time. */
-  public void awaitRequiredFeatureLevel(Call call, PolicyText text) throws Exception {
-    writer.awaitFeatureLevel(text.minFeatureLevel(), call.deadline());
   }
 
   /** Deletes a policy; {@code cas} is the version that must be current. */

@@ -9,7 +9,6 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.upgrade.BootstrapLevel;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.RootKeyAccess;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 
 /**
  * Proves to the Bootstrap program, which generated the root key, that the cluster holds that key; the first such call
@@ -40,23 +38,19 @@ public final class BootstrapVerifier {
   private final ClusterInitializer initializer;
   private final UnsealLoop unsealing;
   private final String nodeSpiffeId;
-  private final int maxFeatureLevel;
 
   /**
    * @param collector still owned by the caller
    * @param threshold the Shamir threshold k of the share set created at initialization
    * @param shares its number of shares, n
    * @param nodeSpiffeId this node's SPIFFE ID
-   * @param beforeInitialization receives the ID of a cluster that this node is about to propose
    */
   public BootstrapVerifier(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector,
-      UnsealLoop unsealing,
-      int threshold, int shares, String nodeSpiffeId, int maxFeatureLevel, Consumer<byte[]> beforeInitialization) {
+      UnsealLoop unsealing, int threshold, int shares, String nodeSpiffeId) {
     this.store = store;
-    this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares, beforeInitialization);
+    this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares);
     this.unsealing = unsealing;
     this.nodeSpiffeId = nodeSpiffeId;
-    this.maxFeatureLevel = maxFeatureLevel;
   }
 
   /** For this class and the {@link UnsealLoop}; {@code threshold} applies while the cluster has no share set. */
@@ -73,8 +67,7 @@ public final class BootstrapVerifier {
    */
   public Result<String> verify(Call call, byte[] encrypted) throws Exception {
     if (store.state().cluster() == null) {
-      Caller caller = new Caller(nodeSpiffeId,
-          BootstrapLevel.appendTo("verify call of " + call.principal(), maxFeatureLevel), "");
+      Caller caller = new Caller(nodeSpiffeId, "verify call of " + call.principal(), "");
       initializer.initialize(candidate -> tryDecrypt(candidate, encrypted).isPresent(), caller, call.deadline());
     }
     awaitDistributed(Instant.now().plus(DISTRIBUTION_TIMEOUT));

@@ -6,6 +6,7 @@ import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.SameRelease;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.raft.RaftNode;
@@ -22,7 +23,6 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,12 +46,10 @@ final class ClusterInitializer {
   private final ShardCollector collector;
   private final int threshold;
   private final int shares;
-  private final Consumer<byte[]> beforeProposal;
   private final SecureRandom random = new SecureRandom();
 
   ClusterInitializer(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector, int threshold,
-      int shares, Consumer<byte[]> beforeProposal) {
-    this.beforeProposal = beforeProposal;
+      int shares) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
@@ -72,6 +70,7 @@ final class ClusterInitializer {
     if (store.state().cluster() != null) {
       return;
     }
+    SameRelease.require(raft, store.log().maxFeatureLevel(), deadline);
     Optional<SecretBytes> candidate = collector.collectOnce(isCallersKey);
     if (candidate.isEmpty()) {
       throw Failure.notReady(Reason.UNINITIALIZED,
@@ -98,15 +97,14 @@ final class ClusterInitializer {
 
   private byte[] buildProposal(SecretBytes key, Caller caller) {
     byte[] clusterId = Crypto.random(CLUSTER_ID_BYTES);
-    beforeProposal.accept(clusterId);
     try (RootKey root = new RootKey(key.duplicate(), clusterId, FIRST_EPOCH);
         ShareSet shareSet = Shamir.newShareSet(key, threshold, shares, random)) {
       List<Shard> shards = shareSet.shards(key);
       try {
         List<byte[]> commitments = ShareCommitments
             .of(clusterId, FIRST_EPOCH, threshold, shards.stream().map(Shard::value).toList()).stored();
-        return shareSet.coefficients()
-            .use(coefficients -> ClusterProposals.initialize(root, threshold, commitments, coefficients, caller));
+        return shareSet.coefficients().use(coefficients -> ClusterProposals.initialize(root, threshold, commitments,
+            coefficients, store.log().maxFeatureLevel(), caller));
       } finally {
         shards.forEach(Shard::close);
       }

@@ -7,8 +7,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.UpgradeEntry;
 import io.spike.nexus.log.WriteGate;
-import io.spike.nexus.upgrade.BootstrapLevel;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
@@ -77,16 +77,9 @@ public final class FirstSecretGuard implements WriteGate {
   }
 
   private void requireRecoverableKey(Instant deadline) throws Exception {
-    if (isRecoverableOrInUse()) {
+    // The callers of an upgraded cluster may hold ciphertexts, of which the log knows nothing.
+    if (isRecoverableOrInUse() || !UpgradeEntry.startsAtOrAbove(store, FeatureLevel.RECOVERABLE_ROOT_KEY)) {
       lift();
-      return;
-    }
-    int bootstrapLevel = BootstrapLevel.read(store);
-    if (bootstrapLevel < FeatureLevel.RECOVERABLE_ROOT_KEY) {
-      // Its callers may hold ciphertexts, of which the log knows nothing. Level 0 can also mean "unknown for now".
-      if (bootstrapLevel > 0) {
-        lift();
-      }
       return;
     }
     // The shards may just have been exported through another node.

@@ -13,11 +13,9 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.RootKeyReport;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.RootRotation;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
@@ -29,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the number of Keepers, or their threshold, by a root key rotation. Thread-safe. */
-public record KeeperCountChange(EventStore store, LogReader reader, LogWriter writer, ServerSurvey survey,
+public record KeeperCountChange(EventStore store, LogReader reader, ServerSurvey survey,
     RootRotations rotations) {
 
   /** Null if the request is valid. */
@@ -46,7 +44,6 @@ public record KeeperCountChange(EventStore store, LogReader reader, LogWriter wr
 
   /** Changes nothing if the root key already has these shards, so that the request can be repeated. */
   public Result<RotateAnswer> apply(Call call, KeeperCountRequest request) throws Exception {
-    writer.awaitFeatureLevel(FeatureLevel.COMPROMISE_RECOVERY, call.deadline());
     reader.catchUp(call.deadline());
     Caller caller = call.permissions().authorize(store.state());
     Cluster before = store.state().requireCluster();

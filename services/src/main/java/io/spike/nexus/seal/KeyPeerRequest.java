@@ -97,9 +97,8 @@ sealed interface KeyPeerRequest {
         long timeoutMillis = in.readLong();
         byte[] shard = in.readNBytes(KEY_BYTES);
         try {
-          Caller caller = new Caller(readText(in), readText(in), readText(in), readOptionalText(in),
-              readOptionalText(in));
-          return new SubmitShard(tenant, index, secret(shard), caller, timeoutMillis, readOptionalText(in));
+          Caller caller = new Caller(readText(in), readText(in), readText(in), readText(in), readText(in));
+          return new SubmitShard(tenant, index, secret(shard), caller, timeoutMillis, readText(in));
         } finally {
           Arrays.fill(shard, (byte) 0);
         }
@@ -131,11 +130,6 @@ sealed interface KeyPeerRequest {
     byte[] text = new byte[in.readUnsignedShort()];
     in.readFully(text);
     return new String(text, StandardCharsets.UTF_8);
-  }
-
-  /** A trailing field, which earlier versions neither send nor read. */
-  private static String readOptionalText(DataInputStream in) throws IOException {
-    return in.available() > 0 ? readText(in) : "";
   }
 
   private static byte[] utf8(String text) {

@@ -119,12 +119,13 @@ public final class LeaderKeyTask implements AutoCloseable {
       return TICK;
     }
     ShardReconciler activeReconciler = reconcilerFor(cluster);
-    if (cluster.shardsDistributed() && !cluster.isFrozen()) {
+    boolean canRotate = !cluster.isFrozen() && !store.log().isBelowFloor();
+    if (cluster.shardsDistributed() && canRotate) {
       tenantRotations.step();
     }
     if (ReconcilerKey.of(cluster).distributed()) {
       activeReconciler.start();
-      if (!cluster.isFrozen()) {
+      if (canRotate) {
         rootRotations.step(cluster);
       }
       return TICK;

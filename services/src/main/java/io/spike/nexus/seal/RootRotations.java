@@ -12,7 +12,6 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.Rotation;
 import io.spike.store.cluster.RotationMode;
 import io.spike.store.crypto.SecretBytes;
@@ -113,6 +112,9 @@ public final class RootRotations {
     if (matchesKeepers || cluster.rotation() != null || !isRootKeyRestored(cluster) || isGrowing(cluster)) {
       return false;
     }
+    if (store.log().isBelowFloor()) {
+      return true;
+    }
     try {
       start(cluster, threshold, keepers.size(), self, RotationMode.ROUTINE, UUID.randomUUID().toString(),
           Instant.now().plus(STEP_TIMEOUT));
@@ -161,7 +163,7 @@ public final class RootRotations {
 
   /** Whether Keepers were added to some that hold this root key. {@link KeeperCountChange} then checks them first. */
   private boolean isGrowing(Cluster cluster) throws InterruptedException {
-    if (cluster.featureLevel() < FeatureLevel.COMPROMISE_RECOVERY || keepers.size() <= cluster.shares()) {
+    if (keepers.size() <= cluster.shares()) {
       return false;
     }
     for (int index = 1; index <= cluster.shares() && growingEpoch != cluster.rootEpoch(); index++) {

@@ -234,7 +234,7 @@ public final class TenantKeyShards implements AutoCloseable {
   }
 
   private synchronized void sealIfKeyIsLost(int number) throws Exception {
-    if (store.state().isFrozen()) {
+    if (store.state().isFrozen() || store.log().isBelowFloor()) {
       return;
     }
     RaftStatus status = raft.status();

@@ -88,7 +88,7 @@ public final class MetadataReader {
     return sequence == 0 ? 0 : store.auditLog().newReader().timeOf(sequence);
   }
 
-  /** Whether a metadata entry only served as the precondition of an earlier command; see {@link MixedVersionWrites}. */
+  /** Whether a metadata entry only served as the precondition of an earlier command, as below feature level 5. */
   public boolean isPreconditionOnly(Header header) {
     return header.ordinal() > 0 && metadataAt(header.sequence()).equals(metadataAt(header.previousSequence()));
   }
@@ -163,7 +163,7 @@ public final class MetadataReader {
 
             @Override
             public Optional<StoredLoginTest> loginTest(String path) {
-              return past != null || store.state().requireCluster().featureLevel() < FeatureLevel.ROTATION_TESTS
+              return past != null
                   ? Optional.empty()
                   : Optional.of(store.metadata().read(tenant, RecordKind.ROTATION_TEST, path).value()
                       .orElse(StoredLoginTest.NONE));

@@ -11,6 +11,6 @@ public interface RelatedRecords {
   /** Whether an import wrote both this version and this metadata entry. */
   boolean isImported(Secret.Version version, long metadataSequence);
 
-  /** Empty where tests are not recorded: below feature level 6, and for an earlier moment. */
+  /** Empty for an earlier moment. */
   Optional<StoredLoginTest> loginTest(String path);
 }

@@ -9,7 +9,6 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.MetadataFields;
@@ -24,7 +23,6 @@ import java.util.List;
 public final class RotationRecords {
   private final EventStore store;
   private final SecretService secrets;
-  private final LogWriter writer;
   private final RecordUpdater updater;
 
   /** Pure, since it may be repeated. */
@@ -35,25 +33,12 @@ public final class RotationRecords {
   public RotationRecords(EventStore store, SecretService secrets, LogWriter writer) {
     this.store = store;
     this.secrets = secrets;
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
   }
 
   static StoredRotation requireRule(MetadataFields fields) throws Failure {
     return fields.rotation().orElseThrow(() -> Failure.notFound(
         "the secret has no rotation rule; add one with 'spike secret rotation set', with --target for a key from a provider or database"));
-  }
-
-  void requireLevel(Call call, int level) throws Exception {
-    writer.awaitFeatureLevel(level, call.deadline());
-  }
-
-  boolean recordsTests() {
-    return store.state().requireCluster().featureLevel() >= FeatureLevel.ROTATION_TESTS;
-  }
-
-  boolean recordsRejectionRoutes() {
-    return store.state().requireCluster().featureLevel() >= FeatureLevel.REJECTION_ROUTES;
   }
 
   boolean allows(Call call, Operation operation, String path) {

@@ -12,7 +12,6 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
@@ -35,7 +34,7 @@ public final class RotationReports {
     long now = secret.time();
     Rotation seen = secret.rotation(report.path());
     // First, so that whoever waits for the rotation sees its test. Every controller logs in before it publishes.
-    if (report.event() == RotationReportRequest.Event.FINISH && seen != null && seen.verification() != null
+    if (report.event() == RotationReportRequest.Event.FINISH && seen != null
         && !seen.id().isEmpty() && seen.id().equals(report.id())
         && (found != null || seen.rule().derivedKeys().isEmpty())) {
       RotationObservation tested = found != null
@@ -69,7 +68,6 @@ public final class RotationReports {
   }
 
   public Result<RotationResponse> test(Call call, RotationTestReport report) throws Exception {
-    records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
     String path = report.path();
     String tester = call.principal().toString();
     RotationObservation found = report.observation();
@@ -95,8 +93,7 @@ public final class RotationReports {
     }
     return records.changeTest(call, path, old -> {
       requireCurrent(old.isInProgress(report.id()));
-      return old.finished(tester, found, now)
-          .withRejectedAt(records.recordsRejectionRoutes() ? found.login().rejectedAt() : "");
+      return old.finished(tester, found, now).withRejectedAt(found.login().rejectedAt());
     });
   }
 
@@ -113,7 +110,6 @@ public final class RotationReports {
       throw call.permissions().explainedDenial("a rotation controller also needs the write permission");
     }
     if (found != null) {
-      records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
       if (!List.of("", LoginResult.AT_TARGET, LoginResult.AT_TEST_URL).contains(found.login().rejectedAt())) {
         throw Failure.badRequest("rejectedAt must be target, test-url or empty");
       }

@@ -12,12 +12,10 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredDerivedKey;
 import io.spike.store.metadata.StoredRotation;
 import java.util.List;
-import java.util.Objects;
 
 /** Changes a secret's rotation rule, and stores requests for the controller. It rotates nothing itself. Thread-safe. */
 public final class RotationService {
@@ -28,7 +26,6 @@ public final class RotationService {
   }
 
   public Result<RotationResponse> set(Call call, SetRotationRequest request) throws Exception {
-    records.requireLevel(call, FeatureLevel.ROTATION_RULES);
     SecretState secret = records.find(call, request.path());
     RotationRule rule = request.rule();
     if (request.force() && !call.principal().isAdministrator()) {
@@ -44,9 +41,6 @@ public final class RotationService {
     if (secret.attributes().type() == SecretType.WORKLOAD) {
       throw Failure.badRequest("the rotation controller cannot read a secret that is bound to one workload; "
           + "restrict it with a policy instead");
-    }
-    if (!Objects.toString(rule.window(), "").isEmpty() || !rule.derivedKeys().isEmpty()) {
-      records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
     }
     DerivedKeyChange derived = new DerivedKeyChange(records, call, request, rule, secret);
     derived.authorize(rule.derivedKeys());
@@ -68,13 +62,11 @@ public final class RotationService {
     }
     StoredRotation next = (isNewCredential ? old.abandoned() : old).withRule(rule);
     List<StoredDerivedKey> derivedKeys = change.applyTo(old);
-    if (records.recordsTests()) {
-      // A rule that never changed a target has revoked nothing, so its versions count under the corrected rule.
-      boolean startsOver = isNewCredential && (fields.rotation().isEmpty() || change.request().force()
-          || (!old.rule().target().isEmpty() && old.publishedVersion() != 0));
-      next = next.changed(secret.time(),
-          startsOver ? secret.currentVersionNumber() : new LiveCredentials(old, secret).firstVersion(), derivedKeys);
-    }
+    // A rule that never changed a target has revoked nothing, so its versions count under the corrected rule.
+    boolean startsOver = isNewCredential && (fields.rotation().isEmpty() || change.request().force()
+        || (!old.rule().target().isEmpty() && old.publishedVersion() != 0));
+    next = next.changed(secret.time(),
+        startsOver ? secret.currentVersionNumber() : new LiveCredentials(old, secret).firstVersion(), derivedKeys);
     String invalid = next.rule().validationError();
     if (invalid != null) {
       throw Failure.badRequest(invalid);
@@ -110,7 +102,6 @@ public final class RotationService {
   }
 
   public Result<RotationResponse> requestTest(Call call, ReadMetadataRequest request) throws Exception {
-    records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
     SecretState secret = records.find(call, request.path());
     StoredRotation stored = RotationRecords.requireRule(secret.metadata());
     requireLive(secret);

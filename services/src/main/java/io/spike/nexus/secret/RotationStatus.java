@@ -148,12 +148,12 @@ final class RotationStatus {
     if (!survivors.isEmpty()) {
       return Optional.of(new Summary(Rotation.State.FAILED, "the revocation did not cover "
           + String.join(", ", survivors)
-          + "; see the warnings of 'spike secret rotation get', and check that the controller is newer than 0.2.0"));
+          + "; see the warnings of 'spike secret rotation get'"));
     }
     Instant next = verification.nextTest();
     if (next != null && now > Clocks.nanos(next) + GRACE) {
       return Optional.of(new Summary(Rotation.State.OVERDUE,
-          "the credential has not been tested in time; check that a controller newer than 0.2.0 runs and may read this secret"));
+          "the credential has not been tested in time; check that a controller runs and may read this secret"));
     }
     return login == null ? Optional.of(new Summary(Rotation.State.DUE, "")) : Optional.empty();
   }

@@ -38,7 +38,6 @@ final class WriteExecutor {
   private final LogReader reader;
   private final LogWriter writer;
   private final MetadataReader metadata;
-  private final MixedVersionWrites mixedVersions;
   private final RotationGuard guard;
   private final RotationSteps rotationSteps;
 
@@ -78,14 +77,13 @@ final class WriteExecutor {
     this.reader = reader;
     this.writer = writer;
     this.metadata = metadata;
-    this.mixedVersions = new MixedVersionWrites(store, writer, metadata);
     this.guard = new RotationGuard(metadata);
     this.rotationSteps = new RotationSteps(store, metadata, guard);
   }
 
   CommittedWrite execute(Request request, String requestId) throws Exception {
     Call call = request.call();
-    boolean caughtUp = !request.write().isOptimistic() || mixedVersions.requiresCatchUp(request);
+    boolean caughtUp = !request.write().isOptimistic();
     if (caughtUp) {
       catchUp(call);
     }
@@ -164,8 +162,7 @@ final class WriteExecutor {
       return Optional.empty();
     }
     Await.on(store.log().await(earlierAttempt.get().outcome().sequence()), request.call().deadline());
-    if (!earlierAttempt.get().matchesRequestHash(request.digest())
-        && !mixedVersions.isRetry(request, earlierAttempt.get())) {
+    if (!earlierAttempt.get().matchesRequestHash(request.digest())) {
       throw Failure.REQUEST_REUSED;
     }
     return Optional.of(earlierAttempt.get().outcome());
@@ -174,10 +171,7 @@ final class WriteExecutor {
   private Outcome.Accepted submit(Request request, String requestId, SecretState secret, WritePlan plan)
       throws Exception {
     Call call = request.call();
-    List<Mutation> mutations = mixedVersions.isActive()
-        ? mixedVersions.mutations(request, secret, plan)
-        : withPrecondition(request, secret, plan);
-    return writer.write(call, requestId, mutations,
+    return writer.write(call, requestId, withPrecondition(request, secret, plan),
         view -> new LogWriter.Authorized(request.tenant(), call.permissions().authorize(view)));
   }
 

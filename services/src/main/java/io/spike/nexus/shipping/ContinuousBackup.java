@@ -15,7 +15,6 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.proto.AppliedBatches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +99,7 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
 
   @Override
   public boolean isActive() {
-    return isOn() && store.state().requireCluster().featureLevel() >= FeatureLevel.CONTINUOUS_BACKUP;
+    return isOn() && !store.log().isBelowFloor();
   }
 
   /** Why changes are not becoming safe, as a clause. Never blocks. */
@@ -111,10 +110,6 @@ public final class ContinuousBackup implements Shipping, BackupBarrier, AutoClos
           : "continuous backup is off on " + raft.status().self() + "; set SPIKE_BACKUP_CONTINUOUS=true on all nodes");
     }
     Cluster cluster = store.state().requireCluster();
-    if (!isActive()) {
-      return Optional
-          .of("continuous backup starts at feature level " + FeatureLevel.CONTINUOUS_BACKUP + "; finish the upgrade");
-    }
     if (cluster.recoveryShardsEpoch() != cluster.rootEpoch()) {
       return Optional.of("a restore needs the recovery shards of root epoch " + cluster.rootEpoch()
           + (store.metadata().hasReadyHolders()

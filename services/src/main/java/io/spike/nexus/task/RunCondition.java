@@ -5,6 +5,7 @@ import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 
 /**
  * Whether this node should run a periodic task now. Only a hint, checked before each run: the log decides what a run
@@ -17,8 +18,9 @@ public interface RunCondition {
 
   boolean isMet();
 
+  /** Not below the {@linkplain FeatureLevel#FLOOR floor}, where a task would write what the log's level does not allow. */
   static RunCondition unsealed(EventStore store) {
-    return store.sealManager()::isUnsealed;
+    return () -> store.sealManager().isUnsealed() && !store.log().isBelowFloor();
   }
 
   /**
@@ -33,10 +35,11 @@ public interface RunCondition {
     };
   }
 
-  /** Like {@link #leader}, but only while unsealed. */
+  /** Like {@link #leader}, but only while {@link #unsealed}. */
   static RunCondition unsealedLeader(EventStore store, RaftNode raft) {
     RunCondition isLeader = leader(store, raft);
-    return () -> isLeader.isMet() && store.sealManager().isUnsealed();
+    RunCondition isUnsealed = unsealed(store);
+    return () -> isLeader.isMet() && isUnsealed.isMet();
   }
 
   /** Like {@link #unsealedLeader}, for a task whose entries a frozen cluster refuses. */

@@ -22,7 +22,6 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.TokenCutoff;
@@ -47,7 +46,6 @@ public final class TokenRevocations {
 
   private final EventStore store;
   private final LogReader reader;
-  private final LogWriter writer;
   private final RecordUpdater updater;
   private final IssuerRegistry issuers;
   private final AccountDirectory accounts;
@@ -59,7 +57,6 @@ public final class TokenRevocations {
       Roles trustRoots, InstantSource clock) {
     this.store = store;
     this.reader = reader;
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
     this.issuers = issuers;
     this.accounts = new AccountDirectory(store, writer, issuers);
@@ -119,7 +116,6 @@ public final class TokenRevocations {
       throw Failure.badRequest("an AppRole login has no JWTs to refuse; use 'spike auth secret-id revoke', and then"
           + " revoke only its tokens");
     }
-    writer.awaitFeatureLevel(FeatureLevel.JWT_CUTOFFS, call.deadline());
     return advance(call, RecordKind.JWT_CUTOFF, logins).value();
   }
 
@@ -139,7 +135,6 @@ public final class TokenRevocations {
       throw call.permissions().explainedDenial(reasonForOtherTenant);
     }
     reader.catchUp(call.deadline());
-    writer.awaitFeatureLevel(FeatureLevel.TOKEN_CUTOFFS, call.deadline());
   }
 
   private Tenant countRequest(Call call, String name) throws Failure, TenantClosedException {

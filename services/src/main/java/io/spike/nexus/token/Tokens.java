@@ -21,7 +21,6 @@ import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.TokenKeyAccess;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
@@ -108,12 +107,10 @@ public final class Tokens {
    * cutoff would issue a token that is already revoked, so it briefly tries to catch up.
    */
   public IssuedToken issueToSvid(Credential caller, Lifetime requested) throws Exception {
-    if (store.state().requireCluster().featureLevel() >= FeatureLevel.TOKEN_CUTOFFS) {
-      try {
-        reader.catchUp(Instant.now().plus(SVID_LOGIN_WAIT));
-      } catch (UnavailableException _) {
-        // At worst, the client has to log in again.
-      }
+    try {
+      reader.catchUp(Instant.now().plus(SVID_LOGIN_WAIT));
+    } catch (UnavailableException _) {
+      // At worst, the client has to log in again.
     }
     return issue(caller, requested, Token.UNLIMITED);
   }

@@ -9,7 +9,6 @@ import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.StoredTransitKeys.Slot;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.transit.TransitKey;
 import java.util.ArrayList;
@@ -20,12 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyWriter {
 
   private final StoredTransitKeys keys;
-  private final LogWriter writer;
   private final RecordUpdater updater;
 
   KeyWriter(EventStore store, LogWriter writer) {
     this.keys = StoredTransitKeys.of(store);
-    this.writer = writer;
     this.updater = new RecordUpdater(store, writer);
   }
 
@@ -67,8 +64,6 @@ final class KeyWriter {
 
   /** Returns once this node has applied the change. The node must have caught up, because no change writes no entry. */
   void change(Call call, int tenant, String name, Author author, Edit edit) throws Exception {
-    // An older node would not serve the keys, and would leave them out of an export.
-    writer.awaitFeatureLevel(FeatureLevel.TRANSIT_KEYS, call.deadline());
     // A mutation refers to its key's material, so keys stay open until the write has ended.
     List<TransitKey> open = new ArrayList<>();
     try {
@@ -103,13 +98,7 @@ final class KeyWriter {
             && put.next().settings().minEncryptionVersion() >= current.settings().minEncryptionVersion());
   }
 
-  /** Throws a 503 failure unless all nodes can use such a key. */
-  void requireSupported(Call call, String name, TransitKey key) throws Exception {
-    writer.awaitFeatureLevel(TransitRules.minFeatureLevel(name, key), call.deadline());
-  }
-
   private List<Mutation> put(Call call, int tenant, Slot slot, Change.Put put) throws Exception {
-    requireSupported(call, slot.name(), put.next());
     TransitKey current = slot.key();
     if (current != null) {
       return put.next().hasSameContentAs(current) ? List.of() : List.of(slot.replace(put.next(), put.reason()));

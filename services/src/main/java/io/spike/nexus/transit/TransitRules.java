@@ -1,11 +1,9 @@
 package io.spike.nexus.transit;
 
 import io.spike.api.ErrorCode;
-import io.spike.api.TransitPaths;
 import io.spike.api.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.StoredTransitKeys;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.transit.TransitKey;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,13 +26,6 @@ public final class TransitRules {
    */
   public record SettingsChange(OptionalLong minDecryptionVersion, OptionalLong minEncryptionVersion,
       Optional<Boolean> deletionAllowed, OptionalLong autoRotatePeriod) {}
-
-  /** The feature level from which all nodes can use a key under this qualified name. */
-  public static int minFeatureLevel(String name, TransitKey key) {
-    return name.equals(TransitPaths.keyOf(name))
-        ? key.minFeatureLevel()
-        : Math.max(FeatureLevel.MOUNT_TYPES, key.minFeatureLevel());
-  }
 
   public static void requireRoom(StoredTransitKeys.KeyList keys) throws Failure {
     if (keys.names().size() >= MAX_KEYS) {

@@ -46,7 +46,6 @@ public final class VaultKeyImports {
     try (TransitKey source = parse(request)) {
       reader.catchUp(call.deadline());
       call.permissions().authorize(store.state());
-      writer.requireSupported(call, request.name(), source);
       ImportTransitKeyResponse response = preview(request, source);
       if (!request.dryRun()) {
         int tenant = tenants.getOrCreate(call, request.tenant());

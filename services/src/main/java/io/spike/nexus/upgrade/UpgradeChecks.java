@@ -58,16 +58,38 @@ public final class UpgradeChecks {
     });
   }
 
-  /** Counts the findings that hold the level, in this node's state. Needs the keys. */
+  /** Counts the findings that hold the level at the floor, in this node's state. Needs the keys. */
   int countUnsafeSettings() {
     List<UpgradeFinding> findings = new ArrayList<>();
     LogState view = store.state();
     checkSettings(view, 0, "", findings);
     new DeletedNewestVersions(store, view, 0, "", findings::add).check();
+    requireUnsealed();
+    return (int) findings.stream().filter(UpgradeFinding::holds).count();
+  }
+
+  /** Counts the findings that need confirmation below the floor, in every tenant that is not sealed. Needs the keys. */
+  int countWidenedAccess() {
+    List<UpgradeFinding> findings = new ArrayList<>();
+    LogState view = store.state();
+    view.tenants().keySet().forEach(tenant -> checkWidenedAccess(view, tenant, findings));
+    requireUnsealed();
+    return findings.size();
+  }
+
+  private void checkWidenedAccess(LogState view, int tenant, List<UpgradeFinding> findings) {
+    if (view.requireCluster().featureLevel() < WidenedAccess.UNTIL_LEVEL && store.keys().isTenantLoaded(tenant)) {
+      WidenedAccess check = new WidenedAccess(store.tenants().name(tenant).orElse(""), findings::add);
+      store.policies().activePolicies(tenant).all().forEach(check::checkPolicy);
+      issuers.definitions(tenant).forEach(check::checkIssuer);
+    }
+  }
+
+  /** A node that was sealed during a count appeared to have no settings. */
+  private void requireUnsealed() {
     if (!store.keys().isTenantLoaded(0)) {
       throw new SealedException("this node was sealed while it checked the settings for the upgrade");
     }
-    return (int) findings.stream().filter(UpgradeFinding::holds).count();
   }
 
   private static Optional<UpgradeFinding> checkNode(PeerReport peer) {
@@ -88,6 +110,7 @@ public final class UpgradeChecks {
       return 0;
     }
     String name = store.tenants().name(tenant).orElse("");
+    checkWidenedAccess(view, tenant, findings);
     int policies = store.keys().isTenantLoaded(tenant) ? checkSettings(view, tenant, name, findings) : 0;
     // Again, because a tenant that was sealed meanwhile appeared to have no policies.
     if (!store.keys().isTenantLoaded(tenant)) {

@@ -7,14 +7,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides from the members' reports whether the feature level can rise.
+ * Decides from the members' reports whether the feature level can rise above the floor.
  *
  * @param level the log's feature level
- * @param bootstrapLevel the level up to which the hold is ignored; see {@link BootstrapLevel}
- * @param unsafeSettings how many findings hold the step to the target level. Earlier steps are free, because they make
- *     repairs possible.
+ * @param unsafeSettings how many findings hold the step to the target level
  */
-record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, int unsafeSettings) {
+record UpgradeProgress(int level, List<UpgradeNode> nodes, int unsafeSettings) {
 
   private static final String FINALIZE = "'spike operator upgrade finalize'";
 
@@ -27,17 +25,12 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, i
   }
 
   /** One member's setting is enough, so that the outcome does not depend on which node leads. */
-  private boolean isHeldBelow(int candidate) {
-    return candidate > bootstrapLevel && nodes.stream().anyMatch(UpgradeNode::hold);
+  private boolean isHeld() {
+    return nodes.stream().anyMatch(UpgradeNode::hold);
   }
 
   UpgradeProgress withUnsafeSettings(int count) {
-    return new UpgradeProgress(level, bootstrapLevel, nodes, count);
-  }
-
-  /** Whether the next step is the last one of an upgrade, and all members support it. */
-  boolean isAtLastStep() {
-    return level + 1 == targetLevel() && level >= bootstrapLevel && isSupportedByAll(level + 1);
+    return new UpgradeProgress(level, nodes, count);
   }
 
   String describeUnsafeSettings() {
@@ -47,7 +40,7 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, i
   }
 
   boolean canRiseAutomatically() {
-    return isSupportedByAll(level + 1) && !isHeldBelow(level + 1) && unsafeSettings == 0;
+    return isSupportedByAll(level + 1) && !isHeld() && unsafeSettings == 0;
   }
 
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
@@ -55,7 +48,7 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, i
     if (nodes.stream().anyMatch(node -> node.reachable() && node.maxFeatureLevel() < needed)) {
       return Optional.of("all nodes must be upgraded first; see 'spike operator upgrade status'");
     }
-    return isHeldBelow(needed)
+    return isHeld()
         ? Optional.of("the upgrade is held until a superuser runs " + FINALIZE)
         : Optional.empty();
   }
@@ -73,14 +66,14 @@ record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes, i
       return status(UpgradeStatus.FINALIZED, "releases below feature level " + level + " cannot run this cluster");
     }
     if (!isSupportedByAll(target)) {
-      return status(UpgradeStatus.IN_PROGRESS, describePendingNodes() + "; level " + target + (isHeldBelow(target)
+      return status(UpgradeStatus.IN_PROGRESS, describePendingNodes() + "; level " + target + (isHeld()
           ? " is held"
           : " follows the last node and prevents a rollback, because no responding node holds it"));
     }
     if (unsafeSettings > 0) {
       return status(UpgradeStatus.HELD, describeUnsafeSettings());
     }
-    return isHeldBelow(target)
+    return isHeld()
         ? status(UpgradeStatus.HELD, "the upgrade to level " + target + " is held; roll back, or run " + FINALIZE)
         : status(UpgradeStatus.FINALIZING, "rising to level " + target + " as soon as an unsealed node leads");
   }

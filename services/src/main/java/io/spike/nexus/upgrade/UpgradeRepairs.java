@@ -59,7 +59,7 @@ public final class UpgradeRepairs {
     if (store.state().requireCluster().featureLevel() < FeatureLevel.UPGRADE_REPAIRS) {
       return INTERVAL;
     }
-    List<Tenant> pending = BootstrapLevel.read(store) >= FeatureLevel.UPGRADE_REPAIRS
+    List<Tenant> pending = UpgradeEntry.startsAtOrAbove(store, FeatureLevel.UPGRADE_REPAIRS)
         ? List.of()
         : store.state().tenants().values().stream()
             .filter(tenant -> tenant.state() != Tenant.State.ERASED && !visited.contains(tenant.number())).toList();

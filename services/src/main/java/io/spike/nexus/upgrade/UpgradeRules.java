@@ -1,19 +1,15 @@
 package io.spike.nexus.upgrade;
 
 import io.spike.api.Issuer;
-import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import io.spike.api.UpgradeFinding;
-import io.spike.identity.Roles;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.issuer.CopiedDefaultRoles;
 import io.spike.nexus.policy.ScopedPolicyFilter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.policy.ReservedPaths;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +25,8 @@ import java.util.regex.Pattern;
  */
 record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
 
-  private static final int LEVEL_OF_0_2 = 5;
-  /** The warnings whose repair needs an issuer's extended settings. */
-  private static final Set<String> IMPORT_WARNINGS = Set.of(IssuerWarning.COPIED_DEFAULT_ROLE,
-      IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
+  private static final Set<String> UNSAFE_ISSUER_WARNINGS = Set.of(IssuerWarning.OPEN_TO_OUTSIDERS,
+      IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
   /** What the scope check before 0.2.0 read differently from RE2: a count such as {00}, or a range that ends in '['. */
   private static final Pattern MISREAD_SYNTAX = Pattern.compile("\\{(\\d+,)?0\\d|\\[\\^?]?[^]]*-\\[");
 
@@ -54,25 +48,11 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
       add("policy-outside-scope", policy.name(), "its path pattern has syntax with which a scope's pilot could reach"
           + " outside that scope, and its author is unknown after an import; the tenant's pilot should review and rewrite it");
     }
-    if (level >= LEVEL_OF_0_2 && text.losesReservedAccess()) {
+    if (level >= FeatureLevel.TRANSIT_KEYS && text.losesReservedAccess()) {
       findings.accept(UpgradeFinding.withoutHold("policy-loses-access", tenant, policy.name(),
           "in 0.2.0, the alternatives of its path pattern that do not spell out "
               + TransitAction.PREFIX
               + " also granted transit keys; name each key that is needed in a separate policy"));
-    }
-    if (level < LEVEL_OF_0_2) {
-      checkGainedAccess(policy);
-    }
-  }
-
-  private void checkGainedAccess(ActivePolicy policy) {
-    PolicyText text = policy.text();
-    if (text.grantsTransit() || text.pathPattern().contains(ReservedPaths.SECRET_IDS)) {
-      add("policy-gains-access", policy.name(),
-          "its path pattern now grants access to transit keys or AppRole secret IDs; confirm that this is intended");
-    } else if (text.permits(Permission.EXECUTE) && !ReservedPaths.contains(policy.pathPrefix())) {
-      add("policy-gains-access", policy.name(), "'execute' or 'super' on secrets now lets a writer report the progress"
-          + " of a rotation, and a reader list who holds a version; confirm that this is intended");
     }
   }
 
@@ -80,26 +60,13 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
     Optional<String> original = CopiedDefaultRoles.equalOriginalOf(issuer)
         .filter(_ -> level < FeatureLevel.UPGRADE_REPAIRS);
     for (IssuerWarning warning : warnings) {
-      if (warning.rule().equals(IssuerWarning.OPEN_TO_OUTSIDERS)
-          || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
-        add("issuer-" + warning.rule(), issuer.name(), warning.text());
-      } else if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && original.isPresent()) {
+      if (warning.rule().equals(IssuerWarning.COPIED_DEFAULT_ROLE) && original.isPresent()) {
         findings.accept(UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
             "the upgrade replaces the role 'default' with role '" + original.get() + "', which it was copied from;"
                 + " clients that name no role then log in again. Clients that name the role 'default' must name '"
                 + original.get() + "' instead"));
-      } else if (IMPORT_WARNINGS.contains(warning.rule())) {
-        // Their repairs need that level, so holding a lower one would leave no way to make them.
-        findings.accept(level < FeatureLevel.EXTENDED_ISSUER_SETTINGS
-            ? UpgradeFinding.withoutHold("issuer-" + warning.rule(), tenant, issuer.name(),
-                warning.text() + ". That needs feature level " + FeatureLevel.EXTENDED_ISSUER_SETTINGS)
-            : new UpgradeFinding("issuer-" + warning.rule(), tenant, issuer.name(), warning.text()));
-      }
-    }
-    for (IssuerRole role : issuer.roles()) {
-      if (level < LEVEL_OF_0_2 && role.spiffeId().contains(Roles.SCOPES) && Scope.isNamedPilot(role.spiffeId())) {
-        add("issuer-gains-access", issuer.name(), "the identities of role '" + role.name()
-            + "' had no permissions, and are now pilots of their scope; confirm that this is intended");
+      } else if (UNSAFE_ISSUER_WARNINGS.contains(warning.rule())) {
+        add("issuer-" + warning.rule(), issuer.name(), warning.text());
       }
     }
   }

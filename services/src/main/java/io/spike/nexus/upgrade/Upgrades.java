@@ -17,7 +17,6 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
@@ -31,13 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports and raises the cluster's feature level, which like Kafka's metadata version enables new log formats. It rises
- * only when every member responds and supports the next one. Thread-safe.
+ * Reports and raises the cluster's feature level, which like Kafka's metadata version enables new log formats. {@link
+ * FloorProgress} decides up to the floor, and {@link UpgradeProgress} above it. Thread-safe.
  */
 public final class Upgrades {
 
   private static final Logger LOG = LoggerFactory.getLogger(Upgrades.class);
-  /** Short, because writes that need a newer level wait for it in a new cluster. */
+  /** Short, because a cluster below the floor serves nothing until its leader has raised the level. */
   private static final Duration LEADERSHIP_POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
@@ -50,13 +49,15 @@ public final class Upgrades {
   private final LogReader reader;
   private final LogWriter writer;
   private final UpgradeChecks checks;
-  private volatile UnsafeSettings unsafeSettings = new UnsafeSettings(-1, 0, 0);
+  private volatile CountedFindings counted = new CountedFindings(0, -1, 0, 0);
+  private volatile Optional<String> floorObstacle = Optional.empty();
 
   /** @param permissionChange the last change of the system's policies and issuers before they were counted */
-  private record UnsafeSettings(long permissionChange, int count, long countedNanos) {
+  private record CountedFindings(int level, long permissionChange, int count, long countedNanos) {
 
-    boolean isCurrent(long lastChange) {
-      return permissionChange == lastChange && System.nanoTime() - countedNanos < COUNT_LIFETIME.toNanos();
+    boolean isCurrent(int currentLevel, long lastChange) {
+      return level == currentLevel && permissionChange == lastChange
+          && System.nanoTime() - countedNanos < COUNT_LIFETIME.toNanos();
     }
   }
 
@@ -72,18 +73,46 @@ public final class Upgrades {
   public RunningTask startAutomaticFinalization(String self) {
     Caller caller = new Caller(self, "every member knows this feature level", "");
     return PeriodicTask.of("feature-level", LEADERSHIP_POLL_INTERVAL, () -> tick(caller)).afterFailure(TICK)
-        .onlyWhen(RunCondition.writableLeader(store, raft)).start();
+        .onlyWhen(store.sealManager()::isUnsealed).start();
   }
 
   private Duration tick(Caller caller) throws Exception {
-    int before = level();
-    if (before < FeatureLevel.NEWEST) {
-      UpgradeProgress progress = checkedProgress(queryPeers(raft));
-      if (progress.canRiseAutomatically()) {
-        raise(caller, progress.level() + 1, Instant.now().plus(COMMIT_TIMEOUT));
-      }
+    if (level() >= store.log().maxFeatureLevel()) {
+      return PeriodicTask.FOREVER;
     }
-    return level() > before ? Duration.ZERO : TICK;
+    if (store.log().isBelowFloor()) {
+      return tickBelowFloor(caller);
+    }
+    if (!RunCondition.writableLeader(store, raft).isMet()) {
+      return TICK;
+    }
+    UpgradeProgress progress = checkedProgress(queryPeers(raft));
+    if (progress.canRiseAutomatically()) {
+      raise(caller, progress.level() + 1, Instant.now().plus(COMMIT_TIMEOUT));
+    }
+    return TICK;
+  }
+
+  /** Followers check too, so that their refusals name the cause. */
+  private Duration tickBelowFloor(Caller caller) throws Exception {
+    FloorProgress progress = floorProgress(queryPeers(raft), countHoldingFindings());
+    Optional<String> obstacle = progress.obstacle();
+    if (obstacle.isPresent() && !obstacle.equals(floorObstacle)) {
+      LOG.warn("this node serves no data at feature level {}: {}", progress.level(), obstacle.get());
+    }
+    floorObstacle = obstacle;
+    if (progress.canRise() && RunCondition.leader(store, raft).isMet()) {
+      while (store.log().isBelowFloor()) {
+        raise(caller, Math.min(level() + 1, progress.floor()), Instant.now().plus(COMMIT_TIMEOUT));
+      }
+      return Duration.ZERO;
+    }
+    return obstacle.isPresent() ? TICK : LEADERSHIP_POLL_INTERVAL;
+  }
+
+  /** What an operator must do before the level can reach the floor, as of the last check below it. Never blocks. */
+  public Optional<String> floorObstacle() {
+    return floorObstacle;
   }
 
   /** Confirms the level with a quorum, because a stale one would promise a rollback that cannot work. */
@@ -95,23 +124,17 @@ public final class Upgrades {
 
   /** The status at this node's position; the cluster must be initialized. */
   public UpgradeStatus localStatus(List<PeerReport> peers) {
-    UpgradeStatus status = progressForStatus(peers).status();
-    return level() < FeatureLevel.REHEARSALS && store.log().origin().restoreSequence() != 0
-        ? new UpgradeStatus(status.featureLevel(), status.targetLevel(), status.state(), status.summary()
-            + "; WARNING: this cluster was restored, and a rollback would start its waiting rotation rules and end its isolation from the original",
-            status.nodes())
-        : status;
-  }
-
-  private UpgradeProgress progressForStatus(List<PeerReport> peers) {
+    boolean isBelowFloor = store.log().isBelowFloor();
     try {
       if (store.sealManager().isUnsealed()) {
-        return checkedProgress(peers);
+        return isBelowFloor
+            ? floorProgress(peers, countHoldingFindings()).status()
+            : checkedProgress(peers).status();
       }
     } catch (SealedException _) {
       // Sealed since the check above.
     }
-    return progress(store, raft, peers);
+    return isBelowFloor ? floorProgress(peers, 0).status() : progress(store, raft, peers).status();
   }
 
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
@@ -119,27 +142,47 @@ public final class Upgrades {
     return store.state().cluster() == null ? Optional.empty() : progress(store, raft, peers).requiredAction(needed);
   }
 
-  /** Raises the level to the one that all members support, despite a member's hold; {@code force} also accepts unsafe settings. */
+  /**
+   * Raises the level to the one that all members support, despite a member's hold; {@code force} also accepts the findings
+   * that hold it. From below the floor it stops at the floor, where unsafe settings can be repaired.
+   */
   public Result<UpgradeStatus> finalizeUpgrade(Call call, boolean force) throws Exception {
     reader.catchUp(call.deadline());
     List<PeerReport> peers = queryPeers(raft);
-    UpgradeProgress progress = progress(store, raft, peers);
-    int target = progress.targetLevel();
-    if (progress.level() < target && !progress.isSupportedByAll(target)) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS,
-          progress.describePendingNodes() + "; every member must run the new version before you finalize");
-    }
-    for (int next = progress.level() + 1; next <= target; next++) {
-      // Before the last step too, because some settings hold the level only once it allows their repair.
-      int unsafe = !force && (next == progress.level() + 1 || next == target) ? checks.countUnsafeSettings() : 0;
-      if (unsafe > 0) {
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, progress.withUnsafeSettings(unsafe).describeUnsafeSettings());
-      }
+    int target = store.log().isBelowFloor() ? requireFloorReachable(peers, force) : requireFinalizable(peers, force);
+    for (int next = level() + 1; next <= target; next++) {
       if (raise(call.permissions().authorize(store.state()), next, call.deadline())) {
         call.audit().setRecordedByEntry();
       }
     }
     return new Result<>(localStatus(peers), store.state().position());
+  }
+
+  /** Returns the floor. */
+  private int requireFloorReachable(List<PeerReport> peers, boolean force) throws Failure {
+    FloorProgress progress = floorProgress(peers, force ? 0 : checks.countWidenedAccess());
+    if (!progress.canRise()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, progress.status().summary());
+    }
+    return progress.floor();
+  }
+
+  /** Returns the target level. */
+  private int requireFinalizable(List<PeerReport> peers, boolean force) throws Failure {
+    UpgradeProgress progress = progress(store, raft, peers);
+    int target = progress.targetLevel();
+    if (progress.level() == target) {
+      return target;
+    }
+    if (!progress.isSupportedByAll(target)) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          progress.describePendingNodes() + "; every member must run the new version before you finalize");
+    }
+    int unsafe = force ? 0 : checks.countUnsafeSettings();
+    if (unsafe > 0) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, progress.withUnsafeSettings(unsafe).describeUnsafeSettings());
+    }
+    return target;
   }
 
   /** Returns false if another caller was faster. */
@@ -165,47 +208,43 @@ public final class Upgrades {
     return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
-  /** With the unsafe settings, whose count is cached, because a hold can last for days. */
   private UpgradeProgress checkedProgress(List<PeerReport> peers) {
     UpgradeProgress progress = progress(store, raft, peers);
-    if (!progress.isAtLastStep()) {
-      return progress;
-    }
+    return progress.isSupportedByAll(progress.level() + 1)
+        ? progress.withUnsafeSettings(countHoldingFindings())
+        : progress;
+  }
+
+  /** Cached, because a hold can last for days. */
+  private int countHoldingFindings() {
+    int level = level();
     long change = store.state().authorizationSequence(0);
-    UnsafeSettings counted = unsafeSettings;
-    if (!counted.isCurrent(change)) {
-      counted = new UnsafeSettings(change, checks.countUnsafeSettings(), System.nanoTime());
-      unsafeSettings = counted;
+    CountedFindings known = counted;
+    if (!known.isCurrent(level, change)) {
+      int count = level < store.log().floorLevel() ? checks.countWidenedAccess() : checks.countUnsafeSettings();
+      known = new CountedFindings(level, change, count, System.nanoTime());
+      counted = known;
     }
-    return progress.withUnsafeSettings(counted.count);
+    return known.count;
+  }
+
+  private FloorProgress floorProgress(List<PeerReport> peers, int widenedAccess) {
+    return new FloorProgress(level(), store.log().floorLevel(), store.log().maxFeatureLevel(), members(raft, peers),
+        store.state().isFrozen(), widenedAccess);
   }
 
   private static UpgradeProgress progress(EventStore store, RaftNode raft, List<PeerReport> peers) {
+    return new UpgradeProgress(store.state().requireCluster().featureLevel(), members(raft, peers), 0);
+  }
+
+  private static List<UpgradeNode> members(RaftNode raft, List<PeerReport> peers) {
     Map<String, UpgradeNode> nodes = new TreeMap<>();
-    for (String member : raft.members()) {
-      nodes.put(member, describe(member, NodeStatus.UNKNOWN));
-    }
+    raft.members().forEach(member -> nodes.put(member, new UpgradeNode(member, false, "", 0, false)));
     for (PeerReport peer : peers) {
-      nodes.put(peer.id(),
-          describe(peer.id(), peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN));
+      NodeStatus status = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
+      nodes.put(peer.id(), new UpgradeNode(peer.id(), NodeStatus.isReported(peer), status.version(),
+          status.maxFeatureLevel(), status.upgradeHold()));
     }
-    return new UpgradeProgress(store.state().requireCluster().featureLevel(),
-        Math.max(BootstrapLevel.read(store), rehearsalLevel(store)),
-        List.copyOf(nodes.values()), 0);
-  }
-
-  /** A rehearsal is not held below this level, because a rollback would connect it to production's systems. */
-  private static int rehearsalLevel(EventStore store) {
-    try {
-      return store.log().origin().isRehearsal() ? FeatureLevel.REHEARSALS : 0;
-    } catch (IllegalStateException _) {
-      // The files are being replaced by those of another node.
-      return 0;
-    }
-  }
-
-  private static UpgradeNode describe(String name, NodeStatus status) {
-    return new UpgradeNode(name, !status.equals(NodeStatus.UNKNOWN), status.version(), status.maxFeatureLevel(),
-        status.upgradeHold());
+    return List.copyOf(nodes.values());
   }
 }

@@ -83,11 +83,10 @@ class ClusterProblemsTest {
 
   @Test
   void olderOrNewerNodeIsNoAllClear() {
-    reported.remove("b");
+    reported.put("b", NodeStatus.decode(new byte[]{0}).problemList());
     assertThat(codes()).containsExactly("status-incomplete");
     reported.put("b", List.of(NodeProblem.fromWire("future-code", "why")));
     assertThat(codes()).containsExactly("status-incomplete");
-    assertThat(NodeStatus.decode(NodeStatus.UNKNOWN.encode()).problemList()).isNull();
   }
 
   @Test

@@ -69,7 +69,8 @@ class DiskForecastTest {
   }
 
   private static NodeStatus facts(long free, long secondsUntilFull) {
-    return new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", free, secondsUntilFull);
+    return new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", free, secondsUntilFull,
+        DiskSpace.AMPLE, List.of(), false, List.of(), BackupReport.NONE);
   }
 
   @Test

@@ -3,10 +3,7 @@ package io.spike.nexus.cluster;
 import static io.spike.nexus.cluster.DiskSpace.AMPLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.SealState;
 import io.spike.nexus.cluster.DiskSpace.Level;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -63,16 +60,5 @@ class DiskReserveTest {
     Map<String, DiskSpace> responses = Map.of("a", FULL, "b", AMPLE);
     assertThat(quorum.update(MEMBERS, responses, 0)).isEqualTo(AMPLE);
     assertThat(quorum.update(MEMBERS, responses, DiskQuorum.GRACE.toNanos())).isEqualTo(FULL);
-  }
-
-  @Test
-  void olderNodeInReserveStopsReads() {
-    byte[] status = new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 5, "", 0, 0, FULL, List.of(), false,
-        null, BackupReport.NONE)
-        .encode();
-    byte[] older = Arrays.copyOf(status, status.length - (2 + "RESERVE".length() + 2 * Long.BYTES));
-
-    assertThat(NodeStatus.decode(status).diskSpace()).isEqualTo(FULL);
-    assertThat(NodeStatus.decode(older).diskSpace().level()).isEqualTo(Level.EXHAUSTED);
   }
 }

@@ -40,7 +40,8 @@ class ZoneSpreadTest {
   }
 
   private static int fitness(SealState seal, String reason, String zone, String leading) {
-    return new NodeStatus(seal, "", "", reason, List.of(), true, 0, zone, -1).leaderPriority(leading);
+    return new NodeStatus(seal, "", "", reason, List.of(), true, 0, zone, -1, -1,
+        DiskSpace.AMPLE, List.of(), false, List.of(), BackupReport.NONE).leaderPriority(leading);
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.spike.api.AppRoleSettings;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.identity.Roles;
-import io.spike.store.cluster.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +19,6 @@ class AppRoleRulesTest {
 
   private static Issuer issuer(String tenant, String spiffeId) {
     return Issuer.appRole("approle", tenant).with(List.of(new IssuerRole("web", spiffeId, Map.of(), "", 0, 0, 0)), 0);
-  }
-
-  @Test
-  void issuerNeedsAllNodesUpgraded() {
-    assertThat(RULES.minFeatureLevel(Issuer.appRole("approle", ""))).isEqualTo(FeatureLevel.APP_ROLE);
   }
 
   @Test

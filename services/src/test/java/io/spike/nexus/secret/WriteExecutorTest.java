@@ -56,17 +56,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Writes on a real store without Raft, with and without preconditions. A change that commits between planning and apply is what a lagging
+ * Writes on a real store without Raft. A change that commits between planning and apply is what a lagging
  * follower sees.
  */
 class WriteExecutorTest {
 
-  private static final int OLD_LEVEL = FeatureLevel.PRECONDITIONS - 1;
   private static final SpiffeId SUPERUSER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
   private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "", "");
   private static final TenantPath PATH = TenantPath.parse("db");
@@ -96,7 +92,7 @@ class WriteExecutorTest {
     store = EventStore.open(directory);
     byte[] root = Crypto.random(32);
     try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
-      apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), NODE));
+      apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
     }
     assertThat(store.sealManager().unseal(SecretBytes.copyOf(root))).isTrue();
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));
@@ -156,13 +152,6 @@ class WriteExecutorTest {
     beforeNextQuorumRound = once;
   }
 
-  private void raiseLevelTo(int level) {
-    for (int next = store.state().requireCluster().featureLevel(); next < level; next++) {
-      apply(store.controlProposals().raiseFeatureLevel(NODE));
-    }
-    assertThat(store.state().requireCluster().featureLevel()).isEqualTo(level);
-  }
-
   private Call call(Credential credential, TenantPath path, String requestId) {
     Access access = new Access(authorizer.principal(credential), Operation.SECRET_PUT, path.fullPath());
     return new Call(new Permissions(authorizer, access, ""), requestId, ReadMode.DEFAULT, Call.deadlineFromNow());
@@ -211,10 +200,8 @@ class WriteExecutorTest {
     return writes;
   }
 
-  @ParameterizedTest
-  @CsvSource({"4, 4", "4, 5", "5, 5"})
-  void retryCommitsOnceAndReusedRequestIdIsRejected(int firstLevel, int retryLevel) throws Exception {
-    raiseLevelTo(firstLevel);
+  @Test
+  void retryCommitsOnceAndReusedRequestIdIsRejected() throws Exception {
     Credential caller = Credential.certificate(SUPERUSER);
     for (Map.Entry<String, Write> write : writes().entrySet()) {
       TenantPath path = TenantPath.parse(write.getKey());
@@ -226,7 +213,6 @@ class WriteExecutorTest {
         put(path);
       }
     }
-    raiseLevelTo(retryLevel);
     long sequence = store.state().sequence();
     for (Map.Entry<String, Write> write : writes().entrySet()) {
       TenantPath path = TenantPath.parse(write.getKey());
@@ -237,10 +223,8 @@ class WriteExecutorTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void concurrentPutFailsCasWriteAndMakesPatchRetryOnNewVersion(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void concurrentPutFailsCasWriteAndMakesPatchRetryOnNewVersion() throws Exception {
     for (VersionSelection selection : VersionSelection.values()) {
       long seen = put(PATH);
       beforeNextApply = () -> put(PATH);
@@ -257,7 +241,6 @@ class WriteExecutorTest {
 
   @Test
   void concurrentPutsWithoutCasDoNotConflict() throws Exception {
-    raiseLevelTo(FeatureLevel.PRECONDITIONS);
     beforeNextApply = () -> put(PATH);
     assertThat(put(PATH)).isEqualTo(2);
     assertThat(submissions).isEqualTo(2);
@@ -265,7 +248,6 @@ class WriteExecutorTest {
 
   @Test
   void putOnLaggingNodeHonorsNewCasRequiredSetting() throws Exception {
-    raiseLevelTo(FeatureLevel.PRECONDITIONS);
     beforeNextApply = () -> updateMetadata(old -> old.withCasRequired(true));
     assertThatThrownBy(() -> put(PATH)).isSameAs(SecretService.CAS_REQUIRED);
     updateMetadata(old -> old.withCasRequired(false));
@@ -277,7 +259,6 @@ class WriteExecutorTest {
 
   @Test
   void putOnLaggingNodeHonorsNewMaxVersionsSetting() throws Exception {
-    raiseLevelTo(FeatureLevel.PRECONDITIONS);
     updateMetadata(old -> old.withMaxVersions(1));
     put(PATH);
     beforeNextApply = () -> updateMetadata(old -> old.withMaxVersions(5));
@@ -285,10 +266,8 @@ class WriteExecutorTest {
     assertThat(versions()).containsExactly(1L, 2L);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void putOnLaggingNodeRejectsJustRevokedToken(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void putOnLaggingNodeRejectsJustRevokedToken() throws Exception {
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
@@ -299,27 +278,20 @@ class WriteExecutorTest {
     assertThat(versions()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.TOKEN_CUTOFFS - 1, FeatureLevel.TOKEN_CUTOFFS})
-  void putOnLaggingNodeRejectsTokenBeforeNewCutoff(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void putOnLaggingNodeRejectsTokenBeforeNewCutoff() throws Exception {
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.BATCH, 0, 0),
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
-    onNextContact(() -> {
-      raiseLevelTo(FeatureLevel.TOKEN_CUTOFFS);
-      revocations.revoke(call(PATH), SUPERUSER);
-    });
+    onNextContact(() -> revocations.revoke(call(PATH), SUPERUSER));
     assertThatThrownBy(() -> secrets.put(call, PATH, VersionSelection.CURRENT, json("late")))
         .isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void retriedPutOnLaggingNodeRejectsJustRevokedToken(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void retriedPutOnLaggingNodeRejectsJustRevokedToken() throws Exception {
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();
     secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, VersionSelection.CURRENT,
@@ -331,10 +303,8 @@ class WriteExecutorTest {
         .hasMessageContaining("revoked");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void casPutOnLaggingNodeDoesNotRecreateJustRemovedSecret(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void casPutOnLaggingNodeDoesNotRecreateJustRemovedSecret() throws Exception {
     put(PATH);
     secrets.changeVersions(call(PATH), PATH, NEWEST, VersionChange.of(Action.DELETE, List.of(1L)));
     onNextContact(() -> secrets.remove(call(PATH), PATH));
@@ -342,10 +312,8 @@ class WriteExecutorTest {
         .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.currentVersion()).hasValue(0));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void requestIdReusedWithSameValuesAndOtherAttributesIsRejected(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void requestIdReusedWithSameValuesAndOtherAttributesIsRejected() throws Exception {
     Credential caller = Credential.certificate(SUPERUSER);
     secrets.writeTyped(call(caller, PATH, "typed"), PATH,
         new TypedWrite(SecretAttributes.NONE, json("same"), "", null, null));
@@ -356,10 +324,8 @@ class WriteExecutorTest {
         .isSameAs(Failure.REQUEST_REUSED);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void patchRetrySucceedsAfterPatchedVersionWasDestroyed(int level) throws Exception {
-    raiseLevelTo(level);
+  @Test
+  void patchRetrySucceedsAfterPatchedVersionWasDestroyed() throws Exception {
     Write patch = (call, path, variant) -> secrets.patch(call, path, CURRENT, _ -> json(variant),
         new RequestDigest().add(variant), ANY);
     Credential caller = Credential.certificate(SUPERUSER);

@@ -15,12 +15,15 @@ import io.spike.store.policy.PolicyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UpgradeRulesTest {
 
   private final List<String> found = new ArrayList<>();
+
+  private final WidenedAccess widenedAccess = new WidenedAccess("t", finding -> found.add(finding.rule()));
 
   private UpgradeRules rules(int level) {
     return new UpgradeRules("t", level, finding -> found.add(finding.rule()));
@@ -44,7 +47,11 @@ class UpgradeRulesTest {
       """)
   void affectedPoliciesAreReported(int level, String writer, Permission permission, String pattern, String expected) {
     PolicyText text = new PolicyText("^spiffe://a/b$", pattern, List.of(permission), PatternForm.FULL);
-    rules(level).checkPolicy(new ActivePolicy("p", 1, 1, 1, 1, text), Scope.ofAuditRule(writer));
+    ActivePolicy policy = new ActivePolicy("p", 1, 1, 1, 1, text);
+    rules(level).checkPolicy(policy, Scope.ofAuditRule(writer));
+    if (level < WidenedAccess.UNTIL_LEVEL) {
+      widenedAccess.checkPolicy(policy);
+    }
     assertThat(String.join(" ", found)).isEqualTo(expected);
   }
 
@@ -67,15 +74,15 @@ class UpgradeRulesTest {
     });
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, issuer-open-to-outsiders", "4, issuer-open-to-outsiders issuer-restricted-login issuer-gains-access"})
-  void affectedIssuersAreReported(int level, String expected) throws Exception {
+  @Test
+  void affectedIssuersAreReported() throws Exception {
     Issuer issuer = Codecs.of(Issuer.class).decode("""
         {"name":"sso","roles":[{"name":"lead","spiffeId":"/spike/pilot/scope/tenants/t/role/pilot/{sub}"},
           {"name":"dev","spiffeId":"/people/{sub}"}]}""".getBytes(UTF_8));
-    rules(level).checkIssuer(issuer,
+    widenedAccess.checkIssuer(issuer);
+    rules(4).checkIssuer(issuer,
         Stream.of(IssuerWarning.OPEN_TO_OUTSIDERS, IssuerWarning.RESTRICTED_LOGIN, IssuerWarning.NO_BOUND_CLAIM)
             .map(rule -> new IssuerWarning("sso", rule, "text")).toList());
-    assertThat(String.join(" ", found)).isEqualTo(expected);
+    assertThat(found).containsExactly("issuer-gains-access", "issuer-open-to-outsiders");
   }
 }

@@ -13,7 +13,7 @@ final class ClusterDecider {
   static Decision decide(ClusterEvent event, LogView log) {
     return switch (event) {
       // The caller has already checked that the cluster is not initialized.
-      case ClusterEvent.Initialized e -> Decision.accept(e);
+      case ClusterEvent.Initialized e -> acceptAtLevel(e, e.featureLevel(), log.newestLevel());
       case ClusterEvent.ShardsDistributed e -> distribute(Cluster.of(log), e);
       case ClusterEvent.FeatureLevelRaised e -> raiseFeatureLevel(Cluster.of(log), e, log.newestLevel());
       case ClusterEvent.Sealed e -> seal(Cluster.of(log), e);
@@ -70,11 +70,14 @@ final class ClusterDecider {
   /** One level at a time, so that a proposal cannot raise the log beyond what any version supports. */
   private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event,
       int maxFeatureLevel) {
-    if (event.level() != cluster.featureLevel() + 1) {
-      return Decision.refuse(new Refusal.NothingNew());
-    }
-    if (event.level() > maxFeatureLevel) {
-      throw new NewerLogException("the log was raised to feature level " + event.level()
+    return event.level() == cluster.featureLevel() + 1
+        ? acceptAtLevel(event, event.level(), maxFeatureLevel)
+        : Decision.refuse(new Refusal.NothingNew());
+  }
+
+  private static Decision acceptAtLevel(ClusterEvent event, int level, int maxFeatureLevel) {
+    if (level > maxFeatureLevel) {
+      throw new NewerLogException("the log was raised to feature level " + level
           + ", but this version supports only up to " + maxFeatureLevel + "; upgrade this node");
     }
     return Decision.accept(event);

@@ -15,6 +15,7 @@ import io.spike.store.entry.MutableState;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
+import io.spike.store.proto.InitializeCluster;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -37,7 +38,7 @@ public sealed interface ClusterEvent extends Event, Command {
    * @param shardCommitments 32 bytes for each of shards 1..n
    * @param logPublicKey raw Ed25519, 32 bytes
    * @param sealPublicKey raw X25519, 32 bytes
-   * @param featureLevel the newest format this log holds, initially 1
+   * @param featureLevel the level at which the log starts
    */
   record Initialized(byte[] clusterId, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,
       byte[] logPublicKey, byte[] sealPublicKey, int featureLevel) implements ClusterEvent {
@@ -57,7 +58,10 @@ public sealed interface ClusterEvent extends Event, Command {
 
     @Override
     public void writeTo(io.spike.store.proto.Command.Builder out) {
-      out.getInitializeClusterBuilder().setClusterId(wrap(clusterId)).setShares(shares).setThreshold(threshold)
+      var body = featureLevel == FeatureLevel.FIRST
+          ? out.getInitializeClusterBuilder()
+          : out.getInitializeAtLevelBuilder().setFeatureLevel(featureLevel).getClusterBuilder();
+      body.setClusterId(wrap(clusterId)).setShares(shares).setThreshold(threshold)
           .setKeyCheck(wrap(keyCheck)).addAllShardCommitments(wrap(shardCommitments))
           .setLogPublicKey(wrap(logPublicKey)).setSealPublicKey(wrap(sealPublicKey));
     }
@@ -439,12 +443,11 @@ public sealed interface ClusterEvent extends Event, Command {
 
   static ClusterEvent read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
-      case INITIALIZE_CLUSTER -> {
-        var body = in.getInitializeCluster();
-        yield new Initialized(requireLength(body.getClusterId(), 16), body.getShares(), body.getThreshold(),
-            requireLength(body.getKeyCheck(), 32),
-            shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
-            requireLength(body.getLogPublicKey(), 32), requireLength(body.getSealPublicKey(), 32), FeatureLevel.FIRST);
+      case INITIALIZE_CLUSTER -> readInitialized(in.getInitializeCluster(), FeatureLevel.FIRST);
+      case INITIALIZE_AT_LEVEL -> {
+        int level = in.getInitializeAtLevel().getFeatureLevel();
+        require(level > FeatureLevel.FIRST && level <= FeatureLevel.MAX_ENCODABLE);
+        yield readInitialized(in.getInitializeAtLevel().getCluster(), level);
       }
       case DISTRIBUTE_SHARDS -> new ShardsDistributed(in.getDistributeShards().getRootEpoch());
       case RAISE_FEATURE_LEVEL -> {
@@ -477,6 +480,13 @@ public sealed interface ClusterEvent extends Event, Command {
       case UNFREEZE -> new Unfrozen(in.getUnfreeze().getFrozenSequence());
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a cluster command");
     };
+  }
+
+  private static Initialized readInitialized(InitializeCluster body, int featureLevel) {
+    return new Initialized(requireLength(body.getClusterId(), 16), body.getShares(), body.getThreshold(),
+        requireLength(body.getKeyCheck(), 32),
+        shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
+        requireLength(body.getLogPublicKey(), 32), requireLength(body.getSealPublicKey(), 32), featureLevel);
   }
 
   private static List<byte[]> shareSet(int shares, int threshold, List<ByteString> commitments) {

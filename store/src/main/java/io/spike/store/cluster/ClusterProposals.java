@@ -34,7 +34,7 @@ public final class ClusterProposals {
    * @param caller this node; its {@code policy} field holds the reason for the audit record
    */
   public static byte[] initialize(RootKey root, int threshold, List<byte[]> shardCommitments, byte[] coefficients,
-      Caller caller) {
+      int featureLevel, Caller caller) {
     KeyPair log = keyPair("Ed25519");
     KeyPair sealTime = keyPair("X25519");
     try (SecretBytes tenantKey = Crypto.randomKey();
@@ -49,8 +49,7 @@ public final class ClusterProposals {
           wrapPrivate(root, WrappedKey.Type.SEAL_TIME, sealTime), root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, shareSet));
       ClusterEvent initialized = new ClusterEvent.Initialized(root.clusterId(), shardCommitments.size(), threshold,
           RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, rawPublicKey(log),
-          rawPublicKey(sealTime),
-          FeatureLevel.FIRST);
+          rawPublicKey(sealTime), featureLevel);
       return new ControlProposalBuilder(root, keys, caller, initialized).keys(wrapped).encrypt();
     }
   }

@@ -30,16 +30,12 @@ public final class FeatureLevel {
   public static final int EXPLICIT_POLICIES = 8;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
-  /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */
-  public static final int SECRET_ATTRIBUTES = 4;
   /** From this level on, every member identifies its history in Raft messages, and messages without one are refused. */
   public static final int HISTORY_CHECKS = 5;
   /** From this level on, a proposal can require revisions of secrets and metadata records to be current. */
   public static final int PRECONDITIONS = 5;
   /** From this level on, logins can have groups, and a role can use several filters, {@code lower} or a named pilot. */
   public static final int GROUPS = 5;
-  /** From this level on, an issuer can have a client secret, and can admit people by their GitLab.com groups. */
-  public static final int PROVIDER_OPTIONS = 5;
   /** From this level on, an issuer can block logins. */
   public static final int LOGIN_BLOCKS = 5;
   /** From this level on, access can be revoked in a suspended tenant, and an issuer can have over 2,000 blocks. */
@@ -60,10 +56,6 @@ public final class FeatureLevel {
    * unintended access that earlier releases stored.
    */
   public static final int UPGRADE_REPAIRS = 8;
-  /** From this level on, page cursors have a key of their own. */
-  public static final int CURSOR_KEY = 7;
-  /** From this level on, the result of a login test says where the credential was rejected. */
-  public static final int REJECTION_ROUTES = 7;
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
   /** From this level on, an issuer can name its default role, honor warnafter, do without iss, and deny token creation. */
@@ -71,24 +63,12 @@ public final class FeatureLevel {
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
 
-  /** From this level on, all nodes know the rotation rule in a secret's metadata. */
-  public static final int ROTATION_RULES = 5;
   /** From this level on, a rule has login tests, tracked credentials, a maintenance window and derived keys. */
   public static final int ROTATION_TESTS = 6;
   /** From this level on, an issuer can be of the type AppRole. */
   public static final int APP_ROLE = 5;
-  /** From this level on, a transit key can derive a key for each context. */
-  public static final int DERIVED_KEYS = 6;
-  /** From this level on, a mount alias can serve KV version 1, or transit with keys of its own. */
-  public static final int MOUNT_TYPES = 6;
-  /** From this level on, the mount secret/ can serve a folder in place of the whole tenant. */
-  public static final int DEFAULT_MOUNT_FOLDER = 7;
   /** From this level on, a path pattern can have {@code {{name|unescape}}}. */
   public static final int UNESCAPED_CAPTURES = 7;
-  /** From this level on, an AppRole role keeps the fields that only Vault's clients read. */
-  public static final int VAULT_ROLE_FIELDS = 6;
-  /** From this level on, a transit key can have versions from Vault, and 128 bits. */
-  public static final int IMPORTED_TRANSIT_KEYS = 6;
 
   /** From this level on, an imported version can change how many versions its secret keeps. */
   public static final int IMPORTED_VERSION_LIMITS = 6;
@@ -105,8 +85,6 @@ public final class FeatureLevel {
   /** From this level on, incidents are stored, and the audit summary keeps the uses of keys, backups and logins. */
   public static final int INCIDENTS = 6;
 
-  /** From this level on, nodes can exchange the progress and the batches of continuous backup. */
-  public static final int CONTINUOUS_BACKUP = 6;
   /** From this level on, the cluster records what each import wrote. */
   public static final int IMPORT_RECEIPTS = 6;
   /** From this level on, recovery shards can be encrypted to registered holders. */
@@ -122,9 +100,6 @@ public final class FeatureLevel {
   /** From this level on, a root key rotation can introduce a token key, or change the number of Keepers. */
   public static final int COMPROMISE_RECOVERY = 7;
 
-  /** From this level on, an incident stores references to credentials, and decisions on them. */
-  public static final int INCIDENT_CREDENTIALS = 7;
-
   /** From this level on, only Go SPIKE's clients get an older version of a secret whose newest one is deleted. */
   public static final int NO_VERSION_FALLBACK = 8;
 
@@ -133,10 +108,8 @@ public final class FeatureLevel {
 
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
-  /** From this level on, a log can continue in a new cluster epoch. */
-  public static final int CLUSTER_EPOCHS = 3;
-  /** A node that supports this level keeps a rehearsal away from other systems, whatever the level of its log. */
-  public static final int REHEARSALS = 6;
+  /** The level of the previous release. A cluster below it serves no data, so services need no check for a level up to it. */
+  public static final int FLOOR = 7;
   /** The highest level that this version reads and writes. */
   public static final int NEWEST = 8;
 

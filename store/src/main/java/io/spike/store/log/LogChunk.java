@@ -3,14 +3,9 @@ package io.spike.store.log;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import io.spike.store.cluster.Cluster;
-import io.spike.store.entry.BlindedName;
-import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
-import io.spike.store.rocks.RowKeys;
-import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,17 +28,6 @@ public record LogChunk(byte[] backupId, long number, List<Change> rows, byte[] s
 
   public boolean isLast() {
     return state.length > 0;
-  }
-
-  /** The backup's feature level; empty unless this chunk has a valid row of the cluster's state. */
-  public Optional<Integer> findFeatureLevel() {
-    byte[] key = RowKeys.head(0, Subject.CLUSTER, BlindedName.NONE);
-    try {
-      return rows.stream().filter(row -> row.family() == Family.HEADS && Arrays.equals(row.key(), key)).findFirst()
-          .flatMap(row -> Optional.ofNullable(row.value())).map(value -> Cluster.decode(value).featureLevel());
-    } catch (IllegalArgumentException | IllegalStateException | BufferUnderflowException _) {
-      return Optional.empty();
-    }
   }
 
   /** Encodes this chunk as a proposal. */

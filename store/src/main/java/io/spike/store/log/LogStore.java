@@ -109,7 +109,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /** As {@link #open(Path)}, acting as a version that supports feature levels up to {@code maxFeatureLevel}. */
-  static LogStore open(Path directory, int maxFeatureLevel) throws IOException {
+  public static LogStore open(Path directory, int maxFeatureLevel) throws IOException {
     return open(directory, maxFeatureLevel, DiskFaultHook.NONE);
   }
 
@@ -169,6 +169,22 @@ public final class LogStore extends LogReads implements Replica {
       throw new DamagedException("store " + directory + " is damaged: " + e.getMessage(), e);
     }
     sequenceWaiters.advanceTo(state.sequence());
+  }
+
+  /** The highest feature level that this store accepts, at which a new cluster starts. */
+  public int maxFeatureLevel() {
+    return maxFeatureLevel;
+  }
+
+  /** {@link FeatureLevel#FLOOR}, unless this store acts as a version from before that level. */
+  public int floorLevel() {
+    return Math.min(FeatureLevel.FLOOR, maxFeatureLevel);
+  }
+
+  /** Whether the log is from an earlier release, and its level must rise before it is used. */
+  public boolean isBelowFloor() {
+    Cluster cluster = state().cluster();
+    return cluster != null && cluster.featureLevel() < floorLevel();
   }
 
   private void requireSupportedFeatureLevel(LogState storedState) {

@@ -4,7 +4,6 @@ import io.spike.api.Backoff;
 import io.spike.api.PublishedCredential;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.proto.SecretTerms;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,13 +52,6 @@ public final class StoredRotation {
   /** When the rule was last set; 0 if that was below feature level 6. */
   public long changedAt() {
     return message.getChanged();
-  }
-
-  /** The level at which all of it is understood. */
-  public int minFeatureLevel() {
-    return examinedVersion() != 0 || message.getDerivedKeysCount() > 0 || !message.getWindow().isEmpty()
-        ? FeatureLevel.ROTATION_TESTS
-        : FeatureLevel.ROTATION_RULES;
   }
 
   public long createdAt() {

@@ -1,6 +1,5 @@
 package io.spike.store.proposal;
 
-import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.WrappedKey;
 import java.util.List;
@@ -65,14 +64,6 @@ public interface Mutation {
     return new Plain(path, command, value);
   }
 
-  /**
-   * A mutation with a value that its caller must not learn. No other request has the same fingerprint, so the log never
-   * recognizes a retry, which would confirm a guess at the value.
-   */
-  static Mutation unrepeatable(String path, Command command, byte[] value) {
-    return new Salted(path, command, value, Crypto.random(16));
-  }
-
   static Mutation withReason(String reason, String path, Command command) {
     return withReason(reason, path, command, Plain.NOTHING);
   }
@@ -83,8 +74,7 @@ public interface Mutation {
   }
 
   /**
-   * The first of the mutations that were derived from a request and the state. Requires {@link
-   * io.spike.store.cluster.FeatureLevel#PRECONDITIONS}.
+   * The first of the mutations that were derived from a request and the state.
    *
    * @param requestHash a hash of the request as its caller sent it. The log recognizes a retry by it, whatever
    *     mutations the retry has
@@ -98,10 +88,6 @@ public interface Mutation {
       this(path, command, content, requestHash, precondition, "", RotationStep.NONE);
     }
   }
-
-  /** See {@link #unrepeatable}. */
-  @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
-  record Salted(String path, Command command, byte[] content, byte[] salt) implements Mutation {}
 
   /** See {@link #withReason}. */
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared

@@ -27,9 +27,4 @@ public final class RecordedRequest {
   public boolean matchesRequestHash(byte[] requestHash) {
     return MessageDigest.isEqual(fingerprint, Fingerprint.ofRequestHash(keys, requestId, requestHash));
   }
-
-  /** Whether the log would accept a proposal that begins with {@code first} as a retry of it. */
-  public boolean matchesFirstMutation(Mutation first) {
-    return MessageDigest.isEqual(fingerprint, Fingerprint.of(keys, requestId, first, first.command()));
-  }
 }

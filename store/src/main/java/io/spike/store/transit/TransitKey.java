@@ -3,7 +3,6 @@ package io.spike.store.transit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Labels;
@@ -103,14 +102,6 @@ public final class TransitKey implements AutoCloseable {
   /** The newest version from Vault; 0 if it has none. */
   public int lastImportedVersion() {
     return IntStream.rangeClosed(firstVersion(), latestVersion()).filter(this::isImported).max().orElse(0);
-  }
-
-  /** The feature level from which all nodes can use it. */
-  public int minFeatureLevel() {
-    if (lastImportedVersion() != 0 || keyBytes() != Crypto.KEY_BYTES) {
-      return FeatureLevel.IMPORTED_TRANSIT_KEYS;
-    }
-    return isDerived() ? FeatureLevel.DERIVED_KEYS : FeatureLevel.TRANSIT_KEYS;
   }
 
   /** A new key with one version. */

@@ -95,6 +95,16 @@ class GoldenProposalsTest {
   }
 
   @Test
+  void initializationAtLaterLevelMatchesGoldenFile() throws IOException {
+    var first = (ClusterEvent.Initialized) command(EntryKind.INITIALIZED);
+    Proposal proposal = proposal(new ClusterEvent.Initialized(first.clusterId(), first.shares(), first.threshold(),
+        first.keyCheck(), first.shardCommitments(), first.logPublicKey(), first.sealPublicKey(), 8));
+    assertThat(hex(proposal.encode())).isEqualTo(hex(golden("proposal-initialize-at-level")));
+    assertThat(ProposalReader.decode(ByteString.copyFrom(proposal.encode())).orElseThrow()).usingRecursiveComparison()
+        .isEqualTo(proposal);
+  }
+
+  @Test
   void commandWithExpectedCurrentVersionMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(new SecretCommand.IfCurrent(9, new SecretCommand.DeleteVersions(List.of(3L))));
     byte[] golden = golden("proposal-expecting");

@@ -4,6 +4,7 @@ import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
 import io.spike.store.SecretValueAccess;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -86,7 +87,7 @@ public final class StoreFixture implements AutoCloseable {
   public byte[] initializeProposal() {
     try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
       return ClusterProposals.initialize(key, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
-          Crypto.random(32), ALICE);
+          Crypto.random(32), FeatureLevel.FIRST, ALICE);
     }
   }
 

@@ -16,7 +16,6 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
-import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
@@ -109,8 +108,7 @@ public final class ChangeReport {
 
   /** Every secret ID leaves a permanent entry of one of the two kinds, which the index knows if it has the tenant's keys. */
   private Set<Integer> tenantsWithRemovableSecretIds(AuditFilter visible, IndexReader indexReader) {
-    if (store.state().requireCluster().featureLevel() < FeatureLevel.RECORD_REMOVAL
-        || !store.log().storage().enabled()) {
+    if (!store.log().storage().enabled()) {
       return Set.of();
     }
     Integer only = visible.tenant();

@@ -12,6 +12,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -60,7 +61,7 @@ class AuditCoverageTest {
     store = EventStore.open(directory.resolve("store"));
     try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
-          Crypto.random(32), NODE));
+          Crypto.random(32), FeatureLevel.FIRST, NODE));
       store.sealManager().unseal(key.duplicate());
     }
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));

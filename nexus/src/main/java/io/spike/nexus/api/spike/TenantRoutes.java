@@ -89,7 +89,6 @@ public final class TenantRoutes {
     // Otherwise the tenant would be created without some of its policies.
     for (PutPolicyRequest policy : request.policies()) {
       PatternRule.requireNoMistakes(request.name(), PolicyRoutes.draft(policy));
-      policies.awaitRequiredFeatureLevel(call, PolicyRoutes.draft(policy).toPolicyText(request.name()));
     }
     Result<TenantView> tenant = lifecycle.create(call, request.name(), toTenantChange(request));
     for (PutPolicyRequest policy : request.policies()) {

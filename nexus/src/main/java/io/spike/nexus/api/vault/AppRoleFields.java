@@ -15,7 +15,6 @@ import io.spike.api.wire.RawJson;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.StoredIssuer;
 import io.spike.nexus.issuer.VaultRoleFields;
-import io.spike.store.cluster.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Converts between Vault's AppRole fields and roles and secret IDs. A restriction that SPIKE lacks is rejected. */
@@ -38,8 +36,7 @@ final class AppRoleFields {
   }
 
   /** As in Vault, the fields that the request omits keep their values. */
-  static StoredIssuer update(StoredIssuer issuer, IssuerRole old, VaultRequest request, int featureLevel)
-      throws Failure {
+  static StoredIssuer update(StoredIssuer issuer, IssuerRole old, VaultRequest request) throws Failure {
     String spiffeId = request.text("spiffe_id").orElse(old.spiffeId());
     rejectUnsupported(request);
     AppRoleSettings settings = old.appRoleOrDefaults();
@@ -54,7 +51,6 @@ final class AppRoleFields {
     // A periodic role with the default TTL has no period of its own, and stays periodic unless the request ends that.
     boolean isPeriodic = period != 0 || (wasPeriodic && request.field("token_period").isEmpty()
         && request.field("period").isEmpty() && !type.equals("batch"));
-    boolean keepsFields = featureLevel >= FeatureLevel.VAULT_ROLE_FIELDS;
     // A role that becomes periodic keeps its limit.
     VaultRoleFields before = isPeriodic
         ? issuer.vaultFields(old).withMaxTtl(old.maxTtlSeconds(), true)
@@ -64,27 +60,15 @@ final class AppRoleFields {
         seconds(request, "token_explicit_max_ttl").orElse(before.explicitMaxTtlSeconds()),
         list(request, "token_policies").or(() -> list(request, "policies")).map(names -> !names.isEmpty())
             .orElse(before.defaultPolicy()));
-    long maxTtl = keepsFields ? fields.maxTtl(isPeriodic) : maxTtlAtLevelFive(request, old, isPeriodic);
     IssuerRole role = new IssuerRole(old.name(), spiffeId, Map.of(),
         isPeriodic ? "periodic" : type.equals("default") ? "" : type,
-        period != 0 ? period : ttl, maxTtl, 0, "",
+        period != 0 ? period : ttl, fields.maxTtl(isPeriodic), 0, "",
         new AppRoleSettings(request.text("role_id").orElse(settings.roleId()),
             seconds(request, "secret_id_ttl").orElse(settings.secretIdTtlSeconds()),
             request.number("secret_id_num_uses").orElse(settings.secretIdUses()),
             list(request, "secret_id_bound_cidrs").or(() -> list(request, "bound_cidr_list"))
                 .orElse(settings.boundCidrs())));
-    return issuer.withRole(role.withTokenCreation(old.tokenCreation()), keepsFields ? fields : VaultRoleFields.NONE);
-  }
-
-  /** Only one limit is stored, so either field replaces it. */
-  private static long maxTtlAtLevelFive(VaultRequest request, IssuerRole old, boolean isPeriodic) throws Failure {
-    OptionalLong explicit = seconds(request, "token_explicit_max_ttl");
-    OptionalLong ordinary = seconds(request, "token_max_ttl");
-    if (isPeriodic) {
-      return explicit.orElse(old.maxTtlSeconds());
-    }
-    return LongStream.concat(explicit.stream(), ordinary.stream()).filter(limit -> limit > 0).min()
-        .orElse(ordinary.orElse(old.maxTtlSeconds()));
+    return issuer.withRole(role.withTokenCreation(old.tokenCreation()), fields);
   }
 
   private static void rejectUnsupported(VaultRequest request) throws Failure {

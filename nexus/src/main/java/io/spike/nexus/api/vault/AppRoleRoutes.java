@@ -12,7 +12,6 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.http.RouteMatch;
@@ -45,7 +44,6 @@ final class AppRoleRoutes {
   private static final Failure NOT_APP_ROLE = Failure
       .notFound("this is not an AppRole method; manage an issuer of JWTs with 'spike auth'");
 
-  private final NodeState node;
   private final Issuers issuers;
   private final SecretIds secretIds;
   /** By HTTP method and the kind of path. */
@@ -77,8 +75,7 @@ final class AppRoleRoutes {
     }
   }
 
-  AppRoleRoutes(NodeState node, Issuers issuers, SecretIds secretIds) {
-    this.node = node;
+  AppRoleRoutes(Issuers issuers, SecretIds secretIds) {
     this.issuers = issuers;
     this.secretIds = secretIds;
     addIssuerRoute("POST method", Operation.ISSUER_PUT, this::enable);
@@ -227,8 +224,7 @@ final class AppRoleRoutes {
 
   private HttpResponse writeRole(Call call, Request request) throws Exception {
     return changeRole(call, request, (issuer, old) -> AppRoleFields.update(issuer,
-        old.orElseGet(() -> AppRoleFields.newRole(issuer.definition(), request.role)), request.vault,
-        node.logState().requireCluster().featureLevel()));
+        old.orElseGet(() -> AppRoleFields.newRole(issuer.definition(), request.role)), request.vault));
   }
 
   private HttpResponse writeRoleId(Call call, Request request) throws Exception {

@@ -89,7 +89,7 @@ public final class VaultKvApi implements Api {
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.oidcLogin = new OidcLoginRoutes(logins, loopbackLogins);
-    this.appRoles = new AppRoleRoutes(node, issuers, secretIds);
+    this.appRoles = new AppRoleRoutes(issuers, secretIds);
     this.routes = new PathTable<>(all);
     this.webhook = new ExternalSecretsWebhook(secrets, index);
     this.aliases = aliases;
