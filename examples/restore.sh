@@ -36,8 +36,7 @@ as() { # directory, role, spike arguments...
 
 start old --nodes 1
 as old superuser secret put db/creds user=app
-# Backups are available once the feature level has risen, about a second after startup.
-until as old superuser operator backup save spike.backup 2> refused; do sleep 1; done
+as old superuser operator backup save spike.backup
 as old recover operator shards export --dir shards
 stop
 spike operator backup inspect spike.backup

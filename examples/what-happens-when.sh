@@ -9,9 +9,9 @@
 #   clock-ahead        Move the leader's clock two hours ahead. Downloads libfaketime with apt-get if it is missing.
 #   power-gone         Kill all Keepers and nodes, then recover with two shards.
 #   backup-refused     Make the backup target unavailable for a while.
-#   upgrade-half-way   Upgrade two nodes from an earlier release, wait $HOLD seconds (default 120), roll back, then upgrade all nodes
+#   upgrade-half-way   Upgrade two nodes from the previous release, wait $HOLD seconds (default 120), roll back, then upgrade all nodes
 #                      and Keepers. $RELEASED names a built checkout of that release; by default the script builds one.
-#   upgrade-held       Upgrade all servers with the hold, roll all back, upgrade again and finalize. $RELEASED is 0.2.0 or later.
+#   upgrade-held       Upgrade all servers with the hold, roll all back, upgrade again and finalize.
 #
 # disk-full, clock-ahead and the upgrades require Linux.
 # Exits with 1 if a request or a scenario failed. A scenario whose prerequisite is missing is reported and skipped.
@@ -286,7 +286,7 @@ prepare() {
       start "$root/spike" --svid-ttl 86400
       ;;
     upgrade-half-way)
-      [ -n "${RELEASED-}" ] || released ccaaf63
+      [ -n "${RELEASED-}" ] || released "$(awk 'END { print substr($2, 1, 7) }' "$root/config/releases.txt")"
       start "$RELEASED/spike"
       ;;
     upgrade-held)
