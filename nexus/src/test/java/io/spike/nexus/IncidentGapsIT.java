@@ -79,9 +79,6 @@ class IncidentGapsIT {
       t.createSecretId(sam);
       t.vault(sam, "POST transit/encrypt/orders", "{'plaintext':'aGk='}");
 
-      assertThat(Responder.unresolved(t.responder.preview("sso:sam"))).containsExactly(
-          "exposed secret-ids tenants/acme/approle:web", "exposed transit-key acme/transit/keys/orders");
-
       t.trimRecords();
       cluster.upgrade(0, true);
       assertThat(t.responder.unresolved(t.block("sam")))

@@ -402,9 +402,11 @@ class LostRoleIT {
   void lossCountsFromLevelSixAlsoForOlderTokens(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
       Sso sso = new Sso(cluster, "acme", PERSONAL, "");
-      AuditCaller admin = sso.logIn("admin", sso.jwt("sam", 0, "sre"));
+      String token = TestIssuer.token(cluster.tokenClient(0, ""), "acme", "acme", "admin",
+          sso.people.issuer.sign(sso.jwt("sam", 0, "sre")));
       cluster.clearRecords(RecordKind.LOGIN_ROLES);
       cluster.upgrade(0, true);
+      AuditCaller admin = sso.holder(token);
       assertThat(isValid(admin)).isTrue();
       sso.logIn("default", sso.jwt("sam", 1));
       assertThat(isValid(admin)).isFalse();

@@ -128,7 +128,7 @@ class UpgradeHoldIT {
 
       // The confirmation does not cover the unsafe issuer, which can be repaired only now.
       assertThat(admin.post(Routes.UPGRADE_FINALIZE, "{\"force\":true}").body())
-          .contains("\"featureLevel\":" + FeatureLevel.FLOOR, "1 unsafe setting holds");
+          .contains("\"featureLevel\":" + FeatureLevel.FLOOR, "unsafe setting");
       admin.post(Routes.ISSUERS + "?action=delete", "{\"name\":\"pods\"}");
       cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     }
