@@ -13,30 +13,36 @@
     </license>
   </licenses>
 
-  <!-- Arrows point only downwards in design order: a module may use those listed before it. -->
+  <!-- A module may use those listed before it. -->
   <modules>
-    <module>codegen</module>
+    <module>tools/codegen</module>
     <module>api</module>
-    <module>identity</module>
-    <module>client</module>
-    <module>testkit</module>
+    <module>common/spiffe</module>
+    <module>clients/java</module>
+    <module>tools/testkit</module>
     <module>store</module>
-    <module>server</module>
+    <module>common/server-runtime</module>
     <module>keeper</module>
     <module>raft</module>
-    <module>console</module>
-    <module>backup</module>
-    <module>services</module>
-    <module>investigation</module>
-    <module>nexus</module>
-    <module>cli-core</module>
-    <module>importers</module>
+    <module>nexus/console</module>
+    <module>nexus/backup</module>
+    <module>nexus/authorization</module>
+    <module>nexus/audit</module>
+    <module>nexus/identity</module>
+    <module>nexus/secrets</module>
+    <module>nexus/cluster</module>
+    <module>nexus/keys</module>
+    <module>nexus/investigation</module>
+    <module>nexus/server</module>
+    <module>cli/framework</module>
+    <module>cli/importers</module>
+    <module>cli/admin</module>
     <module>cli</module>
-    <module>dev</module>
-    <module>sync</module>
-    <module>rotator</module>
-    <module>spring-boot-starter</module>
-    <module>bench</module>
+    <module>cli/dev</module>
+    <module>controllers/sync</module>
+    <module>controllers/rotator</module>
+    <module>clients/spring-boot-starter</module>
+    <module>tools/bench</module>
     <module>chaos-tests</module>
   </modules>
 
@@ -91,7 +97,7 @@
     <integration.test.jvm.flags></integration.test.jvm.flags>
     <!-- For modules that run nodes in the test JVM. Only the optimizing compiler uses the processor's AES and SHA instructions; for other code, it costs more
          time than it saves. Profiling is off, because it slows down all code, and only that compiler reads the profiles. -->
-    <optimize.cryptography>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=../config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr -XX:-C1ProfileCalls -XX:-C1ProfileBranches -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0</optimize.cryptography>
+    <optimize.cryptography>-XX:TieredStopAtLevel=4 -XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/config/optimize-cryptography.json -XX:+DisplayVMOutputToStderr -XX:-C1ProfileCalls -XX:-C1ProfileBranches -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0</optimize.cryptography>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
   </properties>
@@ -116,17 +122,23 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-server-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.spike</groupId><artifactId>spike-services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-authorization</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-audit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-identity</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-secrets</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-keys</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-investigation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.spike</groupId><artifactId>spike-cli-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-cli-framework</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-importers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-cli-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-sync</artifactId><version>${project.version}</version></dependency>

@@ -21,19 +21,20 @@ stage_lint() {
     scripts/test-{old-data,tools,upgrade}.sh scripts/{release,test/kube}/*.sh \
     scripts/test/{arm64,dev-cluster,kind,kube-cluster,portable,quick-start,smoke,steps,test-image,upgrade-records,upgrade-unsafe-settings,x86-64-v2}.sh \
     scripts/test/{compose,docker-sandbox,init-spire,install-and-restore,machines,systemd-machines}.sh \
-    console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
+    nexus/console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
   actionlint
   scripts/version.py
   scripts/compatibility.py
   (cd chaos-tests/porcupine && go vet . && ! gofmt -l . | grep .)
-  npm run --silent --prefix console check
-  npm run --silent --prefix site check
+  npm run --silent --prefix nexus/console check
+  npm run --silent --prefix tools/site check
   scripts/test/alert-rules.sh
   scripts/admission-policies.sh opa kyverno
   # Error Prone compiles a copy of the sources, because other stages are using the build's classes.
   copy=$(mktemp -d)
   trap 'rm -rf "$copy"' EXIT
-  cp -r --parents .mvn config pom.xml ./*/pom.xml ./*/src console/{bundle.sh,tsconfig.json} "$copy"
+  # shellcheck disable=SC2046 # module paths are words
+  cp -r --parents .mvn config pom.xml $(sed -n 's|.*<module>\(.*\)</module>|\1/pom.xml \1/src|p' pom.xml) nexus/console/{bundle.sh,tsconfig.json} "$copy"
   # The checks that only warn cannot fail the stage. Unlike other builds, this one runs long enough for the optimizing compiler.
   local jvm='-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -Xms2g -Xmn1g'
   (cd "$copy" && MAVEN_OPTS="$jvm ${MAVEN_OPTS-}" mvn -B -T1 -Plint -Dspotless.check.skip -Derrorprone.flags=-XepDisableAllWarnings test-compile)
@@ -65,8 +66,8 @@ stage_system() {
   scripts/test/x86-64-v2.sh
   without_optimizing_compiler scripts/test/portable.sh scripts/test/quick-start.sh ./spike --nodes 1
   # Not in the stage lint, because Chromium has timeouts of its own that can expire at idle priority.
-  npm run --silent --prefix site build
-  npm run --silent --prefix site test
+  npm run --silent --prefix tools/site build
+  npm run --silent --prefix tools/site test
 }
 
 stage_pods() {

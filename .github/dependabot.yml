@@ -9,13 +9,13 @@ updates:
         # These decide what is on disk and on the wire. Run scripts/test-upgrade.sh, which rolls back, before you merge them.
         exclude-patterns: ['org.rocksdb:*', 'org.apache.ratis:*']
   - package-ecosystem: npm
-    directory: /console
+    directory: /nexus/console
     schedule: {interval: monthly}
     groups:
       checkers:
         patterns: ['*']
   - package-ecosystem: npm
-    directory: /site
+    directory: /tools/site
     schedule: {interval: monthly}
     groups:
       site:

@@ -17,10 +17,9 @@
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-backup</artifactId></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-cli-core</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-cli-framework</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-importers</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-cli-admin</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>

@@ -38,7 +38,7 @@ jdk=${java%/bin/java}
 maven_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
 version=${maven_version%-SNAPSHOT}
 timestamp=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
-libraries=(api identity client spring-boot-starter)
+libraries=(api common/spiffe clients/java clients/spring-boot-starter)
 image=$to/spike-$version
 runtime_jdk=${SPIKE_PACKAGE_JDK:-$jdk}
 architecture=$(sed -n 's/x86_64/x64/; s/amd64/x64/; s/aarch64/arm64/; s/^OS_ARCH="\(.*\)"/\1/p' "$runtime_jdk/release")
@@ -72,7 +72,7 @@ maven() {
 list_dependencies() {
   command -v python3 > /dev/null || { note "the license notices require Python 3.9 or newer; install python3"; exit 1; }
   note "listing the dependencies"
-  maven dev,sync,rotator cyclonedx:makeAggregateBom -DoutputFormat=json -DincludeLicenseText \
+  maven cli/dev,controllers/sync,controllers/rotator cyclonedx:makeAggregateBom -DoutputFormat=json -DincludeLicenseText \
     -DoutputReactorProjects=false -DoutputDirectory="$work" -DoutputName=dependencies
 }
 
@@ -91,8 +91,8 @@ make_image() {
   # jlink copies the build machine's CA certificates. Commands and servers read the CA bundle of the machine that they run on.
   rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
-  cp -r "$root/sync/target/dist" "$image/sync"
-  cp -r "$root/rotator/target/dist" "$image/rotator"
+  cp -r "$root/controllers/sync/target/dist" "$image/sync"
+  cp -r "$root/controllers/rotator/target/dist" "$image/rotator"
   cp "$root/spike" "$image/bin"
   add_notices "$image"
   cp "$image/bom.cdx.json" "$to/spike-$version.cdx.json"
@@ -134,6 +134,8 @@ reproducible_jar() {
   "$jdk/bin/jar" --create --file "$1" --date "$timestamp" -C "$contents" .
 }
 
+artifact_of() { sed -n 's|^  <artifactId>\(.*\)</artifactId>$|\1|p' "$root/$1/pom.xml"; }
+
 list_class_paths() {
   maven "$(IFS=,; echo "${libraries[*]}")" dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=target/javadoc.classpath
 }
@@ -142,7 +144,7 @@ add_javadoc() { # jar, module, source directories...
   local source sources=()
   while IFS= read -r source; do sources+=("$source"); done < <(find "${@:3}" -name '*.java' | LC_ALL=C sort)
   quietly "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -locale en_US -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \
-    -windowtitle "spike-$2 $maven_version" -cp "$(cat "$root/$2/target/javadoc.classpath")" -d "$work/javadoc-$2" "${sources[@]}"
+    -windowtitle "$(artifact_of "$2") $maven_version" -cp "$(cat "$root/$2/target/javadoc.classpath")" -d "$work/javadoc-$2" "${sources[@]}"
   reproducible_jar "$1" "$work/javadoc-$2"
 }
 
@@ -167,7 +169,7 @@ make_repository() {
   [ "${SPIKE_PACKAGE_JAVADOC-}" != yes ] || list_class_paths
   rm -rf "$to/repository"
   add_artifact spike .
-  for module in "${libraries[@]}"; do add_artifact "spike-$module" "$module"; done
+  for module in "${libraries[@]}"; do add_artifact "$(artifact_of "$module")" "$module"; done
   open_to_all "$to/repository"
 }
 

@@ -85,10 +85,10 @@ def jar_component(jar, known):
 
 
 def console_libraries():
-    """The npm packages that console/pom.xml unpacks for bundling, each into a directory of its own."""
-    manifests = sorted(ROOT.glob("console/target/webjars/*/package.json"))
+    """The npm packages that nexus/console/pom.xml unpacks for bundling, each into a directory of its own."""
+    manifests = sorted(ROOT.glob("nexus/console/target/webjars/*/package.json"))
     if not manifests:
-        sys.exit("third-party: console/target/webjars has no packages; rebuild with 'mvn clean' and './spike package'")
+        sys.exit("third-party: nexus/console/target/webjars has no packages; rebuild with 'mvn clean' and './spike package'")
     for manifest in manifests:
         npm = json.loads(manifest.read_text("utf-8"))
         purl = f"pkg:npm/{npm['name']}@{npm['version']}"

@@ -16,7 +16,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-server-runtime</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>kms</artifactId></dependency>

@@ -4,7 +4,7 @@ set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 dist=$root/cli/target/dist
-bench=$root/bench/target/dist
+bench=$root/tools/bench/target/dist
 platform=portable
 [[ $OSTYPE != linux* || ${SPIKE_PLATFORM-} == portable ]] || platform=linux
 

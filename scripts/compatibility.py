@@ -25,7 +25,7 @@ def read(tree, name):
 
 def stored_formats(tree):
     golden_files = {f"golden-file {file.name} {hashlib.sha256(file.read_bytes()).hexdigest()[:16]}"
-                    for file in tree.glob("*/src/test/resources/**/*.hex")}
+                    for module in ("*", "*/*") for file in tree.glob(f"{module}/src/test/resources/**/*.hex")}
     source = read(tree, "store/src/main/java/io/spike/store/entry/EntryKind.java")
     kinds = {f"entry-kind {code} level {level or 1}" for code, level in re.findall(r"\((\d+),\s+Subject\.[^)]*?(?:,\s+(\d+))?\)", source)}
     if not golden_files or not kinds:

@@ -15,24 +15,25 @@ if [ "${1-}" = --output ]; then
   shift 2
 fi
 cd "$root"
-[ $# -gt 0 ] || set -- -pl '!bench,!chaos-tests' -Paot,api,slow,faults,clients -Dtier.default=core '-Dunit.tests=any() | none()'
+[ $# -gt 0 ] || set -- -pl '!tools/bench,!chaos-tests' -Paot,api,slow,faults,clients -Dtier.default=core '-Dunit.tests=any() | none()'
 . scripts/find-java.sh
 find_java
 export JAVA_HOME=${java%/bin/java}
 
 mkdir -p "$output"
 # The agent appends to its file, and Failsafe would report the failures of an earlier run again.
-rm -f ./*/target/{jacoco.exec,failsafe-reports/failsafe-summary.xml}
+rm -f ./{*,*/*}/target/{jacoco.exec,failsafe-reports/failsafe-summary.xml}
+shopt -s nullglob
 # A failed test must not hide the coverage of later modules. They run one at a time, because the load tests of one would starve
 # the short timeouts of another.
 mvn -B -T1 verify -Pcoverage -Dmaven.test.failure.ignore "$@" > "$output/maven.log" 2>&1 || fail "the build failed; see $output/maven.log"
-compgen -G './*/target/jacoco.exec' > /dev/null || fail "no test ran; see $output/maven.log"
 
-inputs=(./*/target/jacoco.exec)
+inputs=(./{*,*/*}/target/jacoco.exec)
+[ ${#inputs[@]} -gt 0 ] || fail "no test ran; see $output/maven.log"
 cli=${inputs[0]%.exec}/cli.jar
-for sources in */src/main/java; do
-  module=${sources%%/*}
-  if [[ $module =~ ^(bench|chaos-tests)$ ]] || [ ! -d "$module/target/classes" ]; then continue; fi
+for sources in {*,*/*}/src/main/java; do
+  module=${sources%/src/main/java}
+  if [[ $module =~ ^(tools/bench|chaos-tests)$ ]] || [ ! -d "$module/target/classes" ]; then continue; fi
   inputs+=(--sourcefiles "$sources")
   for classes in "$module"/target/classes/io/spike/*/*; do
     # The generated Protocol Buffers classes have three times as many lines as the rest of the store.

@@ -34,11 +34,11 @@ trap finish EXIT
 
 client() {
   # The usual flags include one that Java 21 lacks.
-  mvn -B -pl client -am test -Djvm="$jdk/bin/java" -Djvm.flags= -Dtest='io/spike/client/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
+  mvn -B -pl clients/java -am test -Djvm="$jdk/bin/java" -Djvm.flags= -Dtest='io/spike/client/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
 }
 
 starter() {
-  mvn -B -pl spring-boot-starter -am verify -Pclients -Dspring-boot-3.tests=clients -Dit.test=SpringBootStarterIT -Dfailsafe.failIfNoSpecifiedTests=false
+  mvn -B -pl clients/spring-boot-starter -am verify -Pclients -Dspring-boot-3.tests=clients -Dit.test=SpringBootStarterIT -Dfailsafe.failIfNoSpecifiedTests=false
 }
 
 # Builds a copy of project $1 and runs class $2 with the argument shop/db; further arguments go to Maven.
@@ -85,9 +85,9 @@ EOF
   version=$(ls "$work/repository/io/spike/spike-client")
   while read -r boot; do
     ./spike secret put shop/db user=shop password=s3cret > /dev/null < /dev/null
-    run spring-boot-starter/src/test/application example.Application -Dspike.version="$version" -Dboot.version="$boot" < /dev/null
+    run clients/spring-boot-starter/src/test/application example.Application -Dspike.version="$version" -Dboot.version="$boot" < /dev/null
     expect "Java 21, Spring Boot $boot: imported shop, refreshed changed, cached changed, health indicator true"
-  done < <(sed -n 's|.*<spring-boot\(-3\)\?\.version>\(.*\)</.*|\2|p' spring-boot-starter/pom.xml)
+  done < <(sed -n 's|.*<spring-boot\(-3\)\?\.version>\(.*\)</.*|\2|p' clients/spring-boot-starter/pom.xml)
 }
 
 for part in "$@"; do

@@ -22,12 +22,12 @@ select_area() {
       tests=(policy.{'Active*',CallerSegments,Exclusions,IdShapeMatch,PatternTenantConfinement,'Policy*',ReservedPaths}Test)
       ;;
     authorizer)
-      module=services
+      module=nexus/authorization
       classes=(access.{Access,Authorizer,Permissions,Principal,Scope})
       tests=('access.*Test')
       ;;
     tokens)
-      module=nexus
+      module=nexus/server
       classes=(token.{CutoffCheck,RoleLimits,StoredCutoff,Token,TokenGroups,Tokens}
         auth.{AuthenticatorChain,VerifiedJwtCache} issuer.{BlockedLogins,JwtClaims,JwtVerifier})
       tests=({token,auth}.'*Test' issuer.{'Blocked*','Jwt*',TrustedIssuer}Test)
@@ -43,7 +43,7 @@ select_area() {
 
 # Prints the given classes of the selected module, and their nested classes, as a list for PIT.
 class_list() {
-  local name package=io.spike.${module/services/nexus} list=
+  local name package=io.spike.${module%%/*} list=
   for name in "$@"; do
     list+=",$package.$name,$package.$name\$*"
   done

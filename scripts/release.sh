@@ -64,7 +64,7 @@ note "building $version from commit $commit"
 # Without the checkout's build output and ignored files, and with the same file modes for every user.
 git -c tar.umask=022 archive "$commit" | tar -C "$source" -x
 # The build's own AOT caches are skipped, because the packages get others from their bundled JVM.
-(cd "$source" && JAVA_HOME=${java%/bin/java} mvn -B -pl dev,sync,rotator,spring-boot-starter -am -Dmaven.test.skip=true -Dexec.skip package) \
+(cd "$source" && JAVA_HOME=${java%/bin/java} mvn -B -pl cli/dev,controllers/sync,controllers/rotator,clients/spring-boot-starter -am -Dmaven.test.skip=true -Dexec.skip package) \
   > "$work/maven.log" 2>&1 || fail "the build failed:"$'\n'"$(tail -n 30 "$work/maven.log")"
 "$java" -cp "$source/cli/target/dist/lib/*" io.spike.dev.FinishDistribution "$source/cli/target/dist" --no-caches
 SPIKE_PACKAGE_CACHES='' SPIKE_PACKAGE_JAVADOC=yes "$source/deploy/package.sh" "$files" > /dev/null

@@ -20,8 +20,8 @@ tar -C "$work/released" -xzf "$release"/spike-manual-*.tar.gz
 tar -C "$work/built" -xzf "$work"/spike-manual-*.tar.gz
 SPIKE_PACKAGE_JAVADOC=yes "$root/spike" package --repository "$work/built"
 cp -r "$root/cli/target/dist/lib" "$work/built"
-cp -r "$root/sync/target/dist/lib" "$work/built/sync"
-cp -r "$root/rotator/target/dist/lib" "$work/built/rotator"
+cp -r "$root/controllers/sync/target/dist/lib" "$work/built/sync"
+cp -r "$root/controllers/rotator/target/dist/lib" "$work/built/rotator"
 
 cd "$work"
 diff -rq --exclude='*.sha1' released built || { echo "reproduce: the release differs from this checkout's build" >&2; exit 1; }

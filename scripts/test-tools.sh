@@ -56,8 +56,8 @@ if ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' 2> /de
   ln -sf "$tools"/nodejs/bin/{node,npm} "$tools/bin"
   hash -r
 fi
-[ -d console/node_modules ] || npm ci --silent --ignore-scripts --prefix console
-[ -d site/node_modules ] || npm ci --silent --ignore-scripts --prefix site
+[ -d nexus/console/node_modules ] || npm ci --silent --ignore-scripts --prefix nexus/console
+[ -d tools/site/node_modules ] || npm ci --silent --ignore-scripts --prefix tools/site
 install_conda_package go go-nocgo
 install_conda_package gofmt go-nocgo
 install_conda_package vault vault=2.0.1

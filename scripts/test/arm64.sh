@@ -42,8 +42,8 @@ for step in ${steps:-maven package quick-start image}; do
       mkdir "$work/source"
       git archive HEAD | tar -C "$work/source" -x
       (cd "$work/source" && JAVA_HOME=$jdk MAVEN_OPTS=-Djavax.net.ssl.trustStore=${java%/bin/java}/lib/security/cacerts \
-        mvn -B -q -T1 -pl console,store -am -Dmaven.main.skip -Denforcer.skip compile)
-      for output in console/target/main.js store/target/generated-sources/protobuf; do diff -rq $output "$work/source/$output"; done
+        mvn -B -q -T1 -pl nexus/console,store -am -Dmaven.main.skip -Denforcer.skip compile)
+      for output in nexus/console/target/main.js store/target/generated-sources/protobuf; do diff -rq $output "$work/source/$output"; done
       ;;
     package) SPIKE_PACKAGE_CACHES=${SPIKE_PACKAGE_CACHES-no} SPIKE_PACKAGE_JDK=$jdk ./spike package "$to" ;;
     quick-start)

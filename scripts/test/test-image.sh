@@ -30,8 +30,8 @@ mkdir -p "$spike"/{bin,runtime}
 tar -C "${java%/bin/java}" -ch --exclude={src.zip,ct.sym,'*.jsa',cacerts} bin/java conf lib release | tar -C "$spike/runtime" -x
 # The JVM validates its AOT caches by file modification time.
 find "$dist" -mindepth 1 -maxdepth 1 -exec cp -r --preserve=timestamps -t "$spike" {} +
-cp -r "$root/sync/target/dist" "$spike/sync"
-cp -r "$root/rotator/target/dist" "$spike/rotator"
+cp -r "$root/controllers/sync/target/dist" "$spike/sync"
+cp -r "$root/controllers/rotator/target/dist" "$spike/rotator"
 cp "$root/spike" "$spike/bin"
 echo runtime/bin/java > "$spike/java"
 chmod -R u=rwX,go=rX "$spike"

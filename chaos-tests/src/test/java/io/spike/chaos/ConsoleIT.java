@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the console's browser tests on their own cluster, which the last one seals. Screenshots go to console/target/screenshots. */
+/** Runs the console's browser tests on their own cluster, which the last one seals. Screenshots go to nexus/console/target/screenshots. */
 @Tag("clients")
 class ConsoleIT {
 
   @Test
   @Timeout(900)
   void dailyWorkAndLeakInvestigationWorkInChromium(@TempDir Path home) throws Exception {
-    Path console = Spike.root().resolve("console");
+    Path console = Spike.root().resolve("nexus/console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");
-    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "console/node_modules (run 'npm ci')");
+    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "nexus/console/node_modules (run 'npm ci')");
     try (InputStream script = ConsoleIT.class.getResourceAsStream("oidc-provider.cjs")) {
       Files.copy(script, home.resolve("provider.cjs"));
     }

@@ -24,11 +24,11 @@ class KeycloakIT {
   @Test
   @Timeout(900)
   void peopleLogInWithGroups(@TempDir Path home) throws Exception {
-    Path console = Spike.root().resolve("console");
+    Path console = Spike.root().resolve("nexus/console");
     String keycloak = System.getenv().getOrDefault("KEYCLOAK_HOME", "");
     Prerequisites.require(!keycloak.isEmpty(), "Keycloak (set KEYCLOAK_HOME)");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
-    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "console/node_modules (run 'npm ci')");
+    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "nexus/console/node_modules (run 'npm ci')");
     try (HeldPorts ports = new HeldPorts();
         ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3", "--set",
             "SPIKE_NEXUS_CONSOLE_ISSUER=sso")) {

@@ -6,6 +6,7 @@ import io.spike.cli.audit.AuditCommands;
 import io.spike.cli.audit.ExplainDenial;
 import io.spike.cli.audit.IncidentCommands;
 import io.spike.cli.auth.AuthCommands;
+import io.spike.cli.bootstrap.Bootstrap;
 import io.spike.cli.cipher.CipherCommands;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.command.Verb;

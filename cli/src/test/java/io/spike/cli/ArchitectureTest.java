@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -29,8 +28,8 @@ class ArchitectureTest {
   static final class Modules implements LocationProvider {
     @Override
     public Set<Location> get(Class<?> test) {
-      return Stream.of("cli-core", "importers", "cli")
-          .map(module -> Location.of(Path.of("..", module, "target/classes"))).collect(Collectors.toSet());
+      return Stream.of("framework", "importers", "admin", ".")
+          .map(module -> Location.of(Path.of(module, "target/classes"))).collect(Collectors.toSet());
     }
   }
 
@@ -60,15 +59,11 @@ class ArchitectureTest {
       .that(resideOutsideOfPackage("io.spike.cli.backup..")).should()
       .dependOnClassesThat(resideInAPackage("io.spike.store..").and(not(belongToAnyOf(SecretBytes.class))));
 
-  /**
-   * The launcher gives quick commands a short class path and an AOT cache. The exceptions belong to the commands that it
-   * gives the full class path: init, bootstrap, operator import-cipher-key, tenant hold-key and operator backup.
-   */
+  /** The launcher gives quick commands a short class path and an AOT cache. The exceptions are in cli/admin. */
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
-      .that(not(belongToAnyOf(BootstrapRunner.class))
-          .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey")))
-          .and(not(simpleName("BackupUnsealer"))).and(resideOutsideOfPackage("io.spike.cli.init..")))
+      .that().resideOutsideOfPackages("io.spike.cli.backup", "io.spike.cli.bootstrap", "io.spike.cli.init..",
+          "io.spike.cli.keys")
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",
           "io.spike.identity.http..",
           "io.spike.identity.dev..", "org.eclipse..", "io.spiffe..", "io.grpc..", "org.bouncycastle..", "ch.qos..",

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class ClientOnlyClassPathTest {
 
   private static final Pattern SERVERS = Pattern
-      .compile(
-          ".*(/(store|server|raft|backup|services|investigation|nexus|keeper)/target/|/spike-(store|server|raft|backup|services|investigation|nexus|keeper)-).*");
+      .compile(".*/(store|raft|keeper|server-runtime|nexus/(?!console)[a-z]+)/target/.*"
+          + "|.*/spike-(store|server|raft|backup|investigation|nexus|keeper)-.*");
 
   @Test
   void commandTreeBuildsWithoutServerClasses() throws Exception {

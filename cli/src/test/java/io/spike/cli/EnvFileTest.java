@@ -171,7 +171,7 @@ class EnvFileTest {
   /** The console has its own parser, whose test runs the same cases. */
   @Test
   void resultsMatchConsoleParser() throws Exception {
-    List<RawJson> cases = RawJson.parse(Files.readAllBytes(Path.of("../console/src/test/web/dotenv-cases.json")))
+    List<RawJson> cases = RawJson.parse(Files.readAllBytes(Path.of("../nexus/console/src/test/web/dotenv-cases.json")))
         .elements();
     assertThat(cases).isNotEmpty();
     for (RawJson each : cases) {

@@ -66,7 +66,7 @@ final class BrokenBuild {
       throw new IOException(
           "the edited " + className + " does not compile: " + messages.toString(StandardCharsets.UTF_8));
     }
-    try (FileSystem jar = open("spike-" + module); Stream<Path> compiled = Files.walk(classes)) {
+    try (FileSystem jar = open("spike-" + module.replace('/', '-')); Stream<Path> compiled = Files.walk(classes)) {
       for (Path classFile : compiled.filter(Files::isRegularFile).toList()) {
         Files.write(jar.getPath(classes.relativize(classFile).toString()), Files.readAllBytes(classFile));
       }

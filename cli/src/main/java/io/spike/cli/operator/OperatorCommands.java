@@ -9,6 +9,7 @@ import io.spike.cli.backup.HoldersShard;
 import io.spike.cli.backup.RaftExport;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.OperatorImport;
+import io.spike.cli.keys.OperatorImportCipherKey;
 
 /** The {@code spike operator} commands. */
 public final class OperatorCommands {

@@ -3,6 +3,7 @@ package io.spike.cli.operator;
 import io.spike.api.RecoverAnswer;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.RecoveryFiles;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -2,6 +2,7 @@ package io.spike.cli.tenant;
 
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.TenantImport;
+import io.spike.cli.keys.TenantHoldKey;
 import io.spike.cli.tenancy.TenantManifests;
 
 /** The {@code spike tenant} commands. */

@@ -1,0 +1,112 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.spike</groupId>
+    <artifactId>spike</artifactId>
+    <version>0.5.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>spike-dev</artifactId>
+  <name>spike-dev</name>
+  <description>The local development cluster, and the assembly of the distribution</description>
+  <properties>
+    <spike.dist>${project.basedir}/../target/dist</spike.dist>
+    <test.forks>2</test.forks>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
+    <aot.caches>--defer-caches</aot.caches>
+  </properties>
+  <dependencies>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>runtime</scope></dependency>
+    <!-- The development Workload API server needs the optional dependencies of identity. -->
+    <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <!-- Assembles the distribution that the launcher runs: JVM flags, jars and AOT caches. Only this module depends on all the jars. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>forget-old-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${spike.dist}</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><outputDirectory>${spike.dist}/lib</outputDirectory></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>flags</id>
+            <phase>package</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${spike.dist}</outputDirectory>
+              <resources><resource><directory>../src/main/dist</directory></resource></resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jars</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${spike.dist}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>finish</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
+                <argument>-cp</argument>
+                <argument>${spike.dist}/lib/*</argument>
+                <argument>io.spike.dev.FinishDistribution</argument>
+                <argument>${spike.dist}</argument>
+                <argument>${aot.caches}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <!-- Training the AOT caches takes about a minute, so only ./spike and the tiers that test the caches ask for it. -->
+  <profiles>
+    <profile><id>aot</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>packaging</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>chaos</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+    <profile><id>nightly</id><properties><aot.caches>--train-caches</aot.caches></properties></profile>
+  </profiles>
+
+</project>

@@ -1,0 +1,111 @@
+package io.spike.dev;
+
+import io.spike.cli.Spike;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last build step: writes the files that the launcher reads. {@code java} names the build's JVM,
+ * {@code lean.classpath} lists the jars of short-lived CLI commands, {@code spike.aot} is their AOT cache, and
+ * {@code built}, written last, marks completion and the build time.
+ */
+public final class FinishDistribution {
+
+  /** The artifacts in the first line of {@code lean.classpath}, in order. */
+  private static final List<String> CLI_ARTIFACTS = List.of("spike-cli", "spike-cli-framework", "spike-client",
+      "spike-identity",
+      "spike-api", "jackson-core", "slf4j-api", "snakeyaml-engine", "re2j", "spike-importers", "spike-console",
+      // Help and completion include their commands.
+      "spike-cli-admin", "spike-dev");
+
+  /**
+   * The second line of {@code lean.classpath}, which only {@code login} and {@code secret diff} get. Every jar on the
+   * class path slows a command down, because the JVM opens them all when it looks for service providers.
+   */
+  private static final List<String> EXTRA_ARTIFACTS = List.of("oauth2-oidc-sdk", "nimbus-jose-jwt", "content-type",
+      "lang-tag", "json-smart", "accessors-smart", "asm", "java-diff-utils");
+
+  private static final String NO_CACHES = "--no-caches";
+  private static final String DEFER_CACHES = "--defer-caches";
+
+  private FinishDistribution() {}
+
+  /**
+   * A failed training run is only a warning, because commands work without an AOT cache, just more slowly.
+   *
+   * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches,
+   *     or {@code --defer-caches} to leave them to the launcher's next run
+   */
+  public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
+    System.setProperty("logback.configurationFile", Spike.LOGBACK_CONFIG);
+    Logger log = LoggerFactory.getLogger(FinishDistribution.class);
+    Path dist = Path.of(args[0]).toAbsolutePath().normalize();
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    List<Path> jars = findJars(CLI_ARTIFACTS, dist);
+    Files.writeString(dist.resolve("java"), java + "\n");
+    Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n"
+        + classPath(findJars(EXTRA_ARTIFACTS, dist).stream().map(dist::relativize)) + "\n");
+    Path pending = dist.resolve("caches-pending");
+    Files.deleteIfExists(pending);
+    if (List.of(args).contains(DEFER_CACHES))
+      Files.createFile(pending);
+    else if (!List.of(args).contains(NO_CACHES))
+      train(java, dist, classPath(jars.stream()), log);
+    Files.writeString(dist.resolve("built"), "");
+    // The Workload API's threads would delay the build by seconds.
+    System.exit(0);
+  }
+
+  /** Trains both caches concurrently, because each run leaves a processor idle for much of its time. */
+  private static void train(Path java, Path dist, String cliClassPath, Logger log)
+      throws InterruptedException, ExecutionException {
+    FutureTask<Path> cliTraining = new FutureTask<>(() -> {
+      Path cache = dist.resolve("spike.aot");
+      AotTraining.run(java, dist.resolve("lean.flags"), cliClassPath, cache);
+      return cache;
+    });
+    Thread.ofPlatform().start(cliTraining);
+    try {
+      ServerTraining.run(java, dist);
+    } catch (IOException e) {
+      log.warn("servers will start without an AOT cache: {}", e.getMessage());
+    }
+    try {
+      cliTraining.get();
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof IOException cause))
+        throw e;
+      log.warn("commands will start without an AOT cache: {}", cause.getMessage());
+    }
+  }
+
+  private static List<Path> findJars(List<String> artifacts, Path dist) throws IOException {
+    List<Path> jars = new ArrayList<>();
+    for (String artifact : artifacts) {
+      jars.add(findJar(artifact, dist.resolve("lib")));
+    }
+    return jars;
+  }
+
+  private static Path findJar(String artifact, Path lib) throws IOException {
+    try (Stream<Path> files = Files.list(lib)) {
+      List<Path> matches = files.filter(file -> file.getFileName().toString().matches(artifact + "-[0-9].*")).toList();
+      if (matches.size() != 1)
+        throw new IllegalStateException("the distribution has " + matches.size() + " jars of " + artifact);
+      return matches.getFirst();
+    }
+  }
+
+  private static String classPath(Stream<Path> jars) {
+    return jars.map(Path::toString).collect(Collectors.joining(":"));
+  }
+}

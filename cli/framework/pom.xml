@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.spike</groupId>
+    <artifactId>spike</artifactId>
+    <version>0.5.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>spike-cli-framework</artifactId>
+  <name>spike-cli-framework</name>
+  <description>What commands build on: the parser, output, contexts and declarative configuration</description>
+  <properties>
+    <skipModuleTests>${skipToolTests}</skipModuleTests>
+  </properties>
+  <dependencies>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+  </dependencies>
+</project>
