@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.cluster.ProblemCode;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.secret.CipherFormat;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

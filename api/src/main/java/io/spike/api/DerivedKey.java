@@ -2,6 +2,7 @@ package io.spike.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.secret.Validation;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,7 @@
 package io.spike.api;
 
+import io.spike.api.secret.MaintenanceWindow;
+import io.spike.api.secret.Validation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

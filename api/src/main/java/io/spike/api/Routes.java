@@ -1,5 +1,7 @@
 package io.spike.api;
 
+import io.spike.api.cluster.ServerReport;
+
 /**
  * The URL paths of the HTTP API, and the values of the {@code action} query parameter that selects an operation on a
  * path. Matching is exact and case-sensitive. Routes of the original Go SPIKE are all {@code POST}; an <i>extension</i>

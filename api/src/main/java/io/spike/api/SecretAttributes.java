@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.secret.AttributeRules;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;

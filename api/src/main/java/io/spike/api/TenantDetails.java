@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.secret.TenantLimit;
 import java.time.Instant;
 import java.util.Map;
 

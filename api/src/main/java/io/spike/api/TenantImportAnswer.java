@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.audit.AuditHistory;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.secret.TenantLimit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import io.spike.api.text.GoDuration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

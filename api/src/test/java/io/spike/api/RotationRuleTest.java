@@ -2,6 +2,7 @@ package io.spike.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.secret.MaintenanceWindow;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,8 @@ package io.spike.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.secret.AttributeRules;
+import io.spike.api.secret.SecretLocation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.spike.chaos;
 import static io.spike.chaos.SourceTree.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

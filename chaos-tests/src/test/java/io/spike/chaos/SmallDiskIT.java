@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.api.ByteSize;
 import io.spike.api.Reason;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretValues;
+import io.spike.api.text.ByteSize;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.testkit.Prerequisites;

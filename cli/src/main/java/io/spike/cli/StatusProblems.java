@@ -3,7 +3,7 @@ package io.spike.cli;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
 import io.spike.api.LintRequest;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.client.Credentials;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;

@@ -3,7 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
-import io.spike.api.PendingPaths;
+import io.spike.api.secret.PendingPaths;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;

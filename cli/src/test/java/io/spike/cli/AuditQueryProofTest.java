@@ -3,8 +3,8 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.TestAuditLog;

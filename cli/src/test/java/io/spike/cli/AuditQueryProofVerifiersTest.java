@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditBundle;
-import io.spike.api.AuditFindings;
-import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
-import io.spike.api.Printable;
+import io.spike.api.audit.AuditFindings;
+import io.spike.api.audit.AuditFindings.Found;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;

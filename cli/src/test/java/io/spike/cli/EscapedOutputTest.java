@@ -3,8 +3,8 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.Printable;
-import io.spike.api.ShellWord;
+import io.spike.api.text.Printable;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Renderer;

@@ -2,9 +2,9 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditQuery;
 import io.spike.api.Position;
+import io.spike.api.audit.AuditFindings;
 import io.spike.cli.line.ExitCode;
 import io.spike.testkit.InProcessCluster;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

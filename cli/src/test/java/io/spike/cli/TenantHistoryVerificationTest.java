@@ -3,8 +3,8 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditBundle.OpenedPart;
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;

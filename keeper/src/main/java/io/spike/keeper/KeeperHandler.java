@@ -1,15 +1,15 @@
 package io.spike.keeper;
 
-import io.spike.api.AuditLine;
 import io.spike.api.ContributeRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
-import io.spike.api.ServerReport;
 import io.spike.api.ShardAnswer;
 import io.spike.api.ShardStorage;
-import io.spike.api.Validation;
+import io.spike.api.audit.AuditLine;
+import io.spike.api.cluster.ServerReport;
+import io.spike.api.secret.Validation;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;

@@ -1,6 +1,6 @@
 package io.spike.keeper;
 
-import io.spike.api.ServerReport;
+import io.spike.api.cluster.ServerReport;
 import io.spike.identity.Identity;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;

@@ -1,7 +1,7 @@
 package io.spike.api.config;
 
-import io.spike.api.GoDuration;
 import io.spike.api.platform.Utf8Text;
+import io.spike.api.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.spike.api.kubernetes;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.SecretValues;
+import io.spike.api.secret.AttributeRules;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;

@@ -1,6 +1,6 @@
 package io.spike.api.wire;
 
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

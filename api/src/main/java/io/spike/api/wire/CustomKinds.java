@@ -2,7 +2,7 @@ package io.spike.api.wire;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretVersion;
-import io.spike.api.Utf8;
+import io.spike.api.text.Utf8;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.spike.api.wire;
 
 import io.spike.api.Change;
 import io.spike.api.ErrorCode;
-import io.spike.api.ExclusionMarker;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.Json;
 import io.spike.api.JsonField;
@@ -14,6 +13,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretMetadata;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
+import io.spike.api.access.ExclusionMarker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.spike.api.wire;
 
-import io.spike.api.Utf8;
+import io.spike.api.text.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

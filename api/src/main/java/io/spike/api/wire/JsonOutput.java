@@ -1,6 +1,6 @@
 package io.spike.api.wire;
 
-import io.spike.api.Utf8;
+import io.spike.api.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

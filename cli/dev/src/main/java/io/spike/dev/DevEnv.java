@@ -1,6 +1,6 @@
 package io.spike.dev;
 
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;

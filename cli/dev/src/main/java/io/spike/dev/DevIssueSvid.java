@@ -2,8 +2,8 @@ package io.spike.dev;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.api.GoDuration;
-import io.spike.api.Printable;
+import io.spike.api.text.GoDuration;
+import io.spike.api.text.Printable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -1,6 +1,6 @@
 package io.spike.dev;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import io.spike.cli.Spike;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;

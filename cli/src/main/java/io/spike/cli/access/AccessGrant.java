@@ -1,8 +1,8 @@
 package io.spike.cli.access;
 
-import io.spike.api.AccessLevel;
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.GrantAccessResponse;
+import io.spike.api.access.AccessLevel;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;

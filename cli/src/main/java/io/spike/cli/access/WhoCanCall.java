@@ -1,8 +1,8 @@
 package io.spike.cli.access;
 
 import io.spike.api.RoleGrant;
-import io.spike.api.ShellWord;
 import io.spike.api.WhoCanAnswer;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.audit.RowPrinter;
 import io.spike.cli.command.ClusterVerb;

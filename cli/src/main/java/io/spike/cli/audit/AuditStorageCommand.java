@@ -2,7 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditStorageRequest;
 import io.spike.api.AuditStorageResponse;
-import io.spike.api.ByteSize;
+import io.spike.api.text.ByteSize;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;

@@ -1,8 +1,8 @@
 package io.spike.cli.audit;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.ResolveSubjectResponse;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;

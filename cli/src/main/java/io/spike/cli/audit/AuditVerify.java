@@ -1,9 +1,9 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditBundle.AuditRecord;
-import io.spike.api.AuditFindings;
-import io.spike.api.AuditFindings.Found;
 import io.spike.api.IncidentReport;
+import io.spike.api.audit.AuditFindings;
+import io.spike.api.audit.AuditFindings.Found;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;

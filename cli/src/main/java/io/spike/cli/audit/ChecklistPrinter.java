@@ -1,13 +1,13 @@
 package io.spike.cli.audit;
 
 import io.spike.api.CredentialPlace;
-import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
 import io.spike.api.IncidentChecklist;
 import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
-import io.spike.api.Printable;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.text.Printable;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
-import io.spike.api.EscapedIds;
 import io.spike.api.ExplainRequest;
 import io.spike.api.GrantAccessRequest;
-import io.spike.api.ShellWord;
 import io.spike.api.WhyAnswer;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.text.ShellWord;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.cli.command.ClusterVerb;

@@ -1,11 +1,11 @@
 package io.spike.cli.audit;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
 import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentEvent;
 import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

@@ -1,12 +1,12 @@
 package io.spike.cli.audit;
 
 import io.spike.api.CredentialPlace;
-import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
 import io.spike.api.IncidentChecklist;
 import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.command.Console;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;

@@ -1,10 +1,10 @@
 package io.spike.cli.audit;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.Position;
 import io.spike.api.ResolveIncidentRequest;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;

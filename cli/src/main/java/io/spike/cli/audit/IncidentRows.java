@@ -1,9 +1,9 @@
 package io.spike.cli.audit;
 
 import io.spike.api.CredentialPlace;
-import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import java.util.List;

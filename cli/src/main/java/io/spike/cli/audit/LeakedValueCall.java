@@ -1,11 +1,11 @@
 package io.spike.cli.audit;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
 import io.spike.api.LeakMatch;
 import io.spike.api.LeakedValueRequest;
 import io.spike.api.LeakedValueResponse;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

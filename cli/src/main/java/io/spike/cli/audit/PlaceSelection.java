@@ -3,7 +3,7 @@ package io.spike.cli.audit;
 import io.spike.api.CredentialPlace;
 import io.spike.api.PlannedPlace;
 import io.spike.api.ReplacementPlan;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;

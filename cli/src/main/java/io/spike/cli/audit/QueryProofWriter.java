@@ -1,10 +1,10 @@
 package io.spike.cli.audit;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;

@@ -1,11 +1,11 @@
 package io.spike.cli.audit;
 
-import io.spike.api.Printable;
 import io.spike.api.RevocationImpactResponse.StalledKey;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretUse;
 import io.spike.api.SetRotationRequest;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RevocationImpact;
 import io.spike.client.SpikeClient;

@@ -1,7 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;

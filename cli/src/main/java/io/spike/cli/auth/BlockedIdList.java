@@ -2,7 +2,7 @@ package io.spike.cli.auth;
 
 import io.spike.api.BlockedIdsResponse;
 import io.spike.api.EmptyRequest;
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;

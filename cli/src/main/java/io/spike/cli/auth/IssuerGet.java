@@ -1,10 +1,10 @@
 package io.spike.cli.auth;
 
 import io.spike.api.AppRoleSettings;
-import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuersAnswer;
+import io.spike.api.text.GoDuration;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;

@@ -1,11 +1,11 @@
 package io.spike.cli.auth;
 
 import io.spike.api.BlockLoginRequest;
-import io.spike.api.EscapedIds;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
-import io.spike.api.ShellWord;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.LoginArgument;

@@ -1,8 +1,8 @@
 package io.spike.cli.cipher;
 
-import io.spike.api.CipherFormat;
 import io.spike.api.DecryptRequest;
 import io.spike.api.ErrorCode;
+import io.spike.api.secret.CipherFormat;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;

@@ -1,7 +1,7 @@
 package io.spike.cli.cipher;
 
-import io.spike.api.CipherFormat;
 import io.spike.api.Limits;
+import io.spike.api.secret.CipherFormat;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.io.OutputTarget;

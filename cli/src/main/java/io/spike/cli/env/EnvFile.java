@@ -1,7 +1,7 @@
 package io.spike.cli.env;
 
-import io.spike.api.Utf8;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.line.CommandException;

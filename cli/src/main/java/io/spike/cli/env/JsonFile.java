@@ -1,8 +1,8 @@
 package io.spike.cli.env;
 
-import io.spike.api.ShellWord;
-import io.spike.api.Utf8;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.ShellWord;
+import io.spike.api.text.Utf8;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;

@@ -11,11 +11,11 @@ import static io.spike.cli.login.CredentialFlags.JWT_FILE;
 import static io.spike.cli.login.CredentialFlags.ROLE_ID;
 
 import io.spike.api.CodeLoginRequest;
-import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRequest;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Console;

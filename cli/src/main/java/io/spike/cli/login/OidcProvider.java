@@ -12,7 +12,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import io.spike.api.LoginOptionsAnswer;
-import io.spike.api.MixUpDefense;
+import io.spike.api.access.MixUpDefense;
 import io.spike.cli.command.Console;
 import io.spike.cli.connection.ExternalHttp;
 import io.spike.cli.line.CommandException;

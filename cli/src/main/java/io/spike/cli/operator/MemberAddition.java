@@ -1,9 +1,9 @@
 package io.spike.cli.operator;
 
 import io.spike.api.ErrorCause;
-import io.spike.api.GoDuration;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
+import io.spike.api.text.GoDuration;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

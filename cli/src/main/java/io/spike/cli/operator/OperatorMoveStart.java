@@ -1,9 +1,9 @@
 package io.spike.cli.operator;
 
-import io.spike.api.ShellWord;
 import io.spike.api.StartMoveRequest;
 import io.spike.api.StartMoveResponse;
 import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.text.ShellWord;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;

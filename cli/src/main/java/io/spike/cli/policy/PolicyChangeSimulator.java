@@ -1,11 +1,11 @@
 package io.spike.cli.policy;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.PolicyMatches;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
 import io.spike.api.SimulateRequest;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SimulateCodecs;

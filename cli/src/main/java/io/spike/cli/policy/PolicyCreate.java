@@ -1,7 +1,7 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.config.kind.PolicyFields;

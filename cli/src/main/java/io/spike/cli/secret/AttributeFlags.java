@@ -124,7 +124,7 @@ final class AttributeFlags {
         .toList();
   }
 
-  /** A message of {@link io.spike.api.AttributeRules} in terms of the flags. */
+  /** A message of {@link io.spike.api.secret.AttributeRules} in terms of the flags. */
   static CommandException invalidAttributesError(String message) {
     return CommandException.usage("Invalid attributes: " + message.replaceFirst("^spiffeId", SPIFFE_ID)
         .replaceFirst("^expirationDate", EXPIRATION_DATE).replaceFirst("notBefore$", NOT_BEFORE) + ".");

@@ -1,6 +1,5 @@
 package io.spike.cli.secret;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCause;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
@@ -8,6 +7,7 @@ import io.spike.api.SecretInfo;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.WriteTypedResponse;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.secret.AttributeRules;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Console;

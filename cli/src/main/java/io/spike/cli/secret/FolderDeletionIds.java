@@ -1,9 +1,9 @@
 package io.spike.cli.secret;
 
 import io.spike.api.AsOf;
-import io.spike.api.DeletionId;
 import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoStep;
+import io.spike.api.secret.DeletionId;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.spike.cli.secret;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;

@@ -1,9 +1,9 @@
 package io.spike.cli.secret;
 
-import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
-import io.spike.api.PendingPaths;
+import io.spike.api.secret.DeletionId;
+import io.spike.api.secret.PendingPaths;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.CommandException;

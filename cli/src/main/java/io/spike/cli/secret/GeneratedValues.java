@@ -1,6 +1,6 @@
 package io.spike.cli.secret;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;

@@ -1,14 +1,14 @@
 package io.spike.cli.secret;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.LoginResult;
-import io.spike.api.Printable;
 import io.spike.api.Rotation;
 import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationRule;
 import io.spike.api.RotationVerification;
-import io.spike.api.ShellWord;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.text.Printable;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationText;

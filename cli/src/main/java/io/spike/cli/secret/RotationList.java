@@ -1,11 +1,11 @@
 package io.spike.cli.secret;
 
-import io.spike.api.GoDuration;
 import io.spike.api.ListRotationsResponse;
 import io.spike.api.LoginResult;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.RotationVerification;
+import io.spike.api.text.GoDuration;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationText;

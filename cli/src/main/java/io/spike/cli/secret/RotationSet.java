@@ -6,7 +6,7 @@ import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretDetails;
 import io.spike.api.SetRotationRequest;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Durations;

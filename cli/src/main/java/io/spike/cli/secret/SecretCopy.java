@@ -1,9 +1,9 @@
 package io.spike.cli.secret;
 
-import io.spike.api.DeletionId;
 import io.spike.api.ListNamesAnswer;
-import io.spike.api.ShellWord;
-import io.spike.api.Validation;
+import io.spike.api.secret.DeletionId;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;

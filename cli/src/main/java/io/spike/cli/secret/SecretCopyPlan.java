@@ -1,6 +1,5 @@
 package io.spike.cli.secret;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
@@ -11,6 +10,7 @@ import io.spike.api.SecretType;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.secret.AttributeRules;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

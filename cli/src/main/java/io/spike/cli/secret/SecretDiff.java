@@ -1,8 +1,8 @@
 package io.spike.cli.secret;
 
 import io.spike.api.AsOf;
-import io.spike.api.Printable;
 import io.spike.api.SecretVersion;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

@@ -2,12 +2,12 @@ package io.spike.cli.secret;
 
 import io.spike.api.AsOf;
 import io.spike.api.Limits;
-import io.spike.api.Printable;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretDetails.Version;
 import io.spike.api.SecretMetadataAnswer;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.GoTime;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

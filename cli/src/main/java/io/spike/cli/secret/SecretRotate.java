@@ -1,8 +1,8 @@
 package io.spike.cli.secret;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.Rotation;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RevocationImpact;

@@ -1,7 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -1,10 +1,10 @@
 package io.spike.cli.secret;
 
 import io.spike.api.ReadJsonResponse;
-import io.spike.api.ShellWord;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
+import io.spike.api.text.ShellWord;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -1,12 +1,12 @@
 package io.spike.cli.secret;
 
-import io.spike.api.DeletionId;
-import io.spike.api.EscapedIds;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.ShellWord;
 import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoStep;
 import io.spike.api.UndoStep.Status;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.secret.DeletionId;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;

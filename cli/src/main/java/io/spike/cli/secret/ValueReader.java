@@ -2,8 +2,8 @@ package io.spike.cli.secret;
 
 import io.spike.api.Limits;
 import io.spike.api.SecretValues;
-import io.spike.api.Utf8;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
 import io.spike.cli.env.EnvFile;
 import io.spike.cli.env.JsonFile;

@@ -6,7 +6,7 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantGrantsAnswer.Grant;
-import io.spike.api.TenantLimit;
+import io.spike.api.secret.TenantLimit;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.spike.cli.tenancy;
 
-import io.spike.api.KubernetesNames;
+import io.spike.api.kubernetes.KubernetesNames;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;

@@ -1,8 +1,8 @@
 package io.spike.cli.tenant;
 
-import io.spike.api.TenantLimit;
 import io.spike.api.TenantPartsAnswer;
 import io.spike.api.TenantPartsAnswer.Part;
+import io.spike.api.secret.TenantLimit;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.output.Format;

@@ -1,7 +1,7 @@
 package io.spike.cli.tenant;
 
-import io.spike.api.TenantLimit;
 import io.spike.api.TenantRequest;
+import io.spike.api.secret.TenantLimit;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;

@@ -1,7 +1,7 @@
 package io.spike.cli.tenant;
 
-import io.spike.api.GoDuration;
 import io.spike.api.TenantGrantsAnswer.Grant;
+import io.spike.api.text.GoDuration;
 import io.spike.api.wire.GoTime;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

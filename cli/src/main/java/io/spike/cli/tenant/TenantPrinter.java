@@ -1,7 +1,7 @@
 package io.spike.cli.tenant;
 
 import io.spike.api.TenantDetails;
-import io.spike.api.TenantLimit;
+import io.spike.api.secret.TenantLimit;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.TenantCodecs;

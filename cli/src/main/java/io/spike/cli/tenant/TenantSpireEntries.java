@@ -1,8 +1,8 @@
 package io.spike.cli.tenant;
 
-import io.spike.api.KubernetesNames;
-import io.spike.api.ShellWord;
-import io.spike.api.Validation;
+import io.spike.api.kubernetes.KubernetesNames;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.ClusterTrustDomain;

@@ -1,6 +1,6 @@
 package io.spike.cli.tree;
 
-import io.spike.api.SecretLocation;
+import io.spike.api.secret.SecretLocation;
 
 /** What {@code spike export} writes. */
 sealed interface ExportSelection {

@@ -1,6 +1,6 @@
 package io.spike.cli.tree;
 
-import io.spike.api.PendingPaths;
+import io.spike.api.secret.PendingPaths;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;

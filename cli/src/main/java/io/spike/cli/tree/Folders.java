@@ -1,7 +1,7 @@
 package io.spike.cli.tree;
 
 import io.spike.api.TenantDetails;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.FolderOperations;

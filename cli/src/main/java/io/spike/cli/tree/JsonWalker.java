@@ -1,7 +1,7 @@
 package io.spike.cli.tree;
 
 import io.spike.api.Limits;
-import io.spike.api.Utf8;
+import io.spike.api.text.Utf8;
 import io.spike.api.wire.JsonText;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -1,10 +1,10 @@
 package io.spike.cli.tree;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.Limits;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
-import io.spike.api.Validation;
+import io.spike.api.secret.AttributeRules;
+import io.spike.api.secret.Validation;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;

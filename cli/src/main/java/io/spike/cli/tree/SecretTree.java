@@ -1,7 +1,7 @@
 package io.spike.cli.tree;
 
 import io.spike.api.SecretAttributes;
-import io.spike.api.SecretLocation;
+import io.spike.api.secret.SecretLocation;
 import io.spike.api.wire.RawJson;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.spike.cli.tree;
 
-import io.spike.api.DeletionId;
+import io.spike.api.secret.DeletionId;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;

@@ -1,6 +1,6 @@
 package io.spike.cli.tree;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;

@@ -1,7 +1,7 @@
 package io.spike.cli.tree;
 
-import io.spike.api.SecretLocation;
-import io.spike.api.Validation;
+import io.spike.api.secret.SecretLocation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;

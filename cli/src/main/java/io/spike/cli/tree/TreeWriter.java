@@ -1,9 +1,9 @@
 package io.spike.cli.tree;
 
-import io.spike.api.Printable;
 import io.spike.api.SecretAttributes;
-import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
+import io.spike.api.secret.SecretLocation;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.JsonText;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.output.Fields;

@@ -2,7 +2,7 @@ package io.spike.cli.watch;
 
 import io.spike.api.Change;
 import io.spike.api.Position;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;

@@ -3,13 +3,13 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AuditBundle;
-import io.spike.api.AuditFindings.Found;
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
 import io.spike.api.ConsistencyProof;
-import io.spike.api.LoginPattern;
 import io.spike.api.Mount;
+import io.spike.api.access.LoginPattern;
+import io.spike.api.audit.AuditFindings.Found;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.VisibleEntries;

@@ -10,7 +10,7 @@ import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.LoginOptionsAnswer;
-import io.spike.api.MixUpDefense;
+import io.spike.api.access.MixUpDefense;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.login.CallbackServer.Redirect;

@@ -3,9 +3,9 @@ package io.spike.cli.tree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.secret.PendingPaths;
 import io.spike.api.wire.JsonText;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.line.CommandException;

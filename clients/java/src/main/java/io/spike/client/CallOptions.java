@@ -2,7 +2,7 @@ package io.spike.client;
 
 import io.spike.api.AsOf;
 import io.spike.api.Consistency;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -369,7 +369,7 @@ public final class SpikeClient implements AutoCloseable {
   /**
    * Encrypts with the cipher key of the tenant in the caller's SPIFFE ID. Nothing is stored.
    *
-   * @return a blob in the {@link io.spike.api.CipherFormat}
+   * @return a blob in the {@link io.spike.api.secret.CipherFormat}
    */
   public byte[] encrypt(byte[] plaintext) {
     return call(CipherEndpoints.ENCRYPT_BYTES, plaintext);

@@ -65,7 +65,7 @@ public final class Tenants {
    * superuser or the pilot of a wider scope.
    *
    * @param part the scope's folder within the tenant, such as {@code team-a} or {@code team-a/db}
-   * @param limits keyed by {@link io.spike.api.TenantLimit} name (secrets, versions, bytes, value-bytes); 0 for
+   * @param limits keyed by {@link io.spike.api.secret.TenantLimit} name (secrets, versions, bytes, value-bytes); 0 for
    *     unlimited. Omitted limits are unchanged
    */
   public TenantPartsAnswer.Part limitPart(String name, String part, Map<String, Long> limits) {

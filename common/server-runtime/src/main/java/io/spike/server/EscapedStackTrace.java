@@ -2,7 +2,7 @@ package io.spike.server;
 
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 
 /** Logback's {@code %ex} with every line escaped and indented, so that an exception's message cannot pass for an event. */
 public final class EscapedStackTrace extends ThrowableProxyConverter {

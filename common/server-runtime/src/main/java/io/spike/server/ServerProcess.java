@@ -1,12 +1,12 @@
 package io.spike.server;
 
-import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.DnsCache;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
 import io.spike.api.config.Option;
 import io.spike.api.platform.Platform;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.ProcessOutput;
 import io.spike.api.wire.StandardError;
 import io.spike.identity.OwnTrustDomain;

@@ -1,12 +1,12 @@
 package io.spike.rotator;
 
 import io.spike.api.LoginResult;
-import io.spike.api.Printable;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.RotationVerification;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.text.Printable;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;

@@ -1,6 +1,6 @@
 package io.spike.rotator;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import java.util.Collection;
 import java.util.function.Consumer;
 

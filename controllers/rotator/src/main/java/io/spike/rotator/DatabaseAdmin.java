@@ -2,7 +2,7 @@ package io.spike.rotator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.spike.rotator;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
@@ -9,6 +8,7 @@ import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.secret.PendingPaths;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.client.SpikeClient;

@@ -1,6 +1,6 @@
 package io.spike.rotator;
 
-import io.spike.api.GoDuration;
+import io.spike.api.text.GoDuration;
 import io.spike.api.wire.JsonOutput;
 import java.io.IOException;
 import java.io.OutputStream;

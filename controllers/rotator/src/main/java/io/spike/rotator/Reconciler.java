@@ -1,11 +1,11 @@
 package io.spike.rotator;
 
-import io.spike.api.Printable;
 import io.spike.api.Reason;
 import io.spike.api.Rotation;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationVerification;
+import io.spike.api.text.Printable;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;

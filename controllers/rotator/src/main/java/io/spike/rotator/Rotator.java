@@ -1,12 +1,12 @@
 package io.spike.rotator;
 
 import io.spike.api.LoginResult;
-import io.spike.api.Printable;
 import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationVerification;
+import io.spike.api.text.Printable;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.rotator.PendingValues.Pending;

@@ -1,8 +1,8 @@
 package io.spike.rotator;
 
-import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
+import io.spike.api.text.Printable;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Role;

@@ -1,10 +1,10 @@
 package io.spike.rotator;
 
-import io.spike.api.GoDuration;
 import io.spike.api.RotationRule;
-import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
 import io.spike.api.platform.Utf8Text;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

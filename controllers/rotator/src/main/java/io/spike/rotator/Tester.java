@@ -1,13 +1,13 @@
 package io.spike.rotator;
 
 import io.spike.api.LoginResult;
-import io.spike.api.Printable;
 import io.spike.api.PublishedCredential;
 import io.spike.api.PublishedCredential.State;
 import io.spike.api.Rotation;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationTestReport;
 import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.api.text.Printable;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.spike.sync;
 
-import io.spike.api.KubernetesNames;
+import io.spike.api.kubernetes.KubernetesNames;
 import java.util.List;
 import java.util.stream.Stream;
 

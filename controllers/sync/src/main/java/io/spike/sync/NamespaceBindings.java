@@ -1,8 +1,8 @@
 package io.spike.sync;
 
-import io.spike.api.KubernetesNames;
-import io.spike.api.SecretLocation;
-import io.spike.api.Validation;
+import io.spike.api.kubernetes.KubernetesNames;
+import io.spike.api.secret.SecretLocation;
+import io.spike.api.secret.Validation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

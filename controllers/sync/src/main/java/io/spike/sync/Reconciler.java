@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.spike.api.ReadTypedResponse;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
-import io.spike.api.SecretLocation;
+import io.spike.api.secret.SecretLocation;
 import io.spike.client.SpikeException;
 import io.spike.sync.SyncException.Reason;
 import java.time.Duration;

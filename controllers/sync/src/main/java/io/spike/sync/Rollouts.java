@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.spike.api.KubernetesNames;
+import io.spike.api.kubernetes.KubernetesNames;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;

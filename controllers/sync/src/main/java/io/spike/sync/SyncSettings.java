@@ -1,8 +1,8 @@
 package io.spike.sync;
 
-import io.spike.api.KubernetesNames;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
+import io.spike.api.kubernetes.KubernetesNames;
 import io.spike.client.ClientSettings;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;

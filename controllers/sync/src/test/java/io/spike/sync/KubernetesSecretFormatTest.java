@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.spike.api.KubernetesNames;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
+import io.spike.api.kubernetes.KubernetesNames;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

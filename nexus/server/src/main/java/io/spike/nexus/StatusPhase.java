@@ -1,6 +1,6 @@
 package io.spike.nexus;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.identity.ServerCertificate;
 import io.spike.nexus.backupservice.BackupDiskCheck;
 import io.spike.nexus.backupservice.EarlierBackupCheck;

@@ -2,13 +2,13 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
 import io.spike.api.UnusedAnswer;
 import io.spike.api.WhoCanAnswer;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.Codecs;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.AuditBundle;
-import io.spike.api.AuditFindings;
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditFindings;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.FindingsVerifier;

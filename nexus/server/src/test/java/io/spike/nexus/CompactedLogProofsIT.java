@@ -3,8 +3,6 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.api.AuditFindings;
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
 import io.spike.api.AuditSpan.BatchSection;
@@ -14,6 +12,8 @@ import io.spike.api.LogEntry;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
+import io.spike.api.audit.AuditFindings;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;

@@ -3,10 +3,10 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditHistory;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;

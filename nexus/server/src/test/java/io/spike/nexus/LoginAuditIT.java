@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.Prerequisites;

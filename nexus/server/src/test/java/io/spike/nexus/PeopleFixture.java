@@ -2,12 +2,12 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.WhoCanAnswer;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.PolicyEndpoints;

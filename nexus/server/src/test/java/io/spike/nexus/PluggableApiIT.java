@@ -2,8 +2,8 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditLine;
 import io.spike.api.Limits;
+import io.spike.api.audit.AuditLine;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.Tls;

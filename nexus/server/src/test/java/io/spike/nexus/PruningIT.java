@@ -3,9 +3,9 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
@@ -14,6 +13,7 @@ import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportRequest;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.LifecycleCases.Case;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
@@ -14,6 +13,7 @@ import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.TenantKeyRequest;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.keeper.Shamir;

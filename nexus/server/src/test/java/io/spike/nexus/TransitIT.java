@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.api.AuditFindings;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
+import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;

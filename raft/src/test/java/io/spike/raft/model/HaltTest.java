@@ -3,7 +3,7 @@ package io.spike.raft.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.StandardError;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.spike.store.index;
 
-import io.spike.api.AuditTarget;
+import io.spike.api.audit.AuditTarget;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;

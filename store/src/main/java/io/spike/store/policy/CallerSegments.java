@@ -2,7 +2,7 @@ package io.spike.store.policy;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.store.cluster.FeatureLevel;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

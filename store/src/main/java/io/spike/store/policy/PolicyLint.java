@@ -1,6 +1,6 @@
 package io.spike.store.policy;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;

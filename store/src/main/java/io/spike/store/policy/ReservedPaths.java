@@ -2,7 +2,7 @@ package io.spike.store.policy;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.transit.TransitAction;

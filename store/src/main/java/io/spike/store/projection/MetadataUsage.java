@@ -1,8 +1,8 @@
 package io.spike.store.projection;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.api.secret.PendingPaths;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.TenantKeys;

@@ -1,6 +1,6 @@
 package io.spike.store.transit;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.Arrays;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import static io.spike.store.policy.Permission.READ;
 import static io.spike.store.policy.Permission.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.spike.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AsOf;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;

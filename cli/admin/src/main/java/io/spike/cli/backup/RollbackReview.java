@@ -1,6 +1,6 @@
 package io.spike.cli.backup;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.nexus.restore.LaterRevocations;

@@ -1,6 +1,6 @@
 package io.spike.cli.init;
 
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.Console;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.directory.SetupWriter;

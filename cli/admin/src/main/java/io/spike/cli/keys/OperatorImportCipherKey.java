@@ -1,6 +1,6 @@
 package io.spike.cli.keys;
 
-import io.spike.api.CipherFormat;
+import io.spike.api.secret.CipherFormat;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;

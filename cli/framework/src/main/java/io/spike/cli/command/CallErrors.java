@@ -3,7 +3,7 @@ package io.spike.cli.command;
 import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeException;

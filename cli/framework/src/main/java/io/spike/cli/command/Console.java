@@ -1,8 +1,8 @@
 package io.spike.cli.command;
 
-import io.spike.api.Printable;
-import io.spike.api.Utf8;
 import io.spike.api.platform.Platform;
+import io.spike.api.text.Printable;
+import io.spike.api.text.Utf8;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import java.io.BufferedOutputStream;

@@ -1,6 +1,6 @@
 package io.spike.cli.command;
 
-import io.spike.api.GoDuration;
+import io.spike.api.text.GoDuration;
 import java.time.Duration;
 
 /** Parses the long durations of flags: those of Go, or a number of days such as {@code 30d}. */

@@ -1,6 +1,6 @@
 package io.spike.cli.command;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

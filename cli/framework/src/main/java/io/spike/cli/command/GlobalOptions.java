@@ -1,8 +1,8 @@
 package io.spike.cli.command;
 
 import io.spike.api.Consistency;
-import io.spike.api.GoDuration;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
+import io.spike.api.text.GoDuration;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;

@@ -1,8 +1,8 @@
 package io.spike.cli.command;
 
 import io.spike.api.AsOf;
-import io.spike.api.AttributeRules;
 import io.spike.api.Position;
+import io.spike.api.secret.AttributeRules;
 import io.spike.cli.line.CommandException;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.spike.cli.command;
 
-import io.spike.api.Printable;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RevocationImpactResponse;
 import io.spike.api.RevocationImpactResponse.StalledKey;
 import io.spike.api.Rotation;
 import io.spike.api.RotationVerification;
 import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.api.text.Printable;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.spike.cli.command;
 
 import io.spike.api.Backoff;
-import io.spike.api.GoDuration;
 import io.spike.api.Rotation;
 import io.spike.api.RotationVerification;
+import io.spike.api.text.GoDuration;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

@@ -2,7 +2,7 @@ package io.spike.cli.command;
 
 import io.spike.api.ListNamesRequest;
 import io.spike.api.Position;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;

@@ -1,6 +1,6 @@
 package io.spike.cli.config;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;

@@ -1,6 +1,6 @@
 package io.spike.cli.config;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.ObjectKind;
 import io.spike.cli.config.plan.Selection;

@@ -1,7 +1,7 @@
 package io.spike.cli.context;
 
 import io.spike.api.LoginAnswer;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;

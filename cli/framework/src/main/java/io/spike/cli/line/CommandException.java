@@ -1,6 +1,6 @@
 package io.spike.cli.line;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import java.util.List;
 
 /** Fails a command with a one-sentence message for standard error. The message never contains secret values. */

@@ -2,8 +2,8 @@ package io.spike.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.Printable;
 import io.spike.api.SecretValues;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.JsonText;

@@ -1,6 +1,6 @@
 package io.spike.cli.output;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.spike.cli.output;
 
-import io.spike.api.Printable;
 import io.spike.api.SecretValues;
+import io.spike.api.text.Printable;
 import io.spike.api.wire.RawJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

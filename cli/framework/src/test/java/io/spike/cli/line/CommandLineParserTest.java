@@ -3,11 +3,6 @@ package io.spike.cli.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.cli.line.Command;
-import io.spike.cli.line.CommandException;
-import io.spike.cli.line.Flag;
-import io.spike.cli.line.ParsedArguments;
-import io.spike.cli.line.Parser;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

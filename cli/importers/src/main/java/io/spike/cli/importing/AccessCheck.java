@@ -1,6 +1,6 @@
 package io.spike.cli.importing;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.cli.importing.acl.KvAccess;
 import io.spike.cli.importing.acl.KvOperation;
 import io.spike.cli.importing.acl.Permission;

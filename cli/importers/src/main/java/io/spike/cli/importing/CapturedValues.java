@@ -1,6 +1,6 @@
 package io.spike.cli.importing;
 
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package io.spike.cli.importing;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRole;
+import io.spike.api.access.EscapedIds;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;

@@ -1,6 +1,6 @@
 package io.spike.cli.importing;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.cli.importing.acl.PathGlob;
 import io.spike.cli.importing.acl.Permission;
 import io.spike.cli.importing.acl.TransitOperation;

@@ -1,6 +1,6 @@
 package io.spike.cli.importing;
 
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.importing.acl.PathGlob;
 import java.util.Collection;
 import java.util.List;

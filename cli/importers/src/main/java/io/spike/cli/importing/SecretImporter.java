@@ -1,7 +1,7 @@
 package io.spike.cli.importing;
 
 import io.spike.api.ImportSecretRequest;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
 import io.spike.client.SpikeException;

@@ -1,8 +1,8 @@
 package io.spike.cli.importing;
 
-import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.api.text.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.spike.cli.importing;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.cli.config.kind.Kinds;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.spike.cli.importing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Headers;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;

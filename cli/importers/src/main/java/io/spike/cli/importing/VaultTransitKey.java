@@ -1,7 +1,7 @@
 package io.spike.cli.importing;
 
 import io.spike.api.ImportTransitKeyRequest;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.api.wire.RawJson;
 import java.io.IOException;
 import java.util.Arrays;

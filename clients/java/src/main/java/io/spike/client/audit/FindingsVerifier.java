@@ -1,9 +1,9 @@
 package io.spike.client.audit;
 
 import io.spike.api.AuditBundle.OpenedPart;
-import io.spike.api.AuditFindings;
-import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditFindings;
+import io.spike.api.audit.AuditFindings.Found;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.spike.client.audit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.client.audit.SpanVerifier.Numbered;

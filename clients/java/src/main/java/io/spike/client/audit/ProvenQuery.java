@@ -1,7 +1,7 @@
 package io.spike.client.audit;
 
 import io.spike.api.AuditQuery;
-import io.spike.api.LoginPattern;
+import io.spike.api.access.LoginPattern;
 import io.spike.api.wire.GoTime;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.spike.client.audit;
 
-import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
-import io.spike.api.AuditTarget;
+import io.spike.api.audit.AuditFindings.Found;
+import io.spike.api.audit.AuditTarget;
 import io.spike.identity.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

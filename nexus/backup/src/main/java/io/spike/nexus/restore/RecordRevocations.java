@@ -4,7 +4,7 @@ import io.spike.api.Mount;
 import io.spike.api.MountType;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.EntryLifetime;

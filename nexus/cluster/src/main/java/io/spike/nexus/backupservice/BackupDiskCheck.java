@@ -1,6 +1,6 @@
 package io.spike.nexus.backupservice;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.backup.BackupDisk;
 import io.spike.nexus.backup.BackupSettings;
 import io.spike.nexus.backup.BackupTarget;

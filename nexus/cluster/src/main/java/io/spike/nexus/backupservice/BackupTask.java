@@ -1,7 +1,7 @@
 package io.spike.nexus.backupservice;
 
-import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.backup.BackupCatalog;
 import io.spike.nexus.backup.BackupName;
 import io.spike.nexus.backup.BackupSettings;

@@ -2,9 +2,9 @@ package io.spike.nexus.cluster;
 
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
-import io.spike.api.ProblemCode;
 import io.spike.api.Reason;
 import io.spike.api.SealState;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.keeper.KeeperReport;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.config.ClusterMember;

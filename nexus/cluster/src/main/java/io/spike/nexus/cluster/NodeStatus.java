@@ -1,9 +1,9 @@
 package io.spike.nexus.cluster;
 
 import io.spike.api.KeeperState;
-import io.spike.api.ProblemCode;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.keeper.StorageReport;
 import io.spike.raft.model.PeerReport;
 import java.io.ByteArrayInputStream;

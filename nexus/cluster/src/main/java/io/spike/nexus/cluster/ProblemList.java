@@ -1,7 +1,7 @@
 package io.spike.nexus.cluster;
 
 import io.spike.api.ClusterProblem;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

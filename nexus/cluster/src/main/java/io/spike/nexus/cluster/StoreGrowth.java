@@ -1,6 +1,6 @@
 package io.spike.nexus.cluster;
 
-import io.spike.api.ByteSize;
+import io.spike.api.text.ByteSize;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.segment.StorageState;

@@ -1,6 +1,6 @@
 package io.spike.nexus.cluster;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

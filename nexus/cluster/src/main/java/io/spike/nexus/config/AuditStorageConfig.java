@@ -1,9 +1,9 @@
 package io.spike.nexus.config;
 
 import io.spike.api.AuditStorageRequest;
-import io.spike.api.ByteSize;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
+import io.spike.api.text.ByteSize;
 import io.spike.nexus.backup.BackupSettings;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.spike.nexus.config;
 
 import io.spike.api.Limits;
-import io.spike.api.ProblemCode;
-import io.spike.api.Validation;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
 import io.spike.api.config.ShamirDefaults;
 import io.spike.api.config.Sources;
+import io.spike.api.secret.Validation;
 import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
 import io.spike.identity.ServerCertificate;

@@ -1,7 +1,7 @@
 package io.spike.nexus.upgrade;
 
-import io.spike.api.ShellWord;
 import io.spike.api.UpgradeFinding;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.log.UpgradeEntry;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.store.EventStore;

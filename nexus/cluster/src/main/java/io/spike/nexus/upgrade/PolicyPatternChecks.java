@@ -1,8 +1,8 @@
 package io.spike.nexus.upgrade;
 
-import io.spike.api.Printable;
-import io.spike.api.ShellWord;
 import io.spike.api.UpgradeFinding;
+import io.spike.api.text.Printable;
+import io.spike.api.text.ShellWord;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternMistake;
 import io.spike.store.policy.Permission;

@@ -2,7 +2,7 @@ package io.spike.nexus.issuer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.store.policy.IdShape;
 import java.net.URLDecoder;

@@ -1,10 +1,10 @@
 package io.spike.nexus.issuer;
 
 import io.spike.api.AppRoleSettings;
-import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRole;
+import io.spike.api.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerWarning;
-import io.spike.api.MixUpDefense;
+import io.spike.api.access.MixUpDefense;
 import io.spike.identity.Roles;
 import java.util.ArrayList;
 import java.util.List;

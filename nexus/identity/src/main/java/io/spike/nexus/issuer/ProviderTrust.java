@@ -14,7 +14,7 @@ public enum ProviderTrust {
 
   /** A system issuer has this provider, or a superuser chose it and there is no other one to attack. */
   TRUSTED,
-  /** A superuser chose it for a tenant. Logins need a {@link io.spike.api.MixUpDefense}; the device flow has none. */
+  /** A superuser chose it for a tenant. Logins need a {@link io.spike.api.access.MixUpDefense}; the device flow has none. */
   UNTRUSTED,
   /** A tenant's administrator could have chosen it, so nobody is sent there. */
   UNAPPROVED;

@@ -2,8 +2,8 @@ package io.spike.nexus.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.AccessLevel;
-import io.spike.api.Validation;
+import io.spike.api.access.AccessLevel;
+import io.spike.api.secret.Validation;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.PolicyText;

@@ -1,9 +1,9 @@
 package io.spike.nexus.policy;
 
-import io.spike.api.AccessLevel;
-import io.spike.api.PendingPaths;
-import io.spike.api.TransitPaths;
-import io.spike.api.Validation;
+import io.spike.api.access.AccessLevel;
+import io.spike.api.secret.PendingPaths;
+import io.spike.api.secret.TransitPaths;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.IdShape;

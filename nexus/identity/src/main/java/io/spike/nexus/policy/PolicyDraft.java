@@ -1,7 +1,7 @@
 package io.spike.nexus.policy;
 
 import io.spike.api.Limits;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.IssuerNames;

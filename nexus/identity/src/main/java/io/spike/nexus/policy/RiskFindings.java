@@ -1,8 +1,8 @@
 package io.spike.nexus.policy;
 
-import io.spike.api.AccessLevel;
-import io.spike.api.EscapedIds;
-import io.spike.api.ShellWord;
+import io.spike.api.access.AccessLevel;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.text.ShellWord;
 import io.spike.store.EventStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;

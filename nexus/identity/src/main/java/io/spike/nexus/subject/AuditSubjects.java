@@ -1,7 +1,7 @@
 package io.spike.nexus.subject;
 
 import io.spike.api.ResolveSubjectResponse;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;

@@ -1,6 +1,6 @@
 package io.spike.nexus.subject;
 
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
-import io.spike.api.MixUpDefense;
+import io.spike.api.access.MixUpDefense;
 import io.spike.nexus.call.Failure;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import io.spike.api.IncidentItem.State;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.LoginBlock;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;

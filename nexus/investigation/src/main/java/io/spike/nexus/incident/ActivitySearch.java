@@ -1,6 +1,6 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.inspect.exposure.Exposure;
 import io.spike.store.audit.AccessRecord;

@@ -1,6 +1,6 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.api.CredentialPlace;
 import io.spike.api.IncidentItem.State;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.inspect.value.ValueField;
 import io.spike.store.incident.Finding;
 import java.util.Comparator;

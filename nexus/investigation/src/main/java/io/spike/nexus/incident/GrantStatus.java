@@ -3,7 +3,7 @@ package io.spike.nexus.incident;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.issuer.KeySourceIds;
 import io.spike.store.incident.IncidentChange.Evidence;

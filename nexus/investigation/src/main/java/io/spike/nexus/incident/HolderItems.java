@@ -1,7 +1,7 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.IncidentItem.State;
+import io.spike.api.access.EscapedIds;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.metadata.HolderRegistration;

@@ -1,7 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.IncidentItem.State;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.store.CompromisedKeys;
 import io.spike.store.TransitKeyCatalog;

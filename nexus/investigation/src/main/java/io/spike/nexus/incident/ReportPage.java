@@ -2,12 +2,12 @@ package io.spike.nexus.incident;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.Incident;
 import io.spike.api.IncidentChecklist;
 import io.spike.api.IncidentEvent;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentReport;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.wire.Codecs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

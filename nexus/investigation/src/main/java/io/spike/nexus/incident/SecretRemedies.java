@@ -1,7 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.RotationRule;
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.incident.Finding.Kind;

@@ -1,9 +1,9 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.EscapedIds;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.ResolveSubjectResponse;
+import io.spike.api.access.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;

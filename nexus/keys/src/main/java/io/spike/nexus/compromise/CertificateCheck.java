@@ -1,7 +1,7 @@
 package io.spike.nexus.compromise;
 
 import io.spike.api.CompromiseRequest;
-import io.spike.api.ServerReport;
+import io.spike.api.cluster.ServerReport;
 import io.spike.keeper.ServerReports;
 import io.spike.nexus.call.Failure;
 import java.security.GeneralSecurityException;

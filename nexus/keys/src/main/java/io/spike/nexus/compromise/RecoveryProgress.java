@@ -1,7 +1,7 @@
 package io.spike.nexus.compromise;
 
 import io.spike.api.CompromiseResponse;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.backup.CompromiseMarkers;
 import io.spike.nexus.backupservice.BackupTask;
 import io.spike.nexus.cluster.NodeProblem;

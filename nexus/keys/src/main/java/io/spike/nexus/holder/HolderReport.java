@@ -2,7 +2,7 @@ package io.spike.nexus.holder;
 
 import io.spike.api.HolderStatus;
 import io.spike.api.HoldersResponse;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.backup.OpenPgpKeys;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.store.cluster.Cluster;

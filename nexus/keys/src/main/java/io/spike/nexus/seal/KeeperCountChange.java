@@ -2,10 +2,10 @@ package io.spike.nexus.seal;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.KeeperCountRequest;
-import io.spike.api.NodeSurvey;
 import io.spike.api.RotateAnswer;
-import io.spike.api.ServerReport;
 import io.spike.api.ShardStorage;
+import io.spike.api.cluster.NodeSurvey;
+import io.spike.api.cluster.ServerReport;
 import io.spike.keeper.KeeperException;
 import io.spike.keeper.Shard;
 import io.spike.nexus.call.Call;

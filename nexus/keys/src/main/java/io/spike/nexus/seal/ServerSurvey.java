@@ -1,7 +1,7 @@
 package io.spike.nexus.seal;
 
-import io.spike.api.NodeSurvey;
-import io.spike.api.ServerReport;
+import io.spike.api.cluster.NodeSurvey;
+import io.spike.api.cluster.ServerReport;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.identity.Roles;

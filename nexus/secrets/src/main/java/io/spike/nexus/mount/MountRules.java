@@ -2,8 +2,8 @@ package io.spike.nexus.mount;
 
 import io.spike.api.Mount;
 import io.spike.api.MountType;
-import io.spike.api.TransitPaths;
-import io.spike.api.Validation;
+import io.spike.api.secret.TransitPaths;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.tenant.TenantPath;

@@ -3,7 +3,7 @@ package io.spike.nexus.mount;
 import io.spike.api.Mount;
 import io.spike.api.MountAccess;
 import io.spike.api.MountType;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.identity.Role;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.tenant.OperatorLockout;

@@ -1,8 +1,8 @@
 package io.spike.nexus.move;
 
-import io.spike.api.AuditHistory;
 import io.spike.api.Position;
 import io.spike.api.TenantImportAnswer.Loss;
+import io.spike.api.audit.AuditHistory;
 import io.spike.identity.Role;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;

@@ -1,6 +1,6 @@
 package io.spike.nexus.move;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.transit.TransitRules;
 import io.spike.store.StoredTransitKeys;

@@ -1,10 +1,10 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.DerivedKey;
-import io.spike.api.PendingPaths;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretType;
 import io.spike.api.SetRotationRequest;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;

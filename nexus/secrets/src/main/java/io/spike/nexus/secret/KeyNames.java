@@ -1,7 +1,7 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.SecretType;
+import io.spike.api.secret.AttributeRules;
 import io.spike.nexus.call.Failure;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.KubernetesNames;
+import io.spike.api.kubernetes.KubernetesNames;
 import io.spike.nexus.call.Failure;
 import java.util.ArrayList;
 import java.util.Arrays;

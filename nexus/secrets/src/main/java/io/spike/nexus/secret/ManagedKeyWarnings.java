@@ -1,6 +1,6 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.PendingPaths;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.store.EventStore;

@@ -1,9 +1,9 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.TenantRestoreAnswer.Becomes;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;

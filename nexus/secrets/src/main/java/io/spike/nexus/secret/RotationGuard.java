@@ -1,7 +1,7 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.SecretType;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredRotation;

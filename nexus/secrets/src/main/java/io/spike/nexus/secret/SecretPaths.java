@@ -1,6 +1,6 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.store.tenant.TenantPath;
 import org.jspecify.annotations.Nullable;
 

@@ -4,12 +4,12 @@ import static io.spike.nexus.secret.VersionSelection.CURRENT;
 import static io.spike.nexus.secret.VersionSelection.FALLBACK;
 import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.ListKeysResponse;
-import io.spike.api.PendingPaths;
 import io.spike.api.SecretType;
 import io.spike.api.kubernetes.KubernetesContent;
+import io.spike.api.secret.AttributeRules;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

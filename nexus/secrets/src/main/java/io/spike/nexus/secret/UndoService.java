@@ -1,11 +1,11 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.AsOf;
-import io.spike.api.PendingPaths;
-import io.spike.api.ShellWord;
 import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoPlanResponse;
 import io.spike.api.UndoStep;
+import io.spike.api.secret.PendingPaths;
+import io.spike.api.text.ShellWord;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

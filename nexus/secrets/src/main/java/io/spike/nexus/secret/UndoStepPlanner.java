@@ -1,10 +1,10 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.DeletionId;
 import io.spike.api.Position;
 import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoStep;
 import io.spike.api.UndoStep.Status;
+import io.spike.api.secret.DeletionId;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;

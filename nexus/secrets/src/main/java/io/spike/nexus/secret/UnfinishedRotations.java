@@ -1,7 +1,7 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.Rotation;
+import io.spike.api.secret.PendingPaths;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.tenant.TenantPath;

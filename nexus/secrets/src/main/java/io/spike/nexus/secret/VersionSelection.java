@@ -1,6 +1,6 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.secret.SecretState.Version;

@@ -1,9 +1,9 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.DeletionId;
 import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
+import io.spike.api.secret.DeletionId;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

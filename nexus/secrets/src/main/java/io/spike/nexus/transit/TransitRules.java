@@ -1,7 +1,7 @@
 package io.spike.nexus.transit;
 
 import io.spike.api.ErrorCode;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.call.Failure;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.transit.TransitKey;

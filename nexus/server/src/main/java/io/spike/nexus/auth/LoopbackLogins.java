@@ -3,7 +3,7 @@ package io.spike.nexus.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Issuer;
-import io.spike.api.MixUpDefense;
+import io.spike.api.access.MixUpDefense;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.issuer.IssuerNames;

@@ -1,6 +1,6 @@
 package io.spike.nexus.check;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.policy.TrustedDomains;
 import io.spike.nexus.task.PeriodicTask;

@@ -1,7 +1,7 @@
 package io.spike.nexus.check;
 
-import io.spike.api.ProblemCode;
 import io.spike.api.Rotation;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.task.PeriodicTask;

@@ -1,7 +1,7 @@
 package io.spike.nexus.feature;
 
-import io.spike.api.AuditHistory;
 import io.spike.api.Issuer;
+import io.spike.api.audit.AuditHistory;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SvidSource;

@@ -1,10 +1,10 @@
 package io.spike.nexus.grant;
 
-import io.spike.api.AccessLevel;
 import io.spike.api.ErrorCode;
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.GrantAccessResponse;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.access.AccessLevel;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

@@ -1,8 +1,8 @@
 package io.spike.nexus.grant;
 
 import io.spike.api.AccessEntry;
-import io.spike.api.EscapedIds;
 import io.spike.api.GrantAccessResponse;
+import io.spike.api.access.EscapedIds;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

@@ -1,6 +1,6 @@
 package io.spike.nexus.grant;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;

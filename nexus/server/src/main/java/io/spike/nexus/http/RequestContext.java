@@ -1,6 +1,6 @@
 package io.spike.nexus.http;
 
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import io.spike.identity.PeerRefusedException;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Operation;

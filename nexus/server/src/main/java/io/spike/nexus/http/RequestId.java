@@ -1,6 +1,6 @@
 package io.spike.nexus.http;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.store.crypto.Crypto;
 import java.util.HexFormat;
 import java.util.Optional;

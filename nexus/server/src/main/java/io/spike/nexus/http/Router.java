@@ -1,7 +1,7 @@
 package io.spike.nexus.http;
 
-import io.spike.api.AuditLine;
 import io.spike.api.Headers;
+import io.spike.api.audit.AuditLine;
 import io.spike.identity.http.MtlsRequest;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.audit.Audit;

@@ -5,7 +5,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.api.ClusterProblem;
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.spike.nexus.metrics;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

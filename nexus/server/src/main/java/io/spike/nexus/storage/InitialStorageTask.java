@@ -1,6 +1,6 @@
 package io.spike.nexus.storage;
 
-import io.spike.api.ByteSize;
+import io.spike.api.text.ByteSize;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;

@@ -1,6 +1,6 @@
 package io.spike.nexus.storage;
 
-import io.spike.api.ByteSize;
+import io.spike.api.text.ByteSize;
 import io.spike.nexus.cluster.DiskReserve;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;

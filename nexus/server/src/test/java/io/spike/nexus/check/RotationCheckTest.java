@@ -2,7 +2,7 @@ package io.spike.nexus.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.nexus.cluster.NodeProblem;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
-import io.spike.api.AuditLine;
+import io.spike.api.audit.AuditLine;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.time.Instant;

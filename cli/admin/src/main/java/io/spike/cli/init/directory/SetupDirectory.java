@@ -1,6 +1,6 @@
 package io.spike.cli.init.directory;
 
-import io.spike.api.ShellWord;
+import io.spike.api.text.ShellWord;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.ClusterState;

@@ -2,7 +2,7 @@ package io.spike.cli.init.spec;
 
 import static java.util.stream.Collectors.joining;
 
-import io.spike.api.ProblemCode;
+import io.spike.api.cluster.ProblemCode;
 import io.spike.cli.context.ContextDirectory;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidConfig;

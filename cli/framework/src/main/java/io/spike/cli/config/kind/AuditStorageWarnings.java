@@ -1,7 +1,7 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.AuditStorageResponse;
-import io.spike.api.ByteSize;
+import io.spike.api.text.ByteSize;
 import java.util.Optional;
 
 /** Describes what a change of the audit storage settings does permanently. */

@@ -1,13 +1,13 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.AccessEntry;
-import io.spike.api.AccessLevel;
-import io.spike.api.EscapedIds;
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.GrantAccessResponse;
 import io.spike.api.Issuer;
 import io.spike.api.ListAccessRequest;
 import io.spike.api.PreviewGrantRequest;
+import io.spike.api.access.AccessLevel;
+import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;

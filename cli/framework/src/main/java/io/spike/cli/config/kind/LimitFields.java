@@ -1,6 +1,6 @@
 package io.spike.cli.config.kind;
 
-import io.spike.api.TenantLimit;
+import io.spike.api.secret.TenantLimit;
 import io.spike.cli.config.model.FieldType;
 import io.spike.cli.config.model.ObjectChange;
 import io.spike.cli.config.model.ObjectType;

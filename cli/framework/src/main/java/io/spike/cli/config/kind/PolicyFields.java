@@ -1,8 +1,8 @@
 package io.spike.cli.config.kind;
 
-import io.spike.api.ExclusionMarker;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.Validation;
+import io.spike.api.access.ExclusionMarker;
+import io.spike.api.secret.Validation;
 import io.spike.cli.line.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;

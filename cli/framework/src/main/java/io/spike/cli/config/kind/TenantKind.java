@@ -1,8 +1,8 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.TenantDetails;
-import io.spike.api.TenantLimit;
 import io.spike.api.TenantRequest;
+import io.spike.api.secret.TenantLimit;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.FieldType;
 import io.spike.cli.config.model.ObjectChange;

@@ -1,6 +1,6 @@
 package io.spike.cli.config.model;
 
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.cli.line.CommandException;
 
 /**

@@ -1,6 +1,6 @@
 package io.spike.cli.config.plan;
 
-import io.spike.api.Printable;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.Console;
 import io.spike.cli.config.model.FieldChange;
 import io.spike.cli.config.model.ObjectChange;

@@ -1,6 +1,6 @@
 package io.spike.cli.importing.acl;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

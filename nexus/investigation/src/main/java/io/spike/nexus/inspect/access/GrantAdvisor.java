@@ -1,7 +1,7 @@
 package io.spike.nexus.inspect.access;
 
-import io.spike.api.AccessLevel;
 import io.spike.api.GrantAccessRequest;
+import io.spike.api.access.AccessLevel;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.nexus.policy.PolicyDraft;

@@ -1,7 +1,7 @@
 package io.spike.nexus.inspect.access;
 
 import io.spike.api.AuditGap;
-import io.spike.api.EscapedIds;
+import io.spike.api.access.EscapedIds;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.inspect.query.AuditGapId;
 import io.spike.nexus.issuer.KnownCallers;

@@ -1,12 +1,12 @@
 package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.AuditGap;
-import io.spike.api.LoginPattern;
 import io.spike.api.Position;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
+import io.spike.api.access.LoginPattern;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.inspect.access.AccessEvaluator;

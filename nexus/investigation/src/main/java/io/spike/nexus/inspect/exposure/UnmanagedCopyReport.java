@@ -1,10 +1,10 @@
 package io.spike.nexus.inspect.exposure;
 
-import io.spike.api.PendingPaths;
 import io.spike.api.RevocationImpactResponse;
 import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationCopiesResponse.UnmanagedCopy;
 import io.spike.api.SecretType;
+import io.spike.api.secret.PendingPaths;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

@@ -3,7 +3,7 @@ package io.spike.nexus.inspect.exposure;
 import io.spike.api.AuditGap;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.nexus.call.Failure;
 import java.util.List;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import io.spike.api.AuditQuery;
 import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.SecretUsesRequest;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.secret.SecretPaths;

@@ -3,7 +3,6 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.CipherFormat;
 import io.spike.api.DecryptAnswer;
 import io.spike.api.DecryptRequest;
 import io.spike.api.EncryptAnswer;
@@ -13,6 +12,7 @@ import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
 import io.spike.api.Limits;
 import io.spike.api.endpoint.CipherEndpoints;
+import io.spike.api.secret.CipherFormat;
 import io.spike.api.wire.Codecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;

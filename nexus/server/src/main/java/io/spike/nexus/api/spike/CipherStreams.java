@@ -1,7 +1,7 @@
 package io.spike.nexus.api.spike;
 
-import io.spike.api.CipherFormat;
 import io.spike.api.endpoint.CipherEndpoints;
+import io.spike.api.secret.CipherFormat;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cipher.Blob;

@@ -2,7 +2,7 @@ package io.spike.nexus.api.spike;
 
 import io.spike.api.ImportSecretRequest;
 import io.spike.api.Limits;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;

@@ -3,7 +3,7 @@ package io.spike.nexus.api.spike;
 import io.spike.api.Limits;
 import io.spike.api.PutSecretRequest;
 import io.spike.api.SecretValues;
-import io.spike.api.Validation;
+import io.spike.api.secret.Validation;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.SecretCodecs;
 import io.spike.api.wire.ValuesJson;

@@ -3,10 +3,10 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.Routes;
-import io.spike.api.TenantLimit;
 import io.spike.api.TenantPartRequest;
 import io.spike.api.TenantPartsAnswer;
 import io.spike.api.endpoint.TenantEndpoints;
+import io.spike.api.secret.TenantLimit;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.store.StoredScopes;

@@ -1,13 +1,13 @@
 package io.spike.nexus.api.spike;
 
 import io.spike.api.ErrorCode;
-import io.spike.api.GoDuration;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.SecretSettings;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.api.WriteMetadataResponse;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.text.GoDuration;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;

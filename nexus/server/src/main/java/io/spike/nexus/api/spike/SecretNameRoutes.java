@@ -3,7 +3,6 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.GetSecretRequest;
-import io.spike.api.GoDuration;
 import io.spike.api.Limits;
 import io.spike.api.ListKeysRequest;
 import io.spike.api.ListKeysResponse;
@@ -14,6 +13,7 @@ import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretValues;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.text.GoDuration;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;

@@ -3,7 +3,6 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.Limits;
 import io.spike.api.ReadTypedRequest;
 import io.spike.api.ReadTypedResponse;
@@ -12,6 +11,7 @@ import io.spike.api.SearchSecretsResponse;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.WriteTypedResponse;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.secret.AttributeRules;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;

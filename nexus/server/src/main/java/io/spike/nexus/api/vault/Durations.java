@@ -1,6 +1,6 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.GoDuration;
+import io.spike.api.text.GoDuration;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.SecretLocation;
+import io.spike.api.secret.SecretLocation;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.access.Operation;
@@ -9,8 +9,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretValue;
 import io.spike.nexus.secret.VersionSelection;

@@ -1,7 +1,7 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.TransitPaths;
-import io.spike.api.Validation;
+import io.spike.api.secret.TransitPaths;
+import io.spike.api.secret.Validation;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.Route;

@@ -1,6 +1,6 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.TransitPaths;
+import io.spike.api.secret.TransitPaths;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.access.Operation;
