@@ -118,7 +118,7 @@ make_client() {
   sed 's|:lib/spike-dev-[^:]*||' "$dist/lean.classpath" > "$stage/lean.classpath"
   jars=$(tr : '\n' < "$stage/lean.classpath")
   (cd "$dist" && xargs -I {} cp {} "$stage/lib" <<< "$jars")
-  cp "$dist/lean.flags" "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
+  cp "$dist"/{lean.flags,admin.commands} "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
   cp "$root/spike" "$stage/bin"
   add_notices "$stage"
   open_to_all "$stage"

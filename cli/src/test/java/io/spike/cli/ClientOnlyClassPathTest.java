@@ -31,6 +31,12 @@ class ClientOnlyClassPathTest {
   }
 
   @Test
+  void launcherIsToldWhichCommandsNeedServerLibraries() {
+    assertThat(AdminCommands.prefixes()).containsExactlyInAnyOrder("init", "bootstrap", "tenant hold-key",
+        "operator import-cipher-key", "operator holders", "operator backup", "operator raft");
+  }
+
+  @Test
   void runningOneCommandLoadsNoClassesOfOtherCommands() throws Exception {
     try (QuickLoader loader = new QuickLoader()) {
       Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments",

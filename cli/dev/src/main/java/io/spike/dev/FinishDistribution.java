@@ -1,5 +1,6 @@
 package io.spike.dev;
 
+import io.spike.cli.AdminCommands;
 import io.spike.cli.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The last build step: writes the files that the launcher reads. {@code java} names the build's JVM,
- * {@code lean.classpath} lists the jars of short-lived CLI commands, {@code spike.aot} is their AOT cache, and
- * {@code built}, written last, marks completion and the build time.
+ * {@code lean.classpath} lists the jars of short-lived CLI commands, {@code spike.aot} is their AOT cache,
+ * {@code admin.commands} lists the commands that need all jars, and {@code built}, written last, marks completion and the build time.
  */
 public final class FinishDistribution {
 
@@ -54,6 +55,7 @@ public final class FinishDistribution {
     Files.writeString(dist.resolve("java"), java + "\n");
     Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n"
         + classPath(findJars(EXTRA_ARTIFACTS, dist).stream().map(dist::relativize)) + "\n");
+    Files.write(dist.resolve("admin.commands"), AdminCommands.prefixes());
     Path pending = dist.resolve("caches-pending");
     Files.deleteIfExists(pending);
     if (List.of(args).contains(DEFER_CACHES))

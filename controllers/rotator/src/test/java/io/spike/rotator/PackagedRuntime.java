@@ -21,7 +21,7 @@ final class PackagedRuntime {
     TestDatabase.run(image, List.of(System.getProperty("java.home") + "/bin/jlink", "-J-XX:TieredStopAtLevel=1",
         "--add-" + modules, "--output", "runtime"));
     Files.delete(image.resolve("runtime/lib/security/cacerts"));
-    for (String name : List.of("lib", "server.flags", "built", "java", "lean.classpath")) {
+    for (String name : List.of("lib", "server.flags", "built", "java", "lean.classpath", "admin.commands")) {
       Files.createSymbolicLink(image.resolve(name), root.resolve("cli/target/dist").resolve(name));
     }
     Files.createSymbolicLink(image.resolve("rotator"), root.resolve("controllers/rotator/target/dist"));
