@@ -74,8 +74,14 @@ record KeyAccessRules(Map<String, String> sections, Set<Use> allowed) {
     TYPE_IN_DESCRIPTOR.matcher(descriptors).results().forEach(type -> symbols.add(shorten(type.group(1))));
 
     String user = shorten(model.thisClass().asInternalName()).split("\\$", -1)[0];
-    return symbols.stream().flatMap(symbol -> Stream.ofNullable(sections.get(symbol))).distinct()
-        .map(section -> new Use(section, user)).toList();
+    return symbols.stream().filter(symbol -> !symbol.split("[#$]", -1)[0].equals(user))
+        .flatMap(symbol -> Stream.ofNullable(sections.get(symbol))).distinct().map(section -> use(section, user))
+        .toList();
+  }
+
+  private Use use(String section, String user) {
+    Use byStore = new Use(section, "store.*");
+    return user.startsWith("store.") && allowed.contains(byStore) ? byStore : new Use(section, user);
   }
 
   List<Use> findViolations(List<Use> uses) {

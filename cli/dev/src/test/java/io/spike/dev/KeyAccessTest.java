@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,8 +27,8 @@ import org.junit.jupiter.api.Test;
 class KeyAccessTest {
 
   private static final Path ROOT = Path.of("../..");
-  /** These modules implement the keys and shards. */
-  private static final Set<String> CORE = Set.of("store", "keeper");
+  /** These packages implement the keys and shards. */
+  private static final String CORE = ".*/io/spike/(store/crypto|keeper)/.*";
   /** Clients and test tools, which never run in a server and are not built before this module. */
   private static final String OUTSIDE_SERVER = "chaos-tests|clients/spring-boot-starter|(controllers|tools)/.*";
   private static final Pattern OWN_TYPE = Pattern.compile("io\\.spike\\.[\\w.$]+");
@@ -42,10 +41,11 @@ class KeyAccessTest {
     rules = KeyAccessRules.read(ROOT.resolve("config/key-access.txt"));
     List<String> modules = Pattern.compile("<module>(.*)</module>").matcher(Files.readString(ROOT.resolve("pom.xml")))
         .results().map(match -> match.group(1))
-        .filter(module -> !CORE.contains(module) && !module.matches(OUTSIDE_SERVER)).toList();
+        .filter(module -> !module.matches(OUTSIDE_SERVER)).toList();
     for (String module : modules) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("target/classes"))) {
-        for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".class"))
+            .filter(each -> !each.toString().matches(CORE)).toList()) {
           USES.addAll(rules.findUses(Files.readAllBytes(file)));
         }
       }
@@ -80,6 +80,12 @@ class KeyAccessTest {
   void plantedCallsInIncidentCodeAreDetected() throws IOException {
     assertThat(plantIn("nexus.incident.Incidents")).extracting(Use::section)
         .contains("[root keys]", "[decryption of secrets]");
+  }
+
+  @Test
+  void plantedCallsInStoreAreDetected() throws IOException {
+    assertThat(plantIn("store.StoredPolicies")).extracting(Use::section)
+        .contains("[root keys]", "[raw keys and shards]", "[decryption of secrets]");
   }
 
   @Test
