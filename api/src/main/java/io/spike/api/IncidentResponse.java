@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param next while the scan is running, the {@code after} with which to repeat the request; otherwise empty
  * @param err null on success
  * @param progress while the scan is reading the stored values
- * @param credentials one for each value in the items' secrets; only for an administrator who may read them, from feature level 7
+ * @param credentials one for each value in the items' secrets; only for an administrator who may read them
  */
 @Json
 public record IncidentResponse(@OmitEmpty @Nullable Incident incident, List<IncidentItem> items,

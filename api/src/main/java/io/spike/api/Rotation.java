@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param error why the last of them or the last test failed, or why the rule may not run
  * @param waiting whether the rule has been stopped since a restore, until it is resumed or a rotation is requested; its
  *     state is then {@code overdue}, or {@code paused} without a current version
- * @param verification null for a rule without a target or derived keys, below feature level 6, and for an earlier moment
+ * @param verification null for a rule without a target or derived keys, and for an earlier moment
  */
 @Json
 public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK") State state,

@@ -22,7 +22,7 @@ import io.spike.api.Routes;
  */
 public final class IncidentEndpoints {
 
-  /** Open an incident, unless one about the same subject and period is open. Blocks nobody. Needs feature level 6. */
+  /** Open an incident, unless one about the same subject and period is open. Blocks nobody. */
   public static final Endpoint<OpenIncidentRequest, OpenIncidentResponse> OPEN_INCIDENT = Endpoint
       .write(Routes.INCIDENTS, OpenIncidentRequest.class, OpenIncidentResponse.class, "incident change");
 
@@ -32,7 +32,7 @@ public final class IncidentEndpoints {
 
   /**
    * Find the secrets, tokens and secret IDs that match a leaked value or file, and open an incident about them, unless an
-   * open one has them all. Stores nothing if there is no match. Needs feature level 7.
+   * open one has them all. Stores nothing if there is no match.
    */
   public static final Endpoint<LeakedValueRequest, LeakedValueResponse> OPEN_VALUE_INCIDENT = Endpoint
       .write(Routes.INCIDENTS, LeakedValueRequest.class, LeakedValueResponse.class, "incident change")

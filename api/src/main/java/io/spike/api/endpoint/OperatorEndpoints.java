@@ -238,7 +238,7 @@ public final class OperatorEndpoints {
   public static final Endpoint<CancelMoveRequest, CancelMoveResponse> CANCEL_MOVE = Endpoint
       .write(Routes.MOVE_CANCEL, CancelMoveRequest.class, CancelMoveResponse.class, "move cancel");
 
-  /** Read the fingerprints of what imports wrote. Responds with 404 below feature level 6. */
+  /** Read the fingerprints of what imports wrote. */
   public static final Endpoint<ImportReceiptsRequest, ImportReceiptsResponse> GET_IMPORT_RECEIPTS = Endpoint
       .read(Routes.IMPORT_RECEIPTS, ImportReceiptsRequest.class, ImportReceiptsResponse.class, "import receipts get")
       .withAction(Routes.ACTION_GET);
