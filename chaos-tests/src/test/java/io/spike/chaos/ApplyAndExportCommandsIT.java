@@ -241,7 +241,8 @@ class ApplyAndExportCommandsIT {
     String at = folder("tree-lifetime");
     client.put(at + "lasting", null);
     allowReader("tree-lifetime");
-    client.writeMetadata(new WriteMetadataRequest(at + "brief", null, null, "1s", Map.of(), List.of(), List.of(), List.of()));
+    client.writeMetadata(
+        new WriteMetadataRequest(at + "brief", null, null, "1s", Map.of(), List.of(), List.of(), List.of()));
     client.put(at + "brief", null);
     await().atMost(Duration.ofSeconds(30)).until(() -> client.readMetadata(at + "brief").currentVersion() == 0);
 

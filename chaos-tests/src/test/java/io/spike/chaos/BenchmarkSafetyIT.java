@@ -36,7 +36,8 @@ class BenchmarkSafetyIT {
 
   private Spike.Result onTerminal(String reply) throws Exception {
     ProcessBuilder builder = Spike.command().redirectErrorStream(true);
-    builder.command("script", "-qec", "'" + Spike.root().resolve(BENCH) + "' during --patience 120 -- true", "/dev/null");
+    builder.command("script", "-qec", "'" + Spike.root().resolve(BENCH) + "' during --patience 120 -- true",
+        "/dev/null");
     builder.environment().putAll(cluster.environment());
     Process process = builder.start();
     try (OutputStream keys = process.getOutputStream()) {
@@ -66,7 +67,7 @@ class BenchmarkSafetyIT {
   @Test
   @Tag("nightly")
   void confirmedRunRemovesOnlyItsSecrets() throws Exception {
-    assertThat(onTerminal( "y\n").orFail().out()).contains("acknowledged, 0 failed");
+    assertThat(onTerminal("y\n").orFail().out()).contains("acknowledged, 0 failed");
 
     assertThat(secrets()).isEqualTo(secretsBefore).contains(OWN_SECRET);
   }

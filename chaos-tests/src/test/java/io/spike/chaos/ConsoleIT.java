@@ -28,7 +28,8 @@ class ConsoleIT {
     Path console = Spike.root().resolve("nexus/console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");
-    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "nexus/console/node_modules (run 'npm ci')");
+    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")),
+        "nexus/console/node_modules (run 'npm ci')");
     try (InputStream script = ConsoleIT.class.getResourceAsStream("oidc-provider.cjs")) {
       Files.copy(script, home.resolve("provider.cjs"));
     }

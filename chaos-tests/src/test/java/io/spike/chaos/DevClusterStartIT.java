@@ -70,8 +70,10 @@ class DevClusterStartIT {
 
   @Test
   void commandRunUnderDevIdentityReceivesForwardedSigterm(ProcessCluster cluster) throws Exception {
-    Process as = Spike.command("dev", "as", "--data-dir", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
-        "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
+    Process as = Spike
+        .command("dev", "as", "--data-dir", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
+            "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done")
+        .start();
     try (BufferedReader out = as.inputReader()) {
       assertThat(out.readLine()).isEqualTo("runs");
       as.toHandle().destroy();

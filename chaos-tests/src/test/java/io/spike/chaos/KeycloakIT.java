@@ -28,7 +28,8 @@ class KeycloakIT {
     String keycloak = System.getenv().getOrDefault("KEYCLOAK_HOME", "");
     Prerequisites.require(!keycloak.isEmpty(), "Keycloak (set KEYCLOAK_HOME)");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
-    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "nexus/console/node_modules (run 'npm ci')");
+    Prerequisites.require(Files.isDirectory(console.resolve("node_modules")),
+        "nexus/console/node_modules (run 'npm ci')");
     try (HeldPorts ports = new HeldPorts();
         ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3", "--set",
             "SPIKE_NEXUS_CONSOLE_ISSUER=sso")) {

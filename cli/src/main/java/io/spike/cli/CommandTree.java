@@ -114,7 +114,9 @@ public final class CommandTree {
       case CommandTable.Leaf leaf -> withHelp(leaf.verb().get().command());
       case CommandTable.Group group -> addAll(group(name, group.table().get()), group.table().get());
     }));
-    return table.everyday().isEmpty() ? parent : parent.withSection("Commands", table.everyday().toArray(String[]::new));
+    return table.everyday().isEmpty()
+        ? parent
+        : parent.withSection("Commands", table.everyday().toArray(String[]::new));
   }
 
   private static Command root() {

@@ -55,7 +55,8 @@ class AuditEntriesTest {
     String restored = ENTRY.replace("SecretWritten", "Unsealed").replace("keeps 10", "from recovery shards")
         .replace("'reason':''", "'reason':'shard 1 by a, shard 3 by b'");
     nexus.respond(LOG, 200, "{'entries':[" + restored + "],'next':8,'newest':7}");
-    assertThat(shell.run("audit query --entries").out()).endsWith("  from recovery shards: shard 1 by a, shard 3 by b\n");
+    assertThat(shell.run("audit query --entries").out())
+        .endsWith("  from recovery shards: shard 1 by a, shard 3 by b\n");
   }
 
   @Test

@@ -83,9 +83,10 @@ class AuditQueryProofTest {
       accessEntry.remove(recordIndex);
       entries.add(entry, new AuditSpan.Entry(old.entry(), old.parts(), old.seed(), accessEntry));
     }
-    Files.write(Path.of(file), Codecs.of(AuditFindings.class).encode(new AuditFindings(whole.format(), whole.query(), List.of(),
-        new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries,
-            span.support(), 0))));
+    Files.write(Path.of(file),
+        Codecs.of(AuditFindings.class).encode(new AuditFindings(whole.format(), whole.query(), List.of(),
+            new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries,
+                span.support(), 0))));
   }
 
   @Test

@@ -185,8 +185,9 @@ class AuditQueryProofVerifiersTest {
     AuditSpan.Entry old = entries.get(index);
     entries.set(index, new AuditSpan.Entry(old.entry(), stripAccessRecords ? old.parts() : List.of(), old.seed(),
         stripAccessRecords ? List.of() : old.answers()));
-    return Codecs.of(AuditSpan.class).encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(),
-        span.beside(), entries, span.support(), 0));
+    return Codecs.of(AuditSpan.class)
+        .encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(),
+            span.beside(), entries, span.support(), 0));
   }
 
   @Test
@@ -204,7 +205,8 @@ class AuditQueryProofVerifiersTest {
     }
     AuditSpan.Support removal = span.support().getLast();
     expect(REJECTED, Codecs.of(AuditSpan.class).encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), 4,
-        span.beside(), span.entries(), List.of(new AuditSpan.Support(removal.entry(), List.of(), removal.parts())), 0)));
+        span.beside(), span.entries(), List.of(new AuditSpan.Support(removal.entry(), List.of(), removal.parts())),
+        0)));
     log.erase();
     assertThat(span(4, 5).entries().getFirst().parts()).isEmpty();
     expect(PROVEN, Codecs.of(AuditSpan.class).encode(span(4, 5)));

@@ -122,7 +122,8 @@ class BackupCommandsTest {
         SecretBytes key = Crypto.randomKey();
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(store, ClusterProposals.initialize(root, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST,
+          NODE));
       store.sealManager().unseal(key.duplicate());
       apply(store, store.controlProposals().recordShardsDistributed(NODE, 1));
       ByteArrayOutputStream file = new ByteArrayOutputStream();

@@ -121,7 +121,8 @@ class ShardHoldersIT {
       assertThat(nexus.run("status").out()).doesNotContain("shards export")
           .containsPattern("bob: confirmed, last proof \\d");
       assertThat(incident("carol@example.org")).contains("shard holder carol").doesNotContain("holders remove");
-      assertThat(nexus.run("audit query --entries").out()).contains("HolderShardsStored").doesNotContain("RecoveryShardsGiven");
+      assertThat(nexus.run("audit query --entries").out()).contains("HolderShardsStored")
+          .doesNotContain("RecoveryShardsGiven");
     }
     // Without a later full backup, the restore must decrypt the rotation's increment.
     for (Path file : files("target")) {

@@ -90,7 +90,8 @@ class StatusCommandTest {
 
   @Test
   void clientAddsItsOwnExpiringCertificate() {
-    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null, null, null, null, false, null, null, null)
+    ClusterAnswer cluster = new ClusterAnswer("", true, List.of(), List.of(), null, "n", 1, null, null, null, null,
+        false, null, null, null)
         .withProblems(List.of());
     try (SvidSource source = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS)) {
       Instant expiry = source.current().chain().getFirst().getNotAfter().toInstant();

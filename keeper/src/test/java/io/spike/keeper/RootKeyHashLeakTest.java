@@ -72,7 +72,8 @@ class RootKeyHashLeakTest {
       List<byte[]> commitments = ShareCommitments.of(CLUSTER, 1, 2, shards.stream().map(Shard::value).toList())
           .stored();
       byte[] initialize = shareSet.coefficients()
-          .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, FeatureLevel.NEWEST, CALLER));
+          .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, FeatureLevel.NEWEST,
+              CALLER));
       all.writeBytes(apply(store, 0, initialize));
       assertThat(store.sealManager().unseal(key.duplicate())).isTrue();
       all.writeBytes(apply(store, 1, store.controlProposals().recordShardsDistributed(CALLER, 1)));

@@ -153,7 +153,8 @@ class GoJsonDecodingCompatibilityTest {
   @ValueSource(strings = {"[256]", "[-1]", "[1.5]", "'AAAA'", "['1']", "{}"})
   void shardRejectsAnythingButByteArray(String shard) {
     assertThatThrownBy(
-        () -> Codecs.of(ContributeRequest.class).decode(("{\"shard\":" + shard + "}").replace('\'', '"').getBytes(UTF_8)))
+        () -> Codecs.of(ContributeRequest.class)
+            .decode(("{\"shard\":" + shard + "}").replace('\'', '"').getBytes(UTF_8)))
         .isInstanceOf(BadMessageException.class).hasMessageContaining("shard");
   }
 

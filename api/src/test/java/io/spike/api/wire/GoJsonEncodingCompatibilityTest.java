@@ -100,7 +100,8 @@ class GoJsonEncodingCompatibilityTest {
                 + "'updatedTime':'0001-01-01T00:00:00Z','maxVersions':0},'err':'api_not_found'}"),
         arguments(Codecs.of(ContributeRequest.class), new ContributeRequest(shard()), "{'shard':" + shardJson() + "}"),
         arguments(Codecs.of(ContributeRequest.class), new ContributeRequest(null), "{'shard':null}"),
-        arguments(Codecs.of(ShardAnswer.class), new ShardAnswer(shard(), null), "{'shard':" + shardJson() + ",'Err':''}"),
+        arguments(Codecs.of(ShardAnswer.class), new ShardAnswer(shard(), null),
+            "{'shard':" + shardJson() + ",'Err':''}"),
         arguments(Codecs.of(ShardAnswer.class), new ShardAnswer(null, ErrorCode.API_BAD_REQUEST),
             "{'shard':null,'Err':'api_bad_request'}"),
         arguments(Codecs.of(VerifyRequest.class), new VerifyRequest(new byte[12], new byte[]{1, 2}),
@@ -146,7 +147,8 @@ class GoJsonEncodingCompatibilityTest {
         arguments(Codecs.of(HealthAnswer.class),
             new HealthAnswer(true, false, false, NodeRole.LEADER, "nexus-1", new Position(1, 42), "0.1.0"),
             "{'initialized':true,'sealed':false,'role':'leader','leader':'nexus-1','position':'1.42','version':'0.1.0'}"),
-        arguments(Codecs.of(HealthAnswer.class), new HealthAnswer(false, true, false, NodeRole.CANDIDATE, null, null, "0.1.0"),
+        arguments(Codecs.of(HealthAnswer.class),
+            new HealthAnswer(false, true, false, NodeRole.CANDIDATE, null, null, "0.1.0"),
             "{'initialized':false,'sealed':true,'role':'candidate','leader':null,'position':null,'version':'0.1.0'}"),
         arguments(Codecs.of(ClusterAnswer.class),
             new ClusterAnswer("00ff", true,
@@ -155,7 +157,8 @@ class GoJsonEncodingCompatibilityTest {
                     new ClusterNode("nexus-2", "https://127.0.0.1:8653", NodeRole.UNREACHABLE, 0, 0, -1,
                         SealState.UNKNOWN, "", null, "no answer within 1 s")),
                 List.of(new ClusterKeeper("keeper-1", "https://127.0.0.1:8443", KeeperState.HOLDS_SHARD, null, null)),
-                new Position(1, 42), "nexus-1", 3, new RootKeyStatus(2, 1, "waits", null), "none is proven", "1.5 KiB", null, false, null, null, null),
+                new Position(1, 42), "nexus-1", 3, new RootKeyStatus(2, 1, "waits", null), "none is proven", "1.5 KiB",
+                null, false, null, null, null),
             "{'clusterId':'00ff','initialized':true,'nodes':[{'name':'nexus-1','address':'https://127.0.0.1:8553',"
                 + "'role':'leader','term':3,'appliedIndex':120,'lag':0,'seal':'unsealed','version':'0.1.0','clockOffset':-7},"
                 + "{'name':'nexus-2','address':'https://127.0.0.1:8653','role':'unreachable','term':0,'appliedIndex':0,"
@@ -163,7 +166,8 @@ class GoJsonEncodingCompatibilityTest {
                 + "'keepers':[{'name':'keeper-1','address':'https://127.0.0.1:8443','state':'holds-shard'}],"
                 + "'position':'1.42','leader':'nexus-1','term':3,'rootKey':{'epoch':2,'recovery':1,'rotation':'waits'},'backup':'none is proven','store':'1.5 KiB'}"),
         arguments(Codecs.of(ClusterAnswer.class),
-            new ClusterAnswer("", false, List.of(), List.of(), null, null, 0, null, null, null, null, false, null, null, null),
+            new ClusterAnswer("", false, List.of(), List.of(), null, null, 0, null, null, null, null, false, null, null,
+                null),
             "{'clusterId':'','initialized':false,'nodes':[],'keepers':[],'position':null,'leader':null,'term':0}"),
         arguments(Codecs.of(RotateRequest.class), RotateRequest.root(true),
             "{'key':'root','tenant':'','dropOldRecovery':true}"),

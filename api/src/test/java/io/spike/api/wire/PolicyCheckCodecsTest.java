@@ -27,10 +27,12 @@ class PolicyCheckCodecsTest {
     assertMessage(Codecs.of(ExplainRequest.class), new ExplainRequest("spiffe://a/b", "db", "read"),
         "{'spiffeid':'spiffe://a/b','path':'db','action':'read'}");
     ExplainAnswer.PolicyVersion p = new ExplainAnswer.PolicyVersion("p", 2, new Position(1, 42));
-    assertMessage(Codecs.of(ExplainAnswer.class), new ExplainAnswer(true, "policy p version 2", p, List.of(), null, List.of(), List.of(), ""),
+    assertMessage(Codecs.of(ExplainAnswer.class),
+        new ExplainAnswer(true, "policy p version 2", p, List.of(), null, List.of(), List.of(), ""),
         "{'allowed':true,'reason':'policy p version 2','policy':{'name':'p','version':2,'position':'1.42'},'near':[]}");
     assertMessage(Codecs.of(ExplainAnswer.class),
-        new ExplainAnswer(false, "no", null, List.of(new ExplainAnswer.Near(p, "is far")), null, List.of(), List.of(), ""),
+        new ExplainAnswer(false, "no", null, List.of(new ExplainAnswer.Near(p, "is far")), null, List.of(), List.of(),
+            ""),
         "{'allowed':false,'reason':'no','policy':null,"
             + "'near':[{'name':'p','version':2,'position':'1.42','missing':'is far'}]}");
     assertMessage(Codecs.of(LintRequest.class),

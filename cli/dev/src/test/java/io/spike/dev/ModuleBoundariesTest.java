@@ -41,7 +41,8 @@ class ModuleBoundariesTest {
   @BeforeAll
   static void readSources() throws IOException {
     for (String module : modules()) {
-      Path sources = ROOT.resolve(module).resolve(module.equals("tools/testkit") ? "src/fixtures/java" : "src/main/java");
+      Path sources = ROOT.resolve(module)
+          .resolve(module.equals("tools/testkit") ? "src/fixtures/java" : "src/main/java");
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String name = sources.relativize(file.getParent()).toString().replace('/', '.');

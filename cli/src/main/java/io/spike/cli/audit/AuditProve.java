@@ -73,7 +73,8 @@ public final class AuditProve extends ClusterVerb {
       if (BundleVerifier.lacksDetails(bundle))
         throw new CommandException(ExitCode.INCOMPLETE,
             "the proof is valid but has no actor or path, because the tenant or node is sealed or the "
-                + "details were erased. For the cause, run 'spike audit query --entries --from " + bundle.sequence() + " --to "
+                + "details were erased. For the cause, run 'spike audit query --entries --from " + bundle.sequence()
+                + " --to "
                 + bundle.sequence() + "'.");
     } catch (UnprovenException e) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: " + e.getMessage() + ".");

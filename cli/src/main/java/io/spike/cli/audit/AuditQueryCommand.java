@@ -165,7 +165,8 @@ public final class AuditQueryCommand extends ClusterVerb {
     }
     parsed.rejectTogether(FOLLOW, TO);
     if (format == Format.YAML || format == Format.CSV)
-      throw CommandException.usage("log entries cannot be printed as YAML or CSV; use -f json for one object per line.");
+      throw CommandException
+          .usage("log entries cannot be printed as YAML or CSV; use -f json for one object per line.");
     return client -> {
       from.requireInLog(client);
       to.requireInLog(client);

@@ -81,7 +81,8 @@ final class QueryProofWriter {
 
   /** Prefers the format that released verifiers know, and whose rules released servers follow. */
   private static byte[] encode(String query, List<AuditFindings.Found> found, AuditSpan span, SpikeClient client) {
-    byte[] format2 = Codecs.of(AuditFindings.class).encode(new AuditFindings(AuditFindings.FORMAT_2, query, found, span));
+    byte[] format2 = Codecs.of(AuditFindings.class)
+        .encode(new AuditFindings(AuditFindings.FORMAT_2, query, found, span));
     try {
       FindingsVerifier.verify(format2, VerifierKey.parse(client.logKey()));
       return format2;

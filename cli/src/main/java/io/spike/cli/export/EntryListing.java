@@ -61,7 +61,8 @@ public record EntryListing(SpikeClient client, Console console, Format format, S
 
   private void print(List<LogEntry> entries) {
     Renderer renderer = new Renderer(console.out(), format);
-    entries.forEach(entry -> renderer.printRecord(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
+    entries
+        .forEach(entry -> renderer.printRecord(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
   }
 
   private static void print(PrintStream out, LogEntry entry) {

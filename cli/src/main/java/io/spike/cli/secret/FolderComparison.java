@@ -61,7 +61,8 @@ record FolderComparison(SpikeClient client, FolderKeys from, FolderKeys to, bool
     SecretKeys right = to.secrets().get(name);
     Stream.concat(Stream.ofNullable(left), Stream.ofNullable(right)).filter(SecretKeys::newestDeleted)
         .forEach(secret -> findings.gaps.add(
-            "the newest version of " + secret.path() + " is deleted, so version " + secret.version() + " was compared"));
+            "the newest version of " + secret.path() + " is deleted, so version " + secret.version()
+                + " was compared"));
     if (left == null || right == null) {
       addUnpaired(name, Objects.requireNonNull(left == null ? right : left), left != null, findings);
     } else if (left.keysHidden() || right.keysHidden()) {

@@ -9,7 +9,8 @@ public final class SecretCommands {
 
   public static CommandTable table() {
     return new CommandTable()
-        .withEveryday("put", "patch", "get", "list", "search", "diff", "copy", "move", "delete", "undelete", "rollback", "rotate")
+        .withEveryday("put", "patch", "get", "list", "search", "diff", "copy", "move", "delete", "undelete", "rollback",
+            "rotate")
         .add("put", () -> SecretWrite.put())
         .add("patch", () -> SecretWrite.patch())
         .add("get", () -> new SecretGet())

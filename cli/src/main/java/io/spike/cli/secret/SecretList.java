@@ -30,13 +30,14 @@ public final class SecretList extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    Command command = SecretSearch.addTo(Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
+    Command command = SecretSearch.addTo(Command
+        .named("list", "[folder]", "List all secret paths, or the contents of a folder.",
             "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
                 + "trailing slash."
                 + "\nWith --type, --selector or --expires-within, searches recursively and prints a table."
                 + "\n\nExamples:" + "\n  spike secret list tenants/acme -r"
                 + "\n  spike secret list tenants/acme -l app=shop --expires-within 30d")
-            .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE)));
+        .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE)));
     return ReadArguments.addTo(Format.addTo(command
         .with(Flag.toggle("also list deleted secrets that can be undeleted, marked as deleted", DELETED))));
   }

@@ -80,7 +80,8 @@ public final class SecretMetadataPut extends ClusterVerb {
     SecretSettings old = CurrentSecret.metadata(client, request.path()).settings();
     AttributeUpdate.requireNoneMissing("custom metadata keys",
         DroppedKeys.between(request.removedCustomMetadata(), old.customMetadata().keySet()));
-    AttributeUpdate.requireNoneMissing("non-secret keys", DroppedKeys.between(request.secretKeys(), old.nonSecretKeys()));
+    AttributeUpdate.requireNoneMissing("non-secret keys",
+        DroppedKeys.between(request.secretKeys(), old.nonSecretKeys()));
   }
 
   private static List<String> writeSettings(SpikeClient client, WriteMetadataRequest settings) throws CommandException {

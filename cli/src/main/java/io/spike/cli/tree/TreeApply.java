@@ -133,7 +133,8 @@ public final class TreeApply extends ClusterVerb {
         .map(PlannedSecretChange::path).toList();
     if (!notExported.isEmpty())
       warnings.add(PRUNE + " deletes the older versions of secrets that an export omits, but that Go SPIKE's clients"
-          + " may still read: " + String.join(", ", notExported) + "; to keep one, roll it back and add it to the file");
+          + " may still read: " + String.join(", ", notExported)
+          + "; to keep one, roll it back and add it to the file");
     warnings.forEach(console::notice);
     return warnings.isEmpty() || Confirmation.confirm(parsed, console, "Continue?");
   }

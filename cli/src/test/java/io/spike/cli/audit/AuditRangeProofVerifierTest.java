@@ -107,7 +107,9 @@ class AuditRangeProofVerifierTest {
     List<AuditSpan.Entry> entries = new ArrayList<>(span.entries());
     entries.set(entries.size() - 1,
         new AuditSpan.Entry(lastEntry.entry(), lastEntry.parts(), lastEntry.seed(), without(lastEntry.answers(), 0)));
-    assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries, List.of(), 0),
+    assertRejected(
+        new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries, List.of(),
+            0),
         "the access records do not match entry");
   }
 }

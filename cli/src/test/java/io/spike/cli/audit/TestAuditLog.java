@@ -172,7 +172,8 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** The newest checkpoint and its consistency proof from {@code size}, as JSON. */
   public String consistency(long size) {
-    return new String(Codecs.of(ConsistencyProof.class).encode(new Prover(store).proveConsistency(size, 0).orElseThrow()),
+    return new String(
+        Codecs.of(ConsistencyProof.class).encode(new Prover(store).proveConsistency(size, 0).orElseThrow()),
         UTF_8);
   }
 

@@ -87,7 +87,8 @@ class KubectlPluginIT {
 
   @Test
   void resultCodesDecideInsteadOfText() throws Exception {
-    assertThat(run("restore ~/file ~/shard", "echo started > results; echo The cluster is restored to position 1.9.").failed())
+    assertThat(
+        run("restore ~/file ~/shard", "echo started > results; echo The cluster is restored to position 1.9.").failed())
         .contains("without a result");
     assertThat(run("restore ~/file ~/shard", "echo restored > results; echo Reworded.").succeeded())
         .contains("now restored");

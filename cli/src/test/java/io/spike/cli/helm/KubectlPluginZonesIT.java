@@ -189,7 +189,8 @@ class KubectlPluginZonesIT {
   void quorumRecoveryRefusesClusterThatIsUnreadyButHasALeader() throws Exception {
     createServers("live live live", "live live live");
     Files.write(directory.resolve("health"),
-        Codecs.of(HealthAnswer.class).encode(new HealthAnswer(true, false, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
+        Codecs.of(HealthAnswer.class)
+            .encode(new HealthAnswer(true, false, false, NodeRole.LEADER, "spike-nexus-0", null, "1")));
 
     assertThat(plugin("recover-quorum ~/survivor ~/file").failed()).contains("has a quorum");
     Files.delete(directory.resolve("health"));

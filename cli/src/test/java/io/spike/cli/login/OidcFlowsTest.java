@@ -139,7 +139,8 @@ class OidcFlowsTest {
 
   private void distrust() throws Exception {
     provider.close();
-    provider = OidcProvider.discover(new LoginOptionsAnswer(issuer, "spike", List.of(), "", true, null, "", false), console);
+    provider = OidcProvider.discover(new LoginOptionsAnswer(issuer, "spike", List.of(), "", true, null, "", false),
+        console);
   }
 
   @Test
@@ -201,7 +202,8 @@ class OidcFlowsTest {
   }
 
   private OidcProvider discover(String url) throws Exception {
-    return OidcProvider.discover(new LoginOptionsAnswer(url, "spike", List.of("email", "openid"), "", false, null, "", false), console);
+    return OidcProvider.discover(
+        new LoginOptionsAnswer(url, "spike", List.of("email", "openid"), "", false, null, "", false), console);
   }
 
   private String device() throws Exception {

@@ -331,8 +331,9 @@ class SyncLifecycleIT {
         .spikeAs(ROLE + "restore",
             Stream.concat(Stream.of("operator", "backup", "restore", backup), Stream.of(flags)).toArray(String[]::new))
         .orFail();
-    Process restore = Spike.command("dev", "as", "--data-dir", restored.cluster().directory().toString(), ROLE + "restore",
-        "--", Spike.root().resolve("spike").toString(), "operator", "restore")
+    Process restore = Spike
+        .command("dev", "as", "--data-dir", restored.cluster().directory().toString(), ROLE + "restore",
+            "--", Spike.root().resolve("spike").toString(), "operator", "restore")
         .redirectInput(shards.resolve("spike.recovery.1.txt").toFile()).redirectErrorStream(true).start();
     String output = new String(restore.getInputStream().readAllBytes(), UTF_8);
     assertThat(restore.waitFor()).as(output).isZero();

@@ -95,7 +95,9 @@ class AuditHistoryGapsIT {
     String next = "";
     do {
       TenantExportAnswer chunk = new AuditCaller(source, TestCluster.SUPERUSER).call(Routes.TENANT_EXPORT,
-          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)), UTF_8),
+          new String(
+              Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)),
+              UTF_8),
           Codecs.of(TenantExportAnswer.class));
       target.ok(Routes.TENANT_IMPORT, new String(Codecs.of(TenantImportRequest.class).encode(
           new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false, List.of(), false)), UTF_8));
@@ -112,7 +114,8 @@ class AuditHistoryGapsIT {
         .call(Routes.OPERATOR_RECOVER, "{}", Codecs.of(RecoverAnswer.class)).shards()).values());
     for (int index = 1; index <= 2; index++) {
       restorer.ok(Routes.OPERATOR_RESTORE,
-          new String(Codecs.of(RestoreRequest.class).encode(new RestoreRequest(index, shards.get(index - 1), "")), UTF_8));
+          new String(Codecs.of(RestoreRequest.class).encode(new RestoreRequest(index, shards.get(index - 1), "")),
+              UTF_8));
     }
     copy.awaitServing();
   }

@@ -213,7 +213,8 @@ class CompactedLogProofsIT {
     verifiers.accept(page, "--removed");
     assertThat(verifiers.runPython(page)).startsWith("not proven ");
     verifiers.reject(new AuditHistory(AuditHistory.formatFor(page.entries(), 0), page.logKey(), page.checkpoint(),
-        page.tenant(), page.first(), page.last(), page.beside(), page.entries(), page.signature(), 0), "signed history");
+        page.tenant(), page.first(), page.last(), page.beside(), page.entries(), page.signature(), 0),
+        "signed history");
   }
 
   private void assertPermanentProofs(String checkpoint) throws Exception {

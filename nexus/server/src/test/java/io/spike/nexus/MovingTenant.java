@@ -133,7 +133,8 @@ record MovingTenant(TestCluster cluster, String name) {
     String next = "";
     do {
       TenantExportAnswer chunk = caller.call(Routes.TENANT_EXPORT,
-          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)), UTF_8),
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)),
+              UTF_8),
           Codecs.of(TenantExportAnswer.class));
       chunks.add(chunk);
       next = chunk.next();

@@ -208,7 +208,8 @@ class ProviderBlockIT {
     String next = "";
     do {
       chunk = t.pilot.call(Routes.TENANT_EXPORT,
-          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)), UTF_8),
+          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(name, recipient, next, false)),
+              UTF_8),
           Codecs.of(TenantExportAnswer.class));
       next = chunk.next();
     } while (!next.isEmpty());

@@ -233,7 +233,8 @@ class RecordLifecycleIT {
     do {
       TenantExportAnswer chunk = tenant.superuser().call("/v1/tenants/export",
           new String(
-              Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next, false)),
+              Codecs.of(TenantExportRequest.class)
+                  .encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next, false)),
               UTF_8),
           Codecs.of(TenantExportAnswer.class));
       importer.ok("/v1/tenants/import", new String(Codecs.of(TenantImportRequest.class)

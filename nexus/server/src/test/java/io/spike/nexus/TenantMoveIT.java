@@ -91,7 +91,8 @@ class TenantMoveIT {
   }
 
   private static String request(String tenant, String recipient, String after) {
-    return new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, after, false)), UTF_8);
+    return new String(
+        Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, after, false)), UTF_8);
   }
 
   private static TenantExportAnswer exportChunk(RawHttps client, String tenant, String recipient, String after)
@@ -112,7 +113,9 @@ class TenantMoveIT {
   }
 
   private static String request(byte[] chunk, String logKey, boolean dryRun) {
-    return new String(Codecs.of(TenantImportRequest.class).encode(new TenantImportRequest(chunk, logKey, dryRun, List.of(), false)), UTF_8);
+    return new String(
+        Codecs.of(TenantImportRequest.class).encode(new TenantImportRequest(chunk, logKey, dryRun, List.of(), false)),
+        UTF_8);
   }
 
   private static List<TenantImportAnswer> importChunks(RawHttps client, List<byte[]> chunks, String logKey,

@@ -56,7 +56,8 @@ class TransitDurabilityIT {
     String next = "";
     do {
       TenantExportAnswer chunk = Codecs.of(TenantExportAnswer.class).decode(ok(from.post(Routes.TENANT_EXPORT,
-          new String(Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)),
+          new String(
+              Codecs.of(TenantExportRequest.class).encode(new TenantExportRequest(tenant, recipient, next, false)),
               UTF_8))));
       losses.addAll(Codecs.of(TenantImportAnswer.class).decode(ok(to.post(Routes.TENANT_IMPORT, new String(
           Codecs.of(TenantImportRequest.class)
@@ -198,7 +199,8 @@ class TransitDurabilityIT {
       }
       for (int i = 0; i < 2; i++) {
         try (RestoreRequest request = new RestoreRequest(i + 1, shards.get(i).clone(), "")) {
-          ok(restorer.post(Routes.OPERATOR_RESTORE, new String(Codecs.of(RestoreRequest.class).encode(request), UTF_8)));
+          ok(restorer.post(Routes.OPERATOR_RESTORE,
+              new String(Codecs.of(RestoreRequest.class).encode(request), UTF_8)));
         }
       }
       fresh.awaitServing();

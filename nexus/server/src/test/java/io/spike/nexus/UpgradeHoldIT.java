@@ -54,7 +54,8 @@ class UpgradeHoldIT {
       cluster.upgrade(2, false);
       admin.post(Routes.OPERATOR_TRANSFER, "{\"node\":\"nexus-2\"}");
       awaitState(admin, UpgradeStatus.HELD);
-      assertThat(admin.get(Routes.CLUSTER).body()).contains("\"featureLevel\":" + FeatureLevel.FLOOR, "\"state\":\"held\"");
+      assertThat(admin.get(Routes.CLUSTER).body()).contains("\"featureLevel\":" + FeatureLevel.FLOOR,
+          "\"state\":\"held\"");
       assertThat(admin.post(Routes.SECRETS, SECRET).status()).isEqualTo(200);
       assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/role/auditor").post(Routes.UPGRADE_FINALIZE, "{}")
           .status()).isEqualTo(401);

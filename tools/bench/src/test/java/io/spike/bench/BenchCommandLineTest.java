@@ -47,7 +47,7 @@ class BenchCommandLineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"vault --delay 2 --nodes 1, --delay",  "vault --delay=-1, --delay",
+  @CsvSource({"vault --delay 2 --nodes 1, --delay", "vault --delay=-1, --delay",
       "release, --baseline", "release --baseline /no/such/spike, --baseline", "restore --increments 0, --increments"})
   void comparisonsRejectInvalidFlagsBeforeStarting(String command, String offender) {
     StringWriter err = new StringWriter();

@@ -40,7 +40,8 @@ class BenchmarkRunLoopTest {
           return () -> messages.add("closed");
         });
     SystemUnderTest other = subject("b", () -> LockSupport.parkNanos(1_000_000), () -> () -> {});
-    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, text -> messages.add(text.substring(0, 1)));
+    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2,
+        text -> messages.add(text.substring(0, 1)));
     assertThat(messages).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
   }
 

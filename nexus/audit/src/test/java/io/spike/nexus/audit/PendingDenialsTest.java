@@ -45,7 +45,8 @@ class PendingDenialsTest {
         SecretBytes key = SecretBytes.copyAndWipe(Crypto.random(32));
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       store.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(5, List.of(ClusterProposals.initialize(root, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, CALLER))));
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST,
+          CALLER))));
       new PendingDenials(journal, store.accessRecords()).save(denials);
       assertThat(files(journal)).singleElement()
           .satisfies(file -> assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("spiffe", "three"));

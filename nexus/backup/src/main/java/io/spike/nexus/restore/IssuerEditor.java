@@ -20,7 +20,8 @@ public interface IssuerEditor {
 
   static IssuerEditor load() {
     return ServiceLoader.load(IssuerEditor.class, IssuerEditor.class.getClassLoader()).findFirst().orElseThrow(
-        () -> new IllegalStateException("spike-nexus-identity is not on the class path; restore with the server package"));
+        () -> new IllegalStateException(
+            "spike-nexus-identity is not on the class path; restore with the server package"));
   }
 
   Issuer read(EventStore store, long sequence);

@@ -40,7 +40,8 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
     List<NodeProblem> problemList, BackupReport backups) {
 
   /** The status of a node whose report is missing or unreadable, as those of releases before the previous one are. */
-  public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1, -1,
+  public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1,
+      -1,
       DiskSpace.AMPLE, List.of(), false,
       List.of(NodeProblem.unknown("its status cannot be read; check that it runs this release or the previous one")),
       BackupReport.NONE);

@@ -160,7 +160,8 @@ public final class OidcCodeFlow {
       return new TokenRequest.Builder(endpoint, client, grant);
     }
     Secret secret = new Secret(issuer.clientSecret());
-    boolean acceptsBasic = !(provider.metadata().get("token_endpoint_auth_methods_supported") instanceof List<?> methods)
+    boolean acceptsBasic = !(provider.metadata()
+        .get("token_endpoint_auth_methods_supported") instanceof List<?> methods)
         || methods.contains("client_secret_basic");
     return new TokenRequest.Builder(endpoint,
         acceptsBasic ? new ClientSecretBasic(client, secret) : new ClientSecretPost(client, secret), grant);

@@ -42,7 +42,6 @@ public final class SecretIds {
   /** Vault's wording. It does not reveal which of the two is wrong. */
   public static final String INVALID = "invalid role or secret ID";
 
-
   private static final int MAX_PER_BUCKET = 64;
   /** Each generated secret ID falls into a random bucket, which may be full. */
   private static final int MAX_ATTEMPTS = 8;

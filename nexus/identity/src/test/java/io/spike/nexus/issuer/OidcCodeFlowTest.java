@@ -68,10 +68,12 @@ class OidcCodeFlowTest {
         .serialize();
     tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
 
-    assertThat(flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
+    assertThat(
+        flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
         .isEqualTo(idToken);
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "x".repeat(43), "", "", 0)))
+        () -> flow.redeemForIdToken(issuer(url, ""), false,
+            new CodeLoginRequest("", "sso", "", "code", "x".repeat(43), "", "", 0)))
         .hasMessageContaining("does not belong");
   }
 
@@ -126,7 +128,8 @@ class OidcCodeFlowTest {
   }
 
   private void redeemUntrusted(String iss, String path) throws Failure {
-    flow.redeemForIdToken(issuer(url, ""), true, new CodeLoginRequest("acme", "sso", "", "code", VERIFIER, iss, path, 0));
+    flow.redeemForIdToken(issuer(url, ""), true,
+        new CodeLoginRequest("acme", "sso", "", "code", VERIFIER, iss, path, 0));
   }
 
   @Test
@@ -134,14 +137,16 @@ class OidcCodeFlowTest {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
+        () -> flow.redeemForIdToken(issuer(url, ""), false,
+            new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
         .hasMessageContaining("invalid_grant")
         .hasMessageNotContaining("private");
 
     tokenStatus = 502;
     tokenResponse = "<html>";
     assertThatThrownBy(
-        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
+        () -> flow.redeemForIdToken(issuer(url, ""), false,
+            new CodeLoginRequest("", "sso", "", "code", VERIFIER, "", "", 0)))
         .isInstanceOfSatisfying(Failure.class,
             failure -> assertThat(failure.code().status()).isEqualTo(503));
   }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class LeaderKeyTaskTest {
   private static final PeerReport UNSEALED_PEER = new PeerReport("b", true, 0, Role.FOLLOWER, 1, 10, 0, 0,
       new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", -1, -1,
-          DiskSpace.AMPLE, List.of(), false, List.of(), NodeStatus.UNKNOWN.backups()).encode(), "");
+          DiskSpace.AMPLE, List.of(), false, List.of(), NodeStatus.UNKNOWN.backups()).encode(),
+      "");
 
   @Test
   void sealedLeaderTransfersToUnsealedPeer() throws Exception {

@@ -92,7 +92,8 @@ class WriteExecutorTest {
     store = EventStore.open(directory);
     byte[] root = Crypto.random(32);
     try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
-      apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
+      apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST,
+          NODE));
     }
     assertThat(store.sealManager().unseal(SecretBytes.copyOf(root))).isTrue();
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));

@@ -97,7 +97,8 @@ public final class TokenFixture implements AutoCloseable {
   public TokenFixture(Path directory) throws IOException {
     store = EventStore.open(directory);
     try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
-      apply(ClusterProposals.initialize(root, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST, NODE));
+      apply(ClusterProposals.initialize(root, 1, List.of(Crypto.random(32)), Crypto.random(32), FeatureLevel.NEWEST,
+          NODE));
       store.sealManager().unseal(key.duplicate());
     }
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));
