@@ -54,7 +54,7 @@ final class OperatorUpgradeFinalize extends ClusterVerb {
       if (Confirmation.confirm(parsed, console, "Raise the feature level from " + status.featureLevel() + " to "
           + status.targetLevel() + "? You cannot roll back afterwards.")) {
         UpgradeStatus after = client.call(OperatorEndpoints.UPGRADE_FINALIZE,
-            new UpgradeFinalizeRequest(parsed.has(FORCE)));
+            new UpgradeFinalizeRequest(parsed.has(FORCE), status.targetLevel()));
         console.out().println("The cluster is at feature level " + after.featureLevel() + ".");
       }
       return ExitCode.OK;

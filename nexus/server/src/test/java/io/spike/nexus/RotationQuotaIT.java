@@ -10,6 +10,8 @@ import io.spike.api.Routes;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.TenantCodecs;
+import io.spike.store.cluster.FeatureLevel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -17,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -109,6 +112,22 @@ class RotationQuotaIT {
     }
     assertThat(written).isBetween(14, 17);
     secret.send(200, secret.pilot(), SecretEndpoints.DESTROY_VERSIONS, DB, "'all':true");
+  }
+
+  @Test
+  @Tag("faults")
+  void headroomStartsAtLevel6(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
+      ManagedSecret secret = ManagedSecret.create(cluster, "held");
+      secret.rotate();
+      limitToOne(secret, "secrets");
+      secret.start();
+      secret.storePending(507, 32);
+
+      cluster.upgrade(0, false);
+      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+      secret.storePending(200, 32);
+    }
   }
 
   /** Returns the status. Retries as a client does, because a busy machine can take longer than the node's timeout. */

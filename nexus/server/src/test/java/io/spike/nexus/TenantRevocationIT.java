@@ -8,6 +8,8 @@ import io.spike.api.Routes;
 import io.spike.nexus.RawHttps.Response;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,5 +199,16 @@ class TenantRevocationIT {
     tenant.revokeSecretId(204);
     tenant.pilot.ok(BLOCK, tenant.login());
     tenant.pilot.ok(Routes.POLICIES, policy("web", "^db$", "read"));
+  }
+
+  @Test
+  void issuerAcceptsMoreThan2000Blocks(TestCluster cluster) throws Exception {
+    Fixture tenant = new Fixture(cluster, "many-blocks");
+    String blocks = IntStream.range(0, 2000).mapToObj(i -> "{'subject':'u" + i + "'}").collect(Collectors.joining(","));
+    tenant.pilot.ok(Routes.ISSUERS, new TestIssuer().definition("many-blocks", "many", "").replace("\"roles\"",
+        "'blocks':[" + blocks + "],'roles'"));
+
+    assertThat(tenant.pilot.post(BLOCK, "{'tenant':'many-blocks','issuer':'many','subject':'ann'}").status())
+        .isEqualTo(200);
   }
 }

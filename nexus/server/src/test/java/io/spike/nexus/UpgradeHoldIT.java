@@ -108,6 +108,26 @@ class UpgradeHoldIT {
   }
 
   @Test
+  void lostMemberCanBeRemovedBelowFloor() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 3, 4)) {
+      changeTenant(cluster.client(0, TestCluster.SUPERUSER), "", "acme");
+      storePolicy(cluster, "acme", "keys", "^tenants/acme/a/secret-id:web$");
+      cluster.restartOnNewestRelease(0, false);
+      cluster.restartOnNewestRelease(1, false);
+      cluster.stop(2);
+      RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
+      awaitRefusal(admin, "spike operator upgrade finalize --force");
+
+      await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
+        RawHttps.Response removed = admin.post(Routes.CLUSTER_MEMBERS + "?action=remove", "{\"node\":\"nexus-3\"}");
+        assertThat(removed.status()).as(removed.header("X-Spike-Message")).isEqualTo(200);
+      });
+
+      assertThat(admin.get(Routes.UPGRADE).body()).contains("\"featureLevel\":4").doesNotContain("nexus-3");
+    }
+  }
+
+  @Test
   void widenedAccessNeedsConfirmationBelowFloor() throws Exception {
     try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, 4)) {
       RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
@@ -117,7 +137,6 @@ class UpgradeHoldIT {
       cluster.restartOnNewestRelease(0, false);
 
       awaitRefusal(admin, "spike operator upgrade finalize --force");
-      long sequence = cluster.leaderStore().state().sequence();
       for (String path : List.of("/v1/secret/data/db", "/v1/no-mount/data/db")) {
         assertThat(admin.get(path).status()).as(path).isEqualTo(503);
       }
@@ -125,11 +144,12 @@ class UpgradeHoldIT {
       assertThat(admin.get(Routes.CLUSTER).body()).contains("no-serving-node", "finalize --force");
       assertThat(check(admin)).contains("policy-gains-access acme/keys");
       assertNotFinalized(admin, "spike operator upgrade check");
-      assertThat(cluster.leaderStore().state().sequence()).as("entries below the floor").isEqualTo(sequence);
 
       // The confirmation does not cover the unsafe issuer, which can be repaired only now.
-      assertThat(admin.post(Routes.UPGRADE_FINALIZE, "{\"force\":true}").body())
-          .contains("\"featureLevel\":" + FeatureLevel.FLOOR, "unsafe setting");
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThat(admin.post(Routes.UPGRADE_FINALIZE, "{\"force\":true,\"level\":" + FeatureLevel.FLOOR + "}").body())
+            .contains("\"featureLevel\":" + FeatureLevel.FLOOR, "unsafe setting");
+      }
       admin.post(Routes.ISSUERS + "?action=delete", "{\"name\":\"pods\"}");
       cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
     }

@@ -5,7 +5,6 @@ import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
@@ -107,7 +106,8 @@ public final class JournalTask implements AutoCloseable {
     this.self = new Caller(self, "this node answered", "");
     // One second's records take about 0.1 s of CPU; on a virtual thread that would delay requests.
     this.running = PeriodicTask.every("journal", FLUSH_INTERVAL, () -> flush(() -> clock.instant().plus(FLUSH_TIMEOUT)))
-        .onlyWhen(RunCondition.unsealed(store)).onPlatformThread().start();
+        // Also below the floor, where removing a member waits for its records.
+        .onlyWhen(store.sealManager()::isUnsealed).onPlatformThread().start();
   }
 
   /** Returns the tenants whose records must wait for their keys. */

@@ -115,7 +115,10 @@ public final class UpgradeChecks {
     // Again, because a tenant that was sealed meanwhile appeared to have no policies.
     if (!store.keys().isTenantLoaded(tenant)) {
       findings.add(UpgradeFinding.withoutHold(UpgradeFinding.NOT_CHECKED, name, "",
-          "the tenant is sealed, so its policies and issuers cannot be read; unseal it and check again"));
+          "the tenant is sealed, so its policies and issuers cannot be read; "
+              + (view.requireCluster().featureLevel() < WidenedAccess.UNTIL_LEVEL
+                  ? "when you unseal it after the upgrade, review its policies with 'execute' or 'super', and the roles of its issuers"
+                  : "unseal it and check again")));
       return 0;
     }
     // A secret costs far less to check than a policy.

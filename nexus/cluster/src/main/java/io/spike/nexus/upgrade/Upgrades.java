@@ -145,12 +145,17 @@ public final class Upgrades {
   /**
    * Raises the level to the one that all members support, despite a member's hold; {@code force} also accepts the findings
    * that hold it. From below the floor it stops at the floor, where unsafe settings can be repaired.
+   *
+   * @param limit the level that the caller has confirmed; 0 for any
    */
-  public Result<UpgradeStatus> finalizeUpgrade(Call call, boolean force) throws Exception {
+  public Result<UpgradeStatus> finalizeUpgrade(Call call, boolean force, int limit) throws Exception {
     reader.catchUp(call.deadline());
     List<PeerReport> peers = queryPeers(raft);
-    int target = store.log().isBelowFloor() ? requireFloorReachable(peers, force) : requireFinalizable(peers, force);
-    for (int next = level() + 1; next <= target; next++) {
+    int highest = limit > 0 ? limit : Integer.MAX_VALUE;
+    int target = level() >= highest
+        ? highest
+        : store.log().isBelowFloor() ? requireFloorReachable(peers, force) : requireFinalizable(peers, force);
+    for (int next = level() + 1; next <= Math.min(target, highest); next++) {
       if (raise(call.permissions().authorize(store.state()), next, call.deadline())) {
         call.audit().setRecordedByEntry();
       }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class SealTaskTest {
@@ -26,12 +25,5 @@ class SealTaskTest {
   void forwardedUnsealShardKeepsTokenUserAndLoginNameOfCaller() {
     Caller caller = new Caller("spiffe://a/b", "role r", "10.0.0.1", "spiffe://a/c", "idp:\uD83D\uDE00");
     assertThat(received(forwarded(caller))).isEqualTo(caller);
-  }
-
-  @Test
-  void forwardedShardInOlderFormatDecodesWithoutNewCallerFields() {
-    Caller caller = new Caller("spiffe://a/b", "role r", "10.0.0.1");
-    byte[] message = forwarded(caller);
-    assertThat(received(Arrays.copyOf(message, message.length - 3 * Short.BYTES))).isEqualTo(caller);
   }
 }

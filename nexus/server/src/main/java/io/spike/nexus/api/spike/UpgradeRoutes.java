@@ -17,7 +17,7 @@ public final class UpgradeRoutes {
         SpikeRoute.route(OperatorEndpoints.UPGRADE_CHECK, (call, request) -> checks.check(call, request.cursor()))
             .validatedBy(UpgradeRoutes::validationError),
         SpikeRoute.route(OperatorEndpoints.UPGRADE_FINALIZE,
-            (call, request) -> upgrades.finalizeUpgrade(call, request.force())));
+            (call, request) -> upgrades.finalizeUpgrade(call, request.force(), request.level())));
   }
 
   private static @Nullable String validationError(UpgradeCheckRequest request) {
