@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the public codecs with {@code wire-format.tsv}, which was recorded from the hand-written codecs. Each line has a codec,
+ * Compares the public codecs with {@code wire-format.tsv}, which was recorded from the hand-written codecs. Each line has a type,
  * a digest of its results for malformed variants of the sample, its result for an empty object, and a sample with every field set.
  * A new field that is omitted when empty changes none of these.
  */
@@ -27,11 +27,11 @@ class WireFormatTest {
   private static final List<String> VALUES = List.of("null", "0", "-1", "256", "4294967297", "1.5", "true", "\"\"",
       "\"x\"", "\"QQ\"", "[]", "[null]", "[1]", "[{}]", "{}", "{\"1\":null}", "{\"x\":1}");
 
-  record Golden(String codec, String digest, String empty, String sample) {
+  record Golden(String type, String digest, String empty, String sample) {
 
     @Override
     public String toString() {
-      return codec;
+      return type;
     }
   }
 
@@ -45,8 +45,7 @@ class WireFormatTest {
   @ParameterizedTest
   @MethodSource("goldens")
   void everyCodecMatchesGoldenFile(Golden golden) throws Exception {
-    String[] name = golden.codec().split("\\.", -1);
-    Codec<?> codec = (Codec<?>) Class.forName("io.spike.api.wire." + name[0]).getField(name[1]).get(null);
+    Codec<?> codec = Codecs.of(Class.forName("io.spike.api." + golden.type()));
 
     assertThat(roundTrip(codec, golden.sample())).isEqualTo(golden.sample());
     assertThat(roundTrip(codec, "{}")).isEqualTo(golden.empty());
