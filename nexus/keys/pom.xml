@@ -12,5 +12,6 @@
   <description>Sealing, key rotation, recovery shards and their holders</description>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-cluster</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
