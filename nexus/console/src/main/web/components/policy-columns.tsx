@@ -14,5 +14,5 @@ export const GRANT_COLUMNS = {
       ))}
     </>
   ),
-  Permissions: (policy: Policy) => policy.permissions?.join(", "),
+  Permissions: (policy: Policy) => policy.permissions?.filter((each) => each !== "has-exclusions").join(", "),
 };

@@ -7,12 +7,13 @@ import java.util.OptionalLong;
  *
  * @param issuer the new definition
  * @param cas the expected version, 0 if the issuer must not exist; empty for no check
- * @param extendedSettings ignored. A node of 0.4.0 needs it to replace all settings
+ * @param extendedSettings whether to clear {@code defaultRole}, {@code expireAtWarnAfter}, {@code allowMissingIss} and
+ *     {@code tokenCreation} if the definition omits them. Otherwise they keep their stored values
  */
 @Json(strict = "the request", required = "issuer")
 public record PutIssuerRequest(@OmitEmpty Issuer issuer, @OmitEmpty OptionalLong cas,
     @OmitEmpty boolean extendedSettings) {
   public PutIssuerRequest(Issuer issuer, OptionalLong cas) {
-    this(issuer, cas, true);
+    this(issuer, cas, false);
   }
 }

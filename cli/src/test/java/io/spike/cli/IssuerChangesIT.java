@@ -170,6 +170,16 @@ class IssuerChangesIT {
   }
 
   @Test
+  void putThatOmitsRestrictionKeepsIt() {
+    Issuer definition = readWithoutFlag();
+    run("auth role update ci deploy --token-creation deny");
+
+    put(definition);
+
+    assertThat(readWithoutFlag().roles().getFirst().canCreateTokens()).isFalse();
+  }
+
+  @Test
   void roleRestrictedInScopesCannotBeRenamed() {
     Issuer read = readWithoutFlag();
     IssuerRole renamed = new IssuerRole("renamed", read.roles().getFirst().spiffeId(), Map.of(), "", 0, 0, 0);

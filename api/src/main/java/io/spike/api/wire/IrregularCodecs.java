@@ -45,7 +45,7 @@ final class IrregularCodecs {
    * @param spiffiedPattern RE2 pattern that can match anywhere in a SPIFFE ID; the misspelled name is part of SPIKE's format
    * @param pathPattern RE2 pattern that can match anywhere in a path
    * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put},
-   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}
+   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}; also {@code has-exclusions} if it has any
    * @param createdAt when the policy took effect
    * @param updatedAt when this version was written
    * @param version version number for check-and-set, starting at 1
@@ -58,7 +58,7 @@ final class IrregularCodecs {
 
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.equals(NO_POLICY) ? null : policy.permissions(),
+          policy.equals(NO_POLICY) ? null : ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()),
           policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
     }
 

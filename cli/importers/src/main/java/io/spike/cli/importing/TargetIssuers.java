@@ -69,7 +69,7 @@ final class TargetIssuers {
     Issuer alone = IssuerParts.withRoles(issuer, List.of(role)).toBuilder().name("vault-import-check").build();
     return ImportTarget.attempt(() -> run.target().cluster().check(issuer.tenant(),
         () -> run.target().client().call(AuthEndpoints.CHECK_ISSUER,
-            new PutIssuerRequest(alone, OptionalLong.empty()))));
+            new PutIssuerRequest(alone, OptionalLong.empty(), /* extendedSettings= */ true))));
   }
 
   void put(Issuer issuer) throws CommandException {

@@ -87,14 +87,15 @@ public final class Issuers {
    * succeeds.
    *
    * @param cas the version that must be current, 0 for none
+   * @param isComplete false to keep the {@link ExtendedSettings} that {@code sent} omits
    */
-  public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas) throws Exception {
+  public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
     reader.catchUp(call.deadline());
-    Issuer draft = validDraft(call, sent, findCurrent(call, sent));
+    Issuer draft = validDraft(call, sent, findCurrent(call, sent), isComplete);
     return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(),
         old -> old == null
-            ? new StoredIssuer(validDraft(call, sent, null), Map.of())
-            : old.with(validDraft(call, sent, old.definition())));
+            ? new StoredIssuer(validDraft(call, sent, null, isComplete), Map.of())
+            : old.with(validDraft(call, sent, old.definition(), isComplete)));
   }
 
   /** Null also without the tenant, so that an invalid definition is reported before a missing tenant. */
@@ -105,8 +106,10 @@ public final class Issuers {
         : null;
   }
 
-  private Issuer validDraft(Call call, Issuer sent, @Nullable Issuer old) throws Failure {
-    Issuer draft = inTenant(SettingsInScopes.decode(sent, old), tenantOf(call, sent.tenant()));
+  private Issuer validDraft(Call call, Issuer sent, @Nullable Issuer old, boolean isComplete) throws Failure {
+    Issuer decoded = SettingsInScopes.decode(sent, old);
+    Issuer draft = inTenant(isComplete ? decoded : ExtendedSettings.keepStored(decoded, old),
+        tenantOf(call, sent.tenant()));
     rules.validate(draft);
     return draft;
   }
@@ -253,13 +256,13 @@ public final class Issuers {
   public record DryRun(Issuer issuer, List<IssuerChange> changes, List<IssuerWarning> warnings) {}
 
   /** Fetches nothing, because an auditor may call it. */
-  public Result<DryRun> dryRunPut(Call call, Issuer sent, OptionalLong cas) throws Exception {
+  public Result<DryRun> dryRunPut(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
     if (call.mode().asOf() != null) {
       throw Failure.badRequest("a dry run supports only the current state; run it without " + Headers.AS_OF);
     }
     return reader.read(call, _ -> {
       Issuer old = findCurrent(call, sent);
-      Issuer draft = validDraft(call, sent, old);
+      Issuer draft = validDraft(call, sent, old, isComplete);
       int tenant = requireTenantWithKeys(draft.tenant());
       long version = old == null ? 0 : old.version();
       Issuer requested = complete(call, draft, old);

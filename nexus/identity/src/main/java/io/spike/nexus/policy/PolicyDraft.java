@@ -1,6 +1,7 @@
 package io.spike.nexus.policy;
 
 import io.spike.api.Limits;
+import io.spike.api.access.ExclusionMarker;
 import io.spike.api.secret.Validation;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
@@ -47,7 +48,8 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), this::permissionError,
+        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions),
+        this::permissionError,
         () -> Validation.excludePatterns(excludePatterns),
         () -> Exclusions.validationError(excludePatterns, Limits.MAX_PATH_PATTERN_BYTES),
         this::granteeError,

@@ -18,7 +18,7 @@ public record IssuerWrite(Issuer desired, long expectedVersion) {
 
   public IssuersAnswer send(SpikeClient client, boolean isDryRun) {
     return client.call(isDryRun ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
-        new PutIssuerRequest(desired, OptionalLong.of(expectedVersion)));
+        new PutIssuerRequest(desired, OptionalLong.of(expectedVersion), /* extendedSettings= */ true));
   }
 
   /** The roles whose credentials a write revokes: the server removes them, or gives them a new ID. */

@@ -34,7 +34,7 @@ public final class IssuerRoutes {
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> put(issuers, call, request))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
-            (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas())
+            (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
                 .map(run -> response(issuers, List.of(run.issuer()), run.changes(), run.warnings())))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> issuers.get(call, request.tenant(), request.name())
@@ -48,7 +48,7 @@ public final class IssuerRoutes {
   }
 
   private static Result<IssuersAnswer> put(Issuers issuers, Call call, PutIssuerRequest request) throws Exception {
-    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas());
+    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas(), request.extendedSettings());
     return written.map(
         issuer -> response(issuers, List.of(issuer), null, issuers.warningsAboutWrite(written)));
   }

@@ -165,7 +165,7 @@ final class AppRoleRoutes {
     }
     return VaultEnvelope.emptySuccess(call, request.vault,
         issuers
-            .put(call, Issuer.appRole(request.issuer(), request.tenant()), OptionalLong.of(0))
+            .put(call, Issuer.appRole(request.issuer(), request.tenant()), OptionalLong.of(0), /* isComplete= */ true)
             .position());
   }
 
