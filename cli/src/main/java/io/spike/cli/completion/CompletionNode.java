@@ -42,7 +42,7 @@ record CompletionNode(String path, List<Word> words, List<Flag> flags) {
     for (Command next : command.subcommands()) {
       words.add(new Word(next.name(), next.summary()));
     }
-    if (command.synopsis().indexOf('|') > 0) {
+    if (command.synopsis().matches("[a-z]+(\\|[a-z]+)+")) {
       for (String choice : command.synopsis().split("\\|")) {
         words.add(new Word(choice, ""));
       }
