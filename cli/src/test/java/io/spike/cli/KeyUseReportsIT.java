@@ -6,6 +6,7 @@ import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +58,8 @@ class KeyUseReportsIT {
     }
     String report = "audit who-read --no-copies " + db;
     nexus.run(report, "secret get " + db, "secret delete " + db, report, "secret destroy " + db + " --all --yes");
-    assertThat(nexus.run(report).out()).contains("superuser");
+    // A read reaches the log with the next flush of the journal.
+    Awaitility.await().untilAsserted(() -> assertThat(nexus.run(report).out()).contains("superuser"));
   }
 
   @Test

@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Recovery files match upstream SPIKE's byte for byte. */
 class OperatorCommandsTest {
 
-  private static final String NOT_REQUESTED = "node 'nexus-4' has not requested to join; start it first";
-
   private static final String RECOVER = "/v1/operator/recover";
   private static final String RESTORE = "/v1/operator/restore";
   private static final String SEAL = "/v1/operator/seal";
@@ -199,7 +197,7 @@ class OperatorCommandsTest {
   @Test
   void memberAdditionWaitsForRequestAndPromotion() {
     String add = "/v1/cluster/members?action=add";
-    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Message", NOT_REQUESTED);
+    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Cause", "node-not-waiting");
     nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-4", "voter", "") + "]}");
     AtomicInteger requests = new AtomicInteger();
     nexus.onRequest(_ -> {
@@ -217,7 +215,7 @@ class OperatorCommandsTest {
   @Test
   void memberAdditionWithoutWaitReportsCurrentState() {
     String add = "/v1/cluster/members?action=add";
-    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Message", NOT_REQUESTED);
+    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Cause", "node-not-waiting");
     assertThat(shell.run("operator members add nexus-4 --wait 0").exitCode()).isEqualTo(ExitCode.CONFLICT);
 
     nexus.respond(add, 200, "{'members':[" + member("nexus-4", "asking", "waiting for approval") + "]}");

@@ -115,9 +115,7 @@ class CommandNamingTest {
   private static List<Path> filesWithAdvice() throws IOException {
     List<String> locations = new ArrayList<>(
         List.of("README.md", "docs", "deploy/monitoring", "deploy/helm/spike/templates/NOTES.txt"));
-    Stream
-        .of("api", "backup", "cli", "cli-core", "client", "console", "dev", "importers", "investigation", "keeper",
-            "nexus", "raft", "rotator", "services", "store", "sync")
+    ModuleBoundariesTest.modules().stream().filter(module -> !module.matches("chaos-tests|tools/.*"))
         .forEach(module -> locations.add(module + "/src/main"));
     List<Path> files = new ArrayList<>();
     for (String location : locations) {

@@ -48,7 +48,7 @@ class CompletionTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       ''                    | secret access policy auth cipher audit incident tenant tenancy mount config operator context init login logout whoami apply export run watch why status ui bootstrap completion version dev nexus keeper sync rotator
       se                    | secret
-      secret ''             | put patch get list find search diff rollback copy move delete undelete destroy rotate rotation metadata
+      secret ''             | put patch get list search diff rollback copy move delete undelete destroy rotate rotation metadata
       secret un             | undelete
       secret metadata ''    | get put
       secret get -f ''      | human json yaml env dotenv docker-env
