@@ -121,7 +121,8 @@ class CommandNamingTest {
     for (String location : locations) {
       try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(location))) {
         tree.filter(file -> file.toString().matches(".*\\.(java|tsx?|md|ya?ml|txt)"))
-            .filter(file -> !file.endsWith("spike-compatibility.md")).forEach(files::add);
+            .filter(file -> !file.endsWith("spike-compatibility.md") && !file.endsWith("RemovedNames.java"))
+            .forEach(files::add);
       }
     }
     return files;
