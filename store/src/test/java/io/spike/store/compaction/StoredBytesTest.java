@@ -7,6 +7,7 @@ import io.spike.store.Backups;
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -121,7 +122,7 @@ class StoredBytesTest {
     PrunableValues prunable = c.store.prunableValues();
     long end = prunable.newestPrunableSequence(c.store.state());
     List<Long> replacing = end == 0 ? List.of() : prunable.scan(0, end, 1000).replacingEntries();
-    if (!replacing.isEmpty()) {
+    if (!replacing.isEmpty() && c.store.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL) {
       c.fixture.accept(prunable.proposeErasure(replacing));
     }
   }
