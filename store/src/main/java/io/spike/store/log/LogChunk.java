@@ -7,7 +7,6 @@ import io.spike.store.proposal.Proposal;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
