@@ -46,7 +46,7 @@ public final class IncidentReportVerifier {
     try {
       text = Utf8Text.decode(file).replace("\r\n", "\n");
     } catch (Utf8Text.NotUtf8Exception e) {
-      throw new UnprovenException(e.getMessage());
+      throw new UnprovenException(Objects.requireNonNull(e.getMessage()));
     }
     int end = text.lastIndexOf("<!-- signature ");
     Matcher signature = SIGNATURE.matcher(text.substring(Math.max(0, end)));
