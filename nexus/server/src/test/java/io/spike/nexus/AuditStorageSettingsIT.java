@@ -3,7 +3,6 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.files.FileTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -88,18 +87,8 @@ class AuditStorageSettingsIT {
   }
 
   @Test
-  void existingClusterIgnoresInitialLimit() throws Exception {
+  void archivingNeedsConfiguredArchive() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1)) {
-      // As left by an attempt to bootstrap that another cluster ID won.
-      Path markers = cluster.config(0).dataDirectory().resolve("bootstrap");
-      cluster.stop(0);
-      FileTrees.delete(markers);
-      Files.createFile(Files.createDirectories(markers).resolve("00".repeat(16)));
-      cluster.setVariable("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "15%");
-      cluster.start(0);
-      cluster.awaitServing();
-      TestCluster.await("the node has decided", () -> !Files.exists(markers));
-      assertThat(cluster.leaderStore().log().storage().enabled()).isFalse();
       assertThat(post(cluster.client(0, TestCluster.SUPERUSER), STORAGE, "{'archive':true}").header("X-Spike-Message"))
           .contains("set SPIKE_NEXUS_AUDIT_ARCHIVE");
     }

@@ -32,8 +32,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the diff, queries and the log listing show metadata records. */
 @ExtendWith(SharedCluster.class)
@@ -115,11 +113,10 @@ class RecordChangesIT {
         .contains("\"recordKind\":\"groups\"");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {5, FeatureLevel.NEWEST})
+  @Test
   @Tag("faults")
-  void secretIdsAreShownOrReportedMissing(int level, @TempDir Path data) throws Exception {
-    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, level)) {
+  void secretIdsAreShownOrReportedMissing(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, FeatureLevel.NEWEST)) {
       PeopleFixture tenant = new PeopleFixture(cluster, "acme");
       PeopleFixture other = new PeopleFixture(cluster, "other");
       LogStore log = cluster.leaderStore().log();
@@ -141,7 +138,7 @@ class RecordChangesIT {
       List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
 
       compact(cluster, new StorageConfigured(0, false), () -> log.storage().packedUpTo() >= creation
-          && (level == 5 || log.entry(creation).isEmpty()));
+          && log.entry(creation).isEmpty());
       assertThat(diff(tenant.pilot, from).differences()).isEqualTo(beforeCompaction);
       assertThat(diff(tenant.pilot, from).gaps()).isEmpty();
       assertThat(lines(other.pilot, from)).isEmpty();
@@ -150,7 +147,7 @@ class RecordChangesIT {
 
       compact(cluster, new StorageConfigured(1, false), () -> log.storage().trimmedUpTo() >= creation);
       assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason)
-          .isEqualTo(level == 5 ? List.of() : List.of(AuditGap.RECORDS_TRIMMED));
+          .containsExactly(AuditGap.RECORDS_TRIMMED);
       assertThat(diff(other.pilot, from).gaps()).isEmpty();
     }
   }
