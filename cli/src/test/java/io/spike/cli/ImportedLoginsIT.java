@@ -213,7 +213,7 @@ class ImportedLoginsIT {
       move.runCleanly();
       for (String role : List.of("changed deploy", "changed default", "same deploy", "same default")) {
         move.runInTenant("auth role put " + role + " --bound-claim /aud=vault --token-type service"
-            + " --spiffe-id spiffe://spike.ist/tenant/held/vault/ci/deploy/{sub|escape}");
+            + " --spiffe-id spiffe://spike.ist/tenant/held/vault/ci/deploy/{sub|escape} --yes");
       }
       move.runInTenant("auth role update changed default --bound-claim ref=main");
       String jwt = provider.jwt("job", Map.of("ref", "main"));
@@ -226,7 +226,7 @@ class ImportedLoginsIT {
       assertThat(move.spike.logIn("same", "", jwt)).isPresent();
       assertThat(move.spike.logIn("changed", "default", jwt)).isPresent();
       assertThat(held.shell().run("operator upgrade check").out()).containsOnlyOnce("issuer-copied-default-role")
-          .contains("differ in boundClaims", "role delete changed default");
+          .contains("differ in boundClaims", "role delete changed default", "issuer-unreviewed-token-creation");
     }
   }
 
